@@ -57,6 +57,9 @@
     <protobuf-java.version>4.36.2</protobuf-java.version>
     <kafka.version>4.2.1</kafka.version>
 
+    <!-- The tests of one module may take this long. -->
+    <module.test.seconds>2400</module.test.seconds>
+
     <web3j.version>6.0.0</web3j.version>
     <!-- generate-resources in ./superblock build, which so puts into each service's jar what it is made of. -->
     <sbom.phase>none</sbom.phase>
@@ -314,6 +317,15 @@
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>true</trimStackTrace>
+            <!-- A test that hangs must fail and show where. @Timeout on a class does not cover its set-up and
+                 tear-down, and a thread may ignore JUnit's interrupt. -->
+            <forkedProcessTimeoutInSeconds>${module.test.seconds}</forkedProcessTimeoutInSeconds>
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.timeout.lifecycle.method.default = 5m
+                junit.jupiter.execution.timeout.threaddump.enabled = true
+              </configurationParameters>
+            </properties>
           </configuration>
         </plugin>
         <!-- Its goal changes what Maven knows of all modules while others are built beside it, after which

@@ -45,6 +45,8 @@ final class BlockLead implements Replica.Lead {
     try {
       this.reading = topics.read(takeover.position(), sink(inbox));
     } catch (RuntimeException e) {
+      // A step may be waiting for the reader, and closing the inbox waits for that step.
+      readingLater.completeExceptionally(e);
       driver.stop();
       inbox.close();
       throw e;

@@ -15,6 +15,7 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Phases;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.sequencer.board.SequencerBoard;
 import network.superblock.sequencer.building.BlockBuilder;
@@ -79,12 +80,7 @@ final class SequencerProcess implements SmartLifecycle {
       starter = null;
     }
     if (starting == null) return;
-    starting.interrupt();
-    try {
-      starting.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.stop(starting);
     for (var resource : open) close(resource);
     open.clear();
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.superblock.embedded.Leash;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
@@ -122,7 +123,14 @@ final class TestNetwork implements AutoCloseable {
                 Sequencer.class.getName()));
     settings.forEach((name, value) -> command.add("--" + name + "=" + value));
     try {
-      var process = new ProcessBuilder(command).inheritIO().start();
+      // Maven talks to this JVM through its standard streams, so no other process may share them.
+      var output = Path.of("target", "sequencer-" + rollup.chain() + ".log").toFile();
+      var process =
+          new ProcessBuilder(command)
+              .redirectErrorStream(true)
+              .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
+              .start();
+      var _ = process.onExit().thenRun(Leash.on(process.toHandle(), "KILL")::close);
       await()
           .atMost(Duration.ofMinutes(2))
           .failFast("the process has ended", () -> !process.isAlive())

@@ -8,6 +8,7 @@ import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,12 +89,7 @@ final class Rounds implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.stop(thread);
   }
 
   private void run() {

@@ -14,6 +14,7 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Threads;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.compress.Compression;
@@ -62,12 +63,7 @@ final class SlotTopicCopier implements Activity {
   @Override
   public synchronized void stop() {
     if (thread == null) return;
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.stop(thread);
     thread = null;
   }
 

@@ -20,6 +20,7 @@ import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.wire.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,12 +68,7 @@ final class ToTopics implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.stop(thread);
     events.close();
   }
 

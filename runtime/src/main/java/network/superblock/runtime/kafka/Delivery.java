@@ -21,6 +21,7 @@ final class Delivery {
   private final Receiver receiver;
   private final ServiceStop serviceStop;
   private boolean closed;
+  private boolean hasInterrupted;
   private @Nullable Thread receiving;
 
   Delivery(String name, Receiver receiver, ServiceStop serviceStop) {
@@ -51,7 +52,9 @@ final class Delivery {
 
   /** Interrupts a call that does not end by itself. */
   synchronized void interrupt() {
-    if (receiving != null) receiving.interrupt();
+    if (receiving == null) return;
+    hasInterrupted = true;
+    receiving.interrupt();
   }
 
   /** The reader cannot go on. */
@@ -77,6 +80,11 @@ final class Delivery {
     } catch (InboxStoppedException _) {
       // Whoever stopped the inbox has said why.
       close();
+      return Optional.empty();
+    } catch (InterruptedException _) {
+      // The reader, or the thread that is opening it, is being stopped.
+      close();
+      Thread.currentThread().interrupt();
       return Optional.empty();
     } catch (Exception | Error e) {
       fail(e);
@@ -108,8 +116,10 @@ final class Delivery {
 
   private synchronized void leave() {
     receiving = null;
-    // Meant for the call that has ended, not for Kafka's client.
-    var _ = Thread.interrupted();
+    // Our own interrupt must not reach Kafka's client. Any other one tells the caller to stop.
+    if (hasInterrupted) {
+      var _ = Thread.interrupted();
+    }
   }
 
   private synchronized boolean isClosed() {

@@ -48,12 +48,7 @@ public final class Activities implements SmartLifecycle, HealthIndicator {
     starter = null;
     started = false;
     if (thread == null) return;
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.stop(thread);
     activities.reversed().forEach(this::stop);
   }
 

@@ -8,6 +8,7 @@ import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.Threads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,12 +87,7 @@ public final class Replica implements Activity {
     var running = thread;
     thread = null;
     if (running == null) return;
-    running.interrupt();
-    try {
-      running.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.stop(running);
   }
 
   private void run() {

@@ -125,6 +125,23 @@ class TopicReaderTest extends TopicReading {
     assertThat(collecting.awaitSize(1)).extracting(Received::message).containsExactly(xt(2));
   }
 
+  /** A service that is stopped while it opens a reader waits for the opening thread to end. */
+  @Test
+  void leavesTheInterruptToTheThreadThatOpensIt() {
+    var receiver =
+        new Receiver() {
+          @Override
+          public void receive(List<Received> records) {}
+
+          @Override
+          public void caughtUp() {
+            Thread.currentThread().interrupt();
+          }
+        };
+    read(Set.of(Topic.XT), ReadFrom.end(), receiver);
+    assertThat(Thread.interrupted()).isTrue();
+  }
+
   /** A sequencer votes only once it has caught up: it must not miss an xT that starts then. */
   @Test
   void hasCaughtUpBeforeItReceivesWhatWasWrittenAfterTheOpening() throws Exception {

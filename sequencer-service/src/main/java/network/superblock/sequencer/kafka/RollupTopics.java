@@ -31,6 +31,7 @@ import network.superblock.runtime.kafka.SlotTopicReader;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.sequencer.BlockPromises;
 import network.superblock.wire.Topic;
@@ -76,12 +77,7 @@ public final class RollupTopics implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.stop(thread);
   }
 
   private void run() {
