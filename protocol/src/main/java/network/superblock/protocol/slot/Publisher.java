@@ -89,7 +89,8 @@ public final class Publisher {
         isAppending = false;
         apply(new LeadershipEvent.AppendFailed(), now);
       }
-      case TimePassed _ -> {}
+      // If the clock was set back, the alarm has rung too early and must be set again.
+      case TimePassed _ -> alarm = Instant.MIN;
     }
     if (isCaughtUp) goOn(now);
     var ordered = List.copyOf(effects);

@@ -145,14 +145,25 @@ class PublisherTest {
         .containsExactly(FIRST_SLOT, SCHEDULE.openAt(world.now()));
   }
 
+  private static Publisher newReplica() {
+    return new Publisher(
+        RULES,
+        new LeadershipRules("one", Duration.ofMillis(500), Duration.ofMillis(1500)),
+        Fixtures.GENESIS_LEDGER,
+        _ -> Optional.empty());
+  }
+
+  @Test
+  void setsItsAlarmAgainWhenTheClockWasSetBack() {
+    var publisher = newReplica();
+    var alarm = new PublisherEffect.WakeAt(world.now().plusMillis(1500));
+    assertThat(publisher.on(new LogCaughtUp(new Term(7)), world.now())).containsExactly(alarm);
+    assertThat(publisher.on(new TimePassed(), alarm.at().minusMillis(400))).containsExactly(alarm);
+  }
+
   @Test
   void refusesToLeadALogThatSaysNothingOfWhereTheNetworkStands() {
-    var publisher =
-        new Publisher(
-            RULES,
-            new LeadershipRules("one", Duration.ofMillis(500), Duration.ofMillis(1500)),
-            Fixtures.GENESIS_LEDGER,
-            _ -> Optional.empty());
+    var publisher = newReplica();
     publisher.on(new LogCaughtUp(new Term(7)), world.now());
     assertThatThrownBy(() -> publisher.on(new TimePassed(), world.now().plusSeconds(2)))
         .isInstanceOf(IllegalStateException.class)
