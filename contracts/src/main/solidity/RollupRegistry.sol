@@ -66,8 +66,12 @@ contract RollupRegistry is Ownable2Step {
         string endpoint
     );
     event RollupDeactivated(uint256 indexed chainId);
+    event VerificationRequired(uint256 indexed chainId, bool required);
     event PublisherKeyAdded(PublisherRole indexed role, address indexed key);
     event PublisherKeyRemoved(PublisherRole indexed role, address indexed key);
+
+    /// @notice Whether a verifying client must execute a rollup's blocks before they are accepted.
+    mapping(uint256 chainId => bool) public requiresVerification;
 
     uint256[] private _chainIds;
     mapping(uint256 chainId => Rollup) private _rollups;
@@ -124,6 +128,13 @@ contract RollupRegistry is Ownable2Step {
         require(_rollups[chainId].active, NotActive(chainId));
         _rollups[chainId].active = false;
         emit RollupDeactivated(chainId);
+    }
+
+    /// @notice Demands a verifying client for a rollup, or lifts the demand. Call it before
+    /// `register`, so that no block of the rollup is ever accepted without one.
+    function requireVerification(uint256 chainId, bool required) external onlyOwner {
+        requiresVerification[chainId] = required;
+        emit VerificationRequired(chainId, required);
     }
 
     /// @notice Lets a key sign for a role, beside those it already has: for rotation and replicas.

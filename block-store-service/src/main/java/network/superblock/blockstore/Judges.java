@@ -34,7 +34,7 @@ final class Judges {
   }
 
   BlockJudge of(ChainId chain) {
-    var checkedBy = clients.has(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
+    var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
     return new BlockJudge(new ChainRules(this::check, checkedBy, clockTolerance));
   }
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import network.superblock.contracts.RegistryContract;
 import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
@@ -37,6 +38,7 @@ import network.superblock.runtime.execution.geth.EngineToken;
 import network.superblock.runtime.execution.geth.GethClient;
 import network.superblock.runtime.jsonrpc.CallGuard;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
+import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.wire.Topic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,13 +95,28 @@ class VerifyingClientTest {
           .returns(CheckedBy.EVIDENCE, Accepted::checkedBy);
       var health = RunningService.on(port(alone)).get(HEALTH).body();
       assertThat(health).contains("without a verifying client", "77777");
+
+      // Once the registry demands a client, blocks wait for one.
+      network.l1().own(RegistryContract.requireVerification(CHAIN, true));
+      network.l1().mine(2);
+      var registry = alone.getBean(RegistryReader.class);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> registry.finalized().mustBeVerified().contains(CHAIN));
+      var second = adopt(client);
+      sequencer.write(Topic.BLOCK, second);
+      var waiting = RunningService.on(port(alone));
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(() ->
+              assertThat(waiting.get("/actuator/prometheus").body())
+                  .containsPattern("superblock_verifying_client_silent.*77777.* 1.0"));
+      assertThat(waiting.get(HEALTH).body()).contains("the registry demands a verifying client");
       alone.close();
 
       // The client is new: the store gives it the blocks that it lacks.
       var verified = network.store("a", database, settings());
       client = client(verified);
-      var second = adopt(client);
-      sequencer.write(Topic.BLOCK, second);
       assertThat(verdicts.on(second))
           .asInstanceOf(type(Accepted.class))
           .returns(CheckedBy.VERIFYING_CLIENT, Accepted::checkedBy);

@@ -13,6 +13,7 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import org.web3j.abi.TypeReference;
+import org.web3j.abi.datatypes.Bool;
 import org.web3j.abi.datatypes.DynamicArray;
 
 /**
@@ -63,6 +64,13 @@ public final class RegistryContract {
 
   public static Bytes deactivate(ChainId chain) {
     return call("deactivate", uint256(chain));
+  }
+
+  /**
+   * Demands a verifying client for a rollup, which need not be registered yet, or lifts the demand.
+   */
+  public static Bytes requireVerification(ChainId chain, boolean required) {
+    return call("requireVerification", uint256(chain), new Bool(required));
   }
 
   public static Bytes addPublisherKey(PublisherKey key) {

@@ -19,6 +19,9 @@ public sealed interface RegistryLog {
 
   record RollupDeactivated(ChainId chain) implements RegistryLog {}
 
+  /** The owner demands a verifying client for a rollup, or lifts the demand. */
+  record VerificationRequired(ChainId chain, boolean required) implements RegistryLog {}
+
   record PublisherKeyAdded(PublisherKey key) implements RegistryLog {}
 
   record PublisherKeyRemoved(PublisherKey key) implements RegistryLog {}
@@ -33,6 +36,8 @@ public sealed interface RegistryLog {
         .<RegistryLog>map(Shapes::registered)
         .or(() -> Shapes.UPDATED.read(log).map(Shapes::updated))
         .or(() -> Shapes.DEACTIVATED.read(log).map(v -> new RollupDeactivated(v.chainId())))
+        .or(() ->
+            Shapes.VERIFICATION.read(log).map(v -> new VerificationRequired(v.chainId(), v.flag())))
         .or(() -> Shapes.KEY_ADDED.read(log).map(v -> new PublisherKeyAdded(PublisherKey.of(v))))
         .or(() ->
             Shapes.KEY_REMOVED.read(log).map(v -> new PublisherKeyRemoved(PublisherKey.of(v))));
@@ -56,6 +61,8 @@ public sealed interface RegistryLog {
     private static final EventShape UPDATED =
         new EventShape("RollupUpdated", 2, "uint256", "address", "address", "address", "string");
     private static final EventShape DEACTIVATED = new EventShape("RollupDeactivated", 1, "uint256");
+    private static final EventShape VERIFICATION =
+        new EventShape("VerificationRequired", 1, "uint256", "bool");
     private static final EventShape KEY_ADDED =
         new EventShape("PublisherKeyAdded", 2, "uint8", "address");
     private static final EventShape KEY_REMOVED =

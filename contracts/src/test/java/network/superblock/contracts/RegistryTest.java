@@ -84,6 +84,13 @@ class RegistryTest {
   }
 
   @Test
+  void demandsAVerifyingClientAndLiftsTheDemand() {
+    for (boolean required : List.of(true, false))
+      assertThat(RegistryLog.of(send(RegistryContract.requireVerification(A, required)).getFirst()))
+          .contains(new RegistryLog.VerificationRequired(A, required));
+  }
+
+  @Test
   void keepsADeactivatedRollupsEntry() {
     send(RegistryContract.register(rollup(A)));
 
@@ -185,6 +192,7 @@ class RegistryTest {
             RegistryContract.register(rollup(B)),
             RegistryContract.update(rollup(A)),
             RegistryContract.deactivate(A),
+            RegistryContract.requireVerification(A, false),
             RegistryContract.addPublisherKey(key),
             RegistryContract.removePublisherKey(key))) {
       assertThat(l1.refusal(stranger, registry, input).text())

@@ -1,6 +1,5 @@
 package network.superblock.blockstore.execution;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.TreeMap;
@@ -38,15 +37,9 @@ class ExecutionConfiguration {
         .verifyingClients()
         .forEach((id, properties) -> {
           var chain = new ChainId(id);
-          var client = new VerifyingClient(chain, engines.of(chain, properties), archive);
-          Gauge.builder(
-                  "superblock.verifying.client.silent", client, ExecutionConfiguration::silent)
-              .description("1 while the client gives no verdict, so that no block is accepted")
-              .tag("chain", chain.toString())
-              .register(meters);
-          clients.put(chain, client);
+          clients.put(chain, new VerifyingClient(chain, engines.of(chain, properties), archive));
         });
-    return new ConfiguredClients(clients, registry);
+    return new ConfiguredClients(clients, registry, meters);
   }
 
   @Bean
@@ -66,9 +59,5 @@ class ExecutionConfiguration {
   /** Opens an execution client by its Engine API. */
   interface EngineClients {
     ExecutionClient of(ChainId chain, VerifyingClientProperties properties);
-  }
-
-  private static double silent(VerifyingClient client) {
-    return client.trouble().isPresent() ? 1 : 0;
   }
 }

@@ -15,6 +15,7 @@ import network.superblock.contracts.RegistryLog.PublisherKeyRemoved;
 import network.superblock.contracts.RegistryLog.RollupDeactivated;
 import network.superblock.contracts.RegistryLog.RollupRegistered;
 import network.superblock.contracts.RegistryLog.RollupUpdated;
+import network.superblock.contracts.RegistryLog.VerificationRequired;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Slot;
@@ -25,19 +26,26 @@ import network.superblock.protocol.message.L1BlockRef;
  *
  * @param rollups every rollup ever registered, the inactive ones too
  * @param publisherKeys who may sign for each of the publisher's services
+ * @param mustBeVerified the rollups whose blocks a verifying client must execute
  */
 public record RegistryView(
     L1BlockRef at,
     SortedMap<ChainId, RegisteredRollup> rollups,
-    SortedMap<PublisherRole, SortedSet<Address>> publisherKeys) {
+    SortedMap<PublisherRole, SortedSet<Address>> publisherKeys,
+    SortedSet<ChainId> mustBeVerified) {
 
   public RegistryView {
     rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
     publisherKeys = Collections.unmodifiableSortedMap(new TreeMap<>(publisherKeys));
+    mustBeVerified = Collections.unmodifiableSortedSet(new TreeSet<>(mustBeVerified));
   }
 
   static RegistryView empty(L1BlockRef at) {
-    return new RegistryView(at, Collections.emptySortedMap(), Collections.emptySortedMap());
+    return new RegistryView(
+        at,
+        Collections.emptySortedMap(),
+        Collections.emptySortedMap(),
+        Collections.emptySortedSet());
   }
 
   /** The rollups that take part in {@code slot}. */
@@ -57,7 +65,7 @@ public record RegistryView(
   }
 
   RegistryView at(L1BlockRef block) {
-    return new RegistryView(block, rollups, publisherKeys);
+    return new RegistryView(block, rollups, publisherKeys, mustBeVerified);
   }
 
   /** The registry after an event of {@code block}. */
@@ -66,6 +74,12 @@ public record RegistryView(
       case RollupRegistered(var rollup) -> with(rollup, block);
       case RollupUpdated update -> with(updated(update), block);
       case RollupDeactivated(var chain) -> with(deactivated(known(chain)), block);
+      case VerificationRequired(var chain, var required) -> {
+        var chains = new TreeSet<>(mustBeVerified);
+        if (required) chains.add(chain);
+        else chains.remove(chain);
+        yield new RegistryView(block, rollups, publisherKeys, chains);
+      }
       case PublisherKeyAdded(var key) -> {
         var keys = new TreeSet<>(keysOf(key.role()));
         keys.add(key.key());
@@ -86,13 +100,13 @@ public record RegistryView(
   private RegistryView with(RegisteredRollup rollup, L1BlockRef block) {
     var changed = new TreeMap<>(rollups);
     changed.put(rollup.chain(), rollup);
-    return new RegistryView(block, changed, publisherKeys);
+    return new RegistryView(block, changed, publisherKeys, mustBeVerified);
   }
 
   private RegistryView with(PublisherRole role, SortedSet<Address> keys, L1BlockRef block) {
     var changed = new TreeMap<>(publisherKeys);
     changed.put(role, Collections.unmodifiableSortedSet(keys));
-    return new RegistryView(block, rollups, changed);
+    return new RegistryView(block, rollups, changed, mustBeVerified);
   }
 
   private RegisteredRollup updated(RollupUpdated update) {
