@@ -21,7 +21,7 @@ x-depends: &depends
 
 # What every service of the network must agree on.
 x-network: &network
-  JAVA_TOOL_OPTIONS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx192m -XX:+ExitOnOutOfMemoryError
+  JAVA_TOOL_OPTIONS: -XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx192m -XX:+ExitOnOutOfMemoryError
   SPRING_KAFKA_BOOTSTRAPSERVERS: kafka:9092
   SPRING_KAFKA_PROPERTIES_SECURITY_PROTOCOL: SASL_PLAINTEXT
   SPRING_KAFKA_PROPERTIES_SASL_MECHANISM: SCRAM-SHA-512
@@ -298,7 +298,7 @@ services:
     image: superblock/console
     build: { context: ., args: { SERVICE: console, PORT: "8094" } }
     environment:
-      JAVA_TOOL_OPTIONS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx96m -XX:+ExitOnOutOfMemoryError
+      JAVA_TOOL_OPTIONS: -XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx96m -XX:+ExitOnOutOfMemoryError
       CONSOLE_NETWORK: compose
       CONSOLE_SLOTSERVICE: http://127.0.0.1:8081
       CONSOLE_XTQUEUESERVICE: http://127.0.0.1:8082

@@ -240,8 +240,8 @@ console:
   affinity: {}
   podAnnotations: {}
 
-# For the JVM of every service.
-jvmOptions: -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError
+# For the JVM of every service. In a small pod it would choose the serial collector, whose pauses delay blocks.
+jvmOptions: -XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError
 
 serviceAccount:
   annotations: {}

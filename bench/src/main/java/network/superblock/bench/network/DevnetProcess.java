@@ -31,7 +31,7 @@ public final class DevnetProcess implements AutoCloseable {
   // The same as in the superblock script.
   private static final List<String> FLAGS =
       List.of(
-          "-XX:+UseSerialGC",
+          "-XX:+UseG1GC",
           "-XX:TieredStopAtLevel=1",
           "-Xms128m",
           "-Xmx640m",

@@ -29,12 +29,11 @@ import network.superblock.protocol.ChainId;
 /**
  * Two rollups on geth, each with a geth that checks its blocks, and blocks of one second: how soon
  * xTs are decided and in blocks, and how late blocks are under load and without the publisher.
+ *
+ * <p>The devnet runs without the optimizing compiler, as it always does. On two cores that compiler
+ * takes half a core for many minutes, and a run would measure its work.
  */
 public final class RollupsBenchmark implements Benchmark {
-
-  /** A devnet's JVM is made to start soon, not to work fast. */
-  private static final List<String> LIKE_IN_PRODUCTION =
-      List.of("-XX:TieredStopAtLevel=4", "-Xmx1500m");
 
   private static final int XTS = 60;
   private static final int FAR_XTS = 20;
@@ -80,7 +79,7 @@ public final class RollupsBenchmark implements Benchmark {
   }
 
   private static List<String> onGeth(String... more) {
-    var options = new ArrayList<>(LIKE_IN_PRODUCTION);
+    var options = new ArrayList<String>();
     options.add("-D" + DevnetHost.CLIENT + "=GETH");
     options.addAll(List.of(more));
     return options;

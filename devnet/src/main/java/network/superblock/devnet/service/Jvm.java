@@ -12,10 +12,13 @@ import network.superblock.embedded.Patience;
 /** The JVM that services' processes run on: the one that runs this. */
 final class Jvm {
 
-  /** Quick to start, and small. */
+  /**
+   * These flags make it start quickly. The serial collector would stop it long enough to delay a
+   * block.
+   */
   static final List<String> FLAGS =
       List.of(
-          "-XX:+UseSerialGC",
+          "-XX:+UseG1GC",
           "-XX:TieredStopAtLevel=1",
           "-Xmx192m",
           "-XX:+ExitOnOutOfMemoryError",
