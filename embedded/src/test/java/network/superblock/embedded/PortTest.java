@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import network.superblock.embedded.junit.ForkedJvm;
 import org.junit.jupiter.api.Test;
 
 class PortTest {

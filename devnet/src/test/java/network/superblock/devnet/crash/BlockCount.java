@@ -1,24 +1,33 @@
 package network.superblock.devnet.crash;
 
-import java.math.BigInteger;
 import java.net.URI;
-import network.superblock.devnet.rest.RestClient;
+import java.util.regex.Pattern;
+import network.superblock.embedded.junit.RunningService;
 
-/** How many blocks a rollup has made since this was made. */
-record BlockCount(URI sequencer, BigInteger before) {
+/**
+ * Counts the blocks that a rollup's execution client has adopted, by its sequencer's metrics.
+ *
+ * @param late the blocks that were adopted more than 250 ms after they were due
+ */
+record BlockCount(URI sequencer, long all, long late) {
 
   static BlockCount of(URI sequencer) {
-    return new BlockCount(sequencer, height(sequencer));
+    var metrics = new RunningService(sequencer).get("/actuator/prometheus").body();
+    var all = bucket(metrics, "+Inf");
+    return new BlockCount(sequencer, all, all - bucket(metrics, "0.25"));
   }
 
-  long since() {
-    return height(sequencer).subtract(before).longValueExact();
+  /** Counts the blocks that came after this count. */
+  BlockCount since() {
+    var now = of(sequencer);
+    return new BlockCount(sequencer, now.all - all, now.late - late);
   }
 
-  private static BigInteger height(URI sequencer) {
-    try (var rest = new RestClient(sequencer)) {
-      var head = rest.get("/api/v1/sequencer").required().at("/head/number");
-      return BigInteger.valueOf(head.asLong());
-    }
+  private static long bucket(String metrics, String seconds) {
+    var line =
+        "superblock_sequencer_block_delay_seconds_bucket.*le=\"%s\".* (\\d+)"
+            .formatted(Pattern.quote(seconds));
+    return Long.parseLong(
+        Pattern.compile(line).matcher(metrics).results().findFirst().orElseThrow().group(1));
   }
 }

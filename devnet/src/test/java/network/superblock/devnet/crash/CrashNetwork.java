@@ -10,15 +10,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.DevnetOptions.Listening;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
@@ -26,6 +29,7 @@ import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Patience;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ethereum.Geth;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
@@ -34,7 +38,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A network of two rollups whose services are processes, with two replicas of the publisher and
- * slots of six seconds. Tests break it; each leaves it whole.
+ * slots of six seconds. The rollups run on geth if it is installed. Tests break it; each leaves it
+ * whole.
  */
 final class CrashNetwork implements AutoCloseable {
 
@@ -64,6 +69,7 @@ final class CrashNetwork implements AutoCloseable {
           DevnetOptions.keptIn(data)
               .slot(SLOT)
               .chains(2)
+              .client(Geth.isInstalled() ? RollupClient.GETH : RollupClient.ANVIL)
               .l1Interval(Duration.ofSeconds(1))
               .on(Listening.FREE)
               .in(Hosting.PROCESSES_WITH_FAILPOINTS);
@@ -220,9 +226,14 @@ final class CrashNetwork implements AutoCloseable {
 
   /** Sends a signal such as {@code STOP} to a service's process. */
   void signal(String name, String label) {
+    signal(name, List.of(process(label)));
+  }
+
+  void signal(String name, List<ProcessHandle> processes) {
+    var command = new ArrayList<>(List.of("kill", "-" + name));
+    for (var process : processes) command.add(Long.toString(process.pid()));
     try {
-      var pid = Long.toString(process(label).pid());
-      assertThat(new ProcessBuilder("kill", "-" + name, pid).start().waitFor()).isZero();
+      assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -233,9 +244,26 @@ final class CrashNetwork implements AutoCloseable {
 
   /** The process that runs a service now. */
   ProcessHandle process(String label) {
+    return processIn(data.resolve("processes").resolve(label + ".pid"));
+  }
+
+  /** The Postgres server. Each connection has a child process. */
+  ProcessHandle postgres() {
+    return processIn(data.resolve("postgres/data/postmaster.pid"));
+  }
+
+  /** Moves Kafka out of this JVM while {@code test} runs, and kills it there afterwards. */
+  void withKafkaProcess(Consumer<ProcessHandle> test) {
+    devnet.withoutKafka(() -> {
+      try (var kafka = KafkaProcess.start(data.resolve("kafka"), devnet.endpoints().kafka())) {
+        test.accept(kafka.handle());
+      }
+    });
+  }
+
+  private static ProcessHandle processIn(Path pidFile) {
     try {
-      var file = data.resolve("processes").resolve(label + ".pid");
-      return ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
+      return ProcessHandle.of(Long.parseLong(Files.readAllLines(pidFile).getFirst())).orElseThrow();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

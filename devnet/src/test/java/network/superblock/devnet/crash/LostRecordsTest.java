@@ -76,7 +76,7 @@ class LostRecordsTest {
     network.devnet().endpoints().sequencers().values().forEach(s -> made.add(BlockCount.of(s)));
     var xt = network.submit(network.signPingPong());
     for (var rollup : made)
-      assertThat(Patience.until(CrashNetwork.LIMIT, () -> rollup.since() > 5))
+      assertThat(Patience.until(CrashNetwork.LIMIT, () -> rollup.since().all() > 5))
           .as("blocks go on")
           .isTrue();
     assertThat(network.isCommitted(xt)).as("an xT commits on a log that lacks records").isFalse();

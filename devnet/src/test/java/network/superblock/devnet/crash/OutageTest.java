@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import network.superblock.embedded.Patience;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,114 +34,155 @@ class OutageTest {
   private static final Duration TO_GO_ON = Duration.ofSeconds(10);
 
   private final CrashNetwork network;
+  private final List<Payer> payers = new ArrayList<>();
+  private List<BlockCount> duringOutage = List.of();
 
   OutageTest(CrashNetwork network) {
     this.network = network;
   }
 
+  @BeforeEach
+  void startPaying() {
+    for (var chain : List.of(CrashNetwork.A, CrashNetwork.B))
+      payers.add(Payer.start(network.demos().rollup(chain)));
+    network.commitAnXt();
+  }
+
+  @AfterEach
+  void stopPaying() {
+    payers.forEach(Payer::close);
+  }
+
   @Test
   void thePublisherStandsStillForAMoment() {
-    survives(() -> pause(List.of(LEADER, REPLICA), MOMENT));
+    pause(processes(LEADER, REPLICA), MOMENT);
+    assertSurvived(CrashNetwork.LIMIT);
   }
 
   @Test
   void kafkaIsAwayForAMoment() {
-    survives(() -> network.devnet().withoutKafka(() -> passes(MOMENT)));
+    network.devnet().withoutKafka(() -> countBlocksFor(MOMENT));
+    assertSurvived(CrashNetwork.LIMIT);
   }
 
   @Test
   @EachRow
   void thePublisherStandsStill() {
-    survivesOnTime(() -> pause(List.of(LEADER, REPLICA), LONG));
+    pause(processes(LEADER, REPLICA), LONG);
+    assertSurvivedOnTime();
   }
 
   @Test
   @EachRow
   void thePublisherIsKilled() {
-    survivesOnTime(() -> {
-      network.signal("STOP", REPLICA);
-      kill(LEADER, LONG);
-      network.signal("CONT", REPLICA);
-    });
+    network.signal("STOP", REPLICA);
+    kill(LEADER);
+    network.signal("CONT", REPLICA);
+    assertSurvivedOnTime();
   }
 
   @Test
   @EachRow
   void theBlockStoreStandsStill() {
-    survivesOnTime(() -> pause(List.of(BLOCK_STORE), LONG));
+    pause(processes(BLOCK_STORE), LONG);
+    assertSurvivedOnTime();
   }
 
   @Test
   @EachRow
   void theBlockStoreIsKilled() {
-    survivesOnTime(() -> kill(BLOCK_STORE, LONG));
+    kill(BLOCK_STORE);
+    assertSurvivedOnTime();
   }
 
   @Test
   @EachRow
-  void kafkaIsAway() {
-    survivesOnTime(() -> network.devnet().withoutKafka(() -> passes(LONG)));
+  void kafkaStandsStill() {
+    network.withKafkaProcess(kafka -> {
+      network.commitAnXt();
+      pause(List.of(kafka), LONG);
+      assertSurvivedOnTime();
+    });
   }
 
   @Test
   @EachRow
-  void postgresIsAway() {
-    survivesOnTime(() -> network.devnet().withoutPostgres(() -> passes(LONG)));
+  void kafkaIsKilled() {
+    network.withKafkaProcess(kafka -> {
+      network.commitAnXt();
+      kafka.destroyForcibly();
+      countBlocksFor(LONG);
+    });
+    assertSurvivedOnTime();
   }
 
-  private void pause(List<String> services, Duration duration) {
-    services.forEach(service -> network.signal("STOP", service));
-    passes(duration);
-    services.forEach(service -> network.signal("CONT", service));
+  @Test
+  @EachRow
+  void postgresStandsStill() {
+    pause(stopPostgres(), LONG);
+    assertSurvivedOnTime();
   }
 
-  private void kill(String service, Duration duration) {
-    network.process(service).destroyForcibly();
-    network.devnet().stop(service);
-    passes(duration);
-    network.devnet().restart(service);
-  }
-
-  private static void passes(Duration duration) {
-    await().pollDelay(duration).atMost(duration.multipliedBy(2)).until(() -> true);
-  }
-
-  private void survives(Runnable outage) {
-    survives(outage, 2, CrashNetwork.LIMIT);
-  }
-
-  private void survivesOnTime(Runnable outage) {
-    survives(outage, LONG.toSeconds() - 1, TO_GO_ON);
+  @Test
+  @EachRow
+  void postgresIsKilled() {
+    stopPostgres().forEach(ProcessHandle::destroyForcibly);
+    network.devnet().withoutPostgres(() -> countBlocksFor(LONG));
+    assertSurvivedOnTime();
   }
 
   /**
-   * Plays an outage.
-   *
-   * @param blocks so many each rollup makes at least while it lasts
-   * @param toGoOn how soon after it an xT must be decided 1
+   * Stops the server first, so that it starts no child behind our back, and lists all its
+   * processes.
    */
-  private void survives(Runnable outage, long blocks, Duration toGoOn) {
-    network.commitAnXt();
-    var payers = new ArrayList<Payer>();
+  private List<ProcessHandle> stopPostgres() {
+    var server = network.postgres();
+    network.signal("STOP", List.of(server));
+    return Stream.concat(server.children(), Stream.of(server)).toList();
+  }
+
+  private List<ProcessHandle> processes(String... services) {
+    return Stream.of(services).map(network::process).toList();
+  }
+
+  private void pause(List<ProcessHandle> processes, Duration duration) {
+    network.signal("STOP", processes);
     try {
-      var made = new ArrayList<BlockCount>();
-      network
-          .devnet()
-          .endpoints()
-          .sequencers()
-          .forEach((chain, sequencer) -> {
-            payers.add(Payer.start(network.demos().rollup(chain)));
-            made.add(BlockCount.of(sequencer));
-          });
-      outage.run();
-      for (var rollup : made)
-        assertThat(rollup.since()).as("blocks while it was away").isGreaterThanOrEqualTo(blocks);
-      var xt = network.submit(network.signPingPong());
-      assertThat(Patience.until(toGoOn, () -> network.isCommitted(xt))).as("xTs go on").isTrue();
-      payers.forEach(Payer::requireAllInBlocks);
+      countBlocksFor(duration);
     } finally {
-      payers.forEach(Payer::close);
+      network.signal("CONT", processes);
     }
+  }
+
+  private void kill(String service) {
+    network.process(service).destroyForcibly();
+    network.devnet().stop(service);
+    countBlocksFor(LONG);
+    network.devnet().restart(service);
+  }
+
+  private void countBlocksFor(Duration duration) {
+    var before =
+        network.devnet().endpoints().sequencers().values().stream().map(BlockCount::of).toList();
+    await().pollDelay(duration).atMost(duration.multipliedBy(2)).until(() -> true);
+    duringOutage = before.stream().map(BlockCount::since).toList();
+  }
+
+  private void assertSurvivedOnTime() {
+    assertSurvived(TO_GO_ON);
+    assertThat(duringOutage)
+        .allMatch(blocks -> blocks.all() >= LONG.toSeconds() - 1 && blocks.late() == 0, "on time");
+  }
+
+  private void assertSurvived(Duration toGoOn) {
+    assertThat(duringOutage).isNotEmpty().allMatch(blocks -> blocks.all() >= 2, "blocks go on");
+    await("xTs go on")
+        .atMost(toGoOn)
+        .until(() -> {
+          var xt = network.submit(network.signPingPong());
+          return Patience.until(toGoOn, () -> network.isCommitted(xt));
+        });
+    payers.forEach(Payer::requireAllInBlocks);
     var _ = Audit.of(network);
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import network.superblock.contracts.BridgeContract;
@@ -25,18 +26,18 @@ final class Payer implements AutoCloseable {
   private final ChainClient sequencer;
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private final List<Hash32> sent = new ArrayList<>();
+  private final Future<?> paying;
   private BigInteger nonce;
 
   private Payer(ChainClient sequencer) {
     this.sequencer = sequencer;
     this.nonce = sequencer.nonceOf(PAYER.address());
+    this.paying = thread.scheduleAtFixedRate(this::pay, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Pays until {@link #requireAllInBlocks} is called. */
   static Payer start(ChainClient sequencer) {
-    var payer = new Payer(sequencer);
-    var _ = payer.thread.scheduleAtFixedRate(payer::pay, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-    return payer;
+    return new Payer(sequencer);
   }
 
   private void pay() {
@@ -48,6 +49,7 @@ final class Payer implements AutoCloseable {
 
   /** Stops; every payment that the sequencer has taken is in a block, or gets there. */
   void requireAllInBlocks() {
+    if (paying.isDone()) throw new AssertionError("a payment was refused", paying.exceptionNow());
     close();
     assertThat(sent).hasSizeGreaterThan(20);
     sent.forEach(sequencer::receipt);

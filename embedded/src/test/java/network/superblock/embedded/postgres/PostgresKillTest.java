@@ -10,9 +10,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import network.superblock.embedded.ForkedJvm;
 import network.superblock.embedded.Patience;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.junit.ForkedJvm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

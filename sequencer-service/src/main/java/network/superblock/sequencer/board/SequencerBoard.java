@@ -57,6 +57,7 @@ public final class SequencerBoard {
         Timer.builder("superblock.sequencer.block.delay")
             .description("How long after it was due the execution client adopted a block")
             .publishPercentileHistogram()
+            .serviceLevelObjectives(Duration.ofMillis(250))
             .register(meters);
     gauge("superblock.sequencer.outstanding", s -> s.outstanding().size());
     gauge("superblock.sequencer.kept.back", SequencerStatus::keptBack);

@@ -1,4 +1,4 @@
-package network.superblock.embedded;
+package network.superblock.embedded.junit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import network.superblock.embedded.Leash;
 
 /** Another JVM with this one's class path, to be killed. */
 public final class ForkedJvm implements AutoCloseable {
@@ -22,6 +23,7 @@ public final class ForkedJvm implements AutoCloseable {
 
   private ForkedJvm(Process process) {
     this.process = process;
+    var _ = process.onExit().thenRun(Leash.on(process.toHandle(), "KILL")::close);
   }
 
   public static ForkedJvm start(Class<?> main, String... arguments) throws IOException {
@@ -58,6 +60,10 @@ public final class ForkedJvm implements AutoCloseable {
       if (line.startsWith(READY)) return line.substring(READY.length());
     }
     throw new AssertionError("the other JVM ended before it was ready");
+  }
+
+  public ProcessHandle handle() {
+    return process.toHandle();
   }
 
   /** Ends it as SIGKILL does: no shutdown hook runs. */
