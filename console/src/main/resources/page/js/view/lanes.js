@@ -46,6 +46,8 @@ function standingOf({ chain, report }, slot) {
   if (!report) return 'not heard yet';
   const words = [sequencerState(report.state)];
   if (report.head) words.push(`block #${count(report.head.number)}`);
+  words.push(`every ${report.blockTime} s`);
+  if (report.outstandingXts.length > 0) words.push(`${plural(report.outstandingXts.length, 'xT')} outstanding`);
   if (report.blocksKeptBack > 0) words.push(`${plural(report.blocksKeptBack, 'block')} kept back`);
   if (slot && slot.rollups.length > 0 && !slot.rollups.includes(chain)) words.push('not in this slot');
   else if (report.outOfStep) words.push(report.outOfStep);

@@ -69,6 +69,7 @@ class ConsoleTest {
     var superblock = xt.get("superblock").asString();
     await().atMost(SOON).until(() -> page.evaluate(finalCard(superblock)).asBoolean());
     assertThat(page.count(".lane")).isEqualTo(2);
+    assertThat(page.text(".lane")).contains("every 1 s");
     await().atMost(SOON).until(() -> page.count(".peers tbody tr") == 2);
     pictures(page);
     assertThat(page.complaints()).isEmpty();
