@@ -16,7 +16,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Superblock</name>
-  <description>Cross-chain transactions, all or none, one superblock a slot.</description>
+  <description>Cross-chain transactions, all or none, settled on L1 in superblocks.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -187,7 +187,7 @@ final class BlockDriver {
       chains.put(each.before().chain(), each.step().state());
       for (var effect : each.step().effects())
         if (effect instanceof Tell(var block, var verdict)) {
-          var earlier = acceptedBefore(verdict);
+          var earlier = acceptedBefore(verdict, judgements);
           if (earlier.isPresent()) repeated.add(earlier.get());
           else judgements.add(new Judgement(block, verdict));
         }
@@ -230,11 +230,15 @@ final class BlockDriver {
   }
 
   /** A block that comes again after it was accepted is no second one at its height. */
-  private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) throws InterruptedException {
-    return verdict instanceof Rejected rejected
-            && rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())
-        ? patiently(() -> archive.acceptanceOf(rejected.chain(), rejected.hash()))
-        : Optional.empty();
+  private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict, List<Judgement> unstored)
+      throws InterruptedException {
+    if (!(verdict instanceof Rejected rejected)
+        || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) return Optional.empty();
+    for (var earlier : unstored)
+      if (earlier.verdict() instanceof Accepted accepted
+          && accepted.chain().equals(rejected.chain())
+          && accepted.hash().equals(rejected.hash())) return Optional.of(accepted);
+    return patiently(() -> archive.acceptanceOf(rejected.chain(), rejected.hash()));
   }
 
   private List<L2Block> found(List<BlockRequest> requests) throws InterruptedException {

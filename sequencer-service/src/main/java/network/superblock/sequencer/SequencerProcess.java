@@ -26,11 +26,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
 
 /**
  * The sequencer at work. It begins as soon as the execution client answers, and makes blocks
  * whether Kafka is there or not.
  */
+@Component
 final class SequencerProcess implements SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(SequencerProcess.class);

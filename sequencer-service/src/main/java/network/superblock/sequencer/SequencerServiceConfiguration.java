@@ -17,12 +17,9 @@ import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.DependencyWatch;
-import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.sequencer.board.SequencerBoard;
-import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientDependency;
 import network.superblock.sequencer.building.Coordinator;
-import network.superblock.sequencer.building.LegTrials;
 import network.superblock.wire.Sender;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -89,19 +86,8 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  BlockBuilder blockBuilder(ExecutionClient client, Coordinator coordinator) {
-    return new BlockBuilder(client, coordinator);
-  }
-
-  @Bean
   BlockClock blockClock(SequencerProperties sequencer, Coordinator coordinator) {
     return sequencer.blockClock(coordinator.address());
-  }
-
-  @Bean
-  LegTrials legTrials(
-      BlockBuilder builder, BlockClock blockClock, ChainId chain, InstantSource clock) {
-    return new LegTrials(builder, blockClock, chain, clock);
   }
 
   @Bean
@@ -111,24 +97,7 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  SequencerProcess sequencerProcess(
-      ChainId chain,
-      SlotSchedule schedule,
-      BlockClock blockClock,
-      BlockBuilder builder,
-      TopicClients topics,
-      BlockPromises promises,
-      InstantSource clock,
-      ServiceStop serviceStop,
-      SequencerBoard board) {
-    return new SequencerProcess(
-        new SequencerRules(chain, UUID.randomUUID().toString(), schedule),
-        blockClock,
-        builder,
-        topics,
-        promises,
-        clock,
-        serviceStop,
-        board);
+  SequencerRules sequencerRules(ChainId chain, SlotSchedule schedule) {
+    return new SequencerRules(chain, UUID.randomUUID().toString(), schedule);
   }
 }

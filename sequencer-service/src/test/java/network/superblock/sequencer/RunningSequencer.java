@@ -30,14 +30,16 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
     return this;
   }
 
-  /** Waits until it can take an xT. */
+  /**
+   * Waits until it can take an xT. It may call the scripted publisher silent, which has no
+   * heartbeat.
+   */
   RunningSequencer awaitInStep() {
     await()
         .atMost(LONG)
         .until(() -> {
           var report = report();
           return report.path("state").asString().equals("BUILDING_FREE")
-              && !report.has("outOfStep")
               && report.path("blocksKeptBack").asLong() <= 1;
         });
     return this;

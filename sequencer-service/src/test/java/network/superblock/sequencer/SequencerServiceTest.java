@@ -8,8 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.superblock.embedded.Port;
 import network.superblock.protocol.BlockNumber;
+import network.superblock.protocol.VoteNumber;
 import network.superblock.wire.transaction.SignedTransaction;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -55,6 +58,50 @@ class SequencerServiceTest {
               assertThat(timestampOf(rollup, each.head().number().value()))
                   .isEqualTo(timestampOf(rollup, each.head().number().value() - 1).plusSeconds(1)));
     }
+  }
+
+  @Test
+  void keepsALegOutOfItsBlocksWhileTheXtRuns() {
+    try (var rollup = TestRollup.onGeth(71_003);
+        var sequencer = network.sequencer(rollup)) {
+      publisher.open(rollup);
+      sequencer.awaitInStep();
+      var xt = PingPongXts.next(rollup);
+      var instance = publisher.start(xt);
+      sequencer.awaitState("BUILDING_LOCKED");
+      awaitBlocks(rollup, 1);
+
+      var leg = xt.transactionsOn(rollup.chain()).getFirst().toString();
+      var hash = sequencer.call("eth_sendRawTransaction", leg).required("result").asString();
+      awaitBlocks(rollup, 3);
+      assertThat(sequencer.call("eth_getTransactionReceipt", hash).hasNonNull("result")).isFalse();
+
+      publisher.deliver(instance, xt, PingPongXts.pongTo(xt, rollup));
+      publisher.commit(xt, publisher.vote(instance, VoteNumber.NONE));
+      publisher.blockWith(rollup, instance);
+      assertThat(sequencer.call("eth_getTransactionReceipt", hash).at("/result/status").asString())
+          .isEqualTo("0x1");
+    }
+  }
+
+  @Test
+  void endsWhenASecondProcessClaimsTheRollup() {
+    try (var rollup = TestRollup.onGeth(71_004);
+        var first = network.sequencer(rollup)) {
+      publisher.open(rollup);
+      first.awaitInStep();
+      try (var second = network.sequencerToKill(rollup)) {
+        await().atMost(LONG).until(Port.fixed(first.base().getPort())::isFree);
+        second.awaitInStep();
+        awaitBlocks(rollup, 2);
+        publisher.assertLogAndChainAgree(rollup);
+      }
+    }
+  }
+
+  private static void awaitBlocks(TestRollup rollup, int count) {
+    var height = rollup.height();
+    await().atMost(LONG).until(() -> rollup.height() >= height + count);
   }
 
   private static Instant timestampOf(TestRollup rollup, long number) {

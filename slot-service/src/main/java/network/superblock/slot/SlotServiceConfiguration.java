@@ -3,7 +3,6 @@ package network.superblock.slot;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
-import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.slot.Publisher;
 import network.superblock.protocol.slot.Rollups;
 import network.superblock.runtime.kafka.TopicClients;
@@ -21,16 +20,6 @@ import org.springframework.context.annotation.Configuration;
 /** Puts the replica together. */
 @Configuration(proxyBeanMethods = false)
 class SlotServiceConfiguration {
-
-  @Bean
-  SlotBoard slotBoard(SlotSchedule schedule) {
-    return new SlotBoard(schedule);
-  }
-
-  @Bean
-  SlotHealth slotHealth(SlotSchedule schedule, InstantSource clock) {
-    return new SlotHealth(schedule, clock);
-  }
 
   @Bean
   HealthIndicator slotsHealthIndicator(SlotHealth health) {

@@ -5,12 +5,14 @@ import static network.superblock.devnet.acceptance.TestNetwork.B;
 import static network.superblock.devnet.acceptance.TestNetwork.LIMIT;
 import static network.superblock.devnet.acceptance.TestNetwork.ON_L1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
@@ -21,10 +23,12 @@ import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.ground.Chains.RollupNode;
 import network.superblock.devnet.network.Ports.RollupPorts;
+import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.Patience;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.junit.RunningService;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Slot;
@@ -55,11 +59,22 @@ class RegistryChangeTest {
   }
 
   @Test
-  void aThirdJoinsChangesItsKeyAndLeavesWhileTheOthersGoOn() {
+  void aThirdJoinsChangesItsKeyLeavesAndReturnsWhileTheOthersGoOn() {
     assertThat(find(C)).isEmpty();
+    // As in the handbook, the sequencer starts first. Readers refuse its first claim.
+    var starting =
+        CompletableFuture.supplyAsync(() -> network.devnet().join(joining, gatewayPort, port));
+    await()
+        .atMost(LIMIT)
+        .ignoreExceptions()
+        .until(() ->
+            new RunningService(port.http())
+                .get("/actuator/prometheus")
+                .body()
+                .contains("superblock_dead_letters_total{"));
     var registered = send(RegistryContract.register(entry(ROLLUP, "http://first.invalid")));
     awaitRegistry(rollup -> rollup.get("active").asBoolean());
-    commitsAnXtWith(network.devnet().join(joining, gatewayPort, port), Accounts.user(10));
+    commitsAnXtWith(starting.join(), Accounts.user(10));
 
     network.devnet().leave(joining, gatewayPort, port);
     var changed = new Rollup(C, DevKey.named("the rollup's other key"), ROLLUP.coordinator());
@@ -68,20 +83,43 @@ class RegistryChangeTest {
     awaitRegistry(rollup -> isAs(rollup, update));
     theOthersGoOn();
     var back = new RollupNode(changed, joining.node(), Optional.empty(), Optional.empty());
-    commitsAnXtWith(network.devnet().join(back, gatewayPort, port), Accounts.user(11));
+    var joined = network.devnet().join(back, gatewayPort, port);
+    commitsAnXtWith(joined, Accounts.user(11));
 
     var deactivated = send(RegistryContract.deactivate(C));
-    var seenIn = awaitRegistry(rollup -> !rollup.get("active").asBoolean());
-    awaitSlot(seenIn + 2);
-    assertThat(find(C).orElseThrow().get("inCurrentSlot").asBoolean()).isFalse();
-    assertThat(chainsOf(network.currentSlot().get("slot"))).containsExactly(A, B);
-    network.devnet().leave(back, gatewayPort, port);
+    var seenIn = awaitLeaving();
+
     theOthersGoOn();
     var relay = SlotTopicRelay.read(network.devnet().endpoints().kafka());
     assertTookPartBetween(registered, deactivated, relay.openings());
     assertThat(relay.openings().stream().filter(opening -> opening.slot().value() == seenIn + 1))
         .as("the first slot after finality")
         .allSatisfy(opening -> assertThat(opening.heads()).doesNotContainKey(C));
+
+    returnsWithAllItsBlocks(update, joined);
+    send(RegistryContract.deactivate(C));
+    awaitLeaving();
+    network.devnet().leave(back, gatewayPort, port);
+  }
+
+  /** Its sequencer has made blocks all the time, while readers refused its key. */
+  private void returnsWithAllItsBlocks(RegisteredRollup entry, Devnet.Joined joined) {
+    send(RegistryContract.register(entry));
+    awaitRegistry(rollup -> rollup.get("inCurrentSlot").asBoolean());
+    commitsAnXtWith(joined, Accounts.user(10));
+    try (var sequencer = new RestClient(joined.sequencer())) {
+      assertThat(sequencer.get("/api/v1/sequencer").required().get("alarms").toString())
+          .doesNotContain("BlockRejected");
+    }
+  }
+
+  /** Returns the slot in which the registry first showed the rollup as inactive. */
+  private long awaitLeaving() {
+    var seenIn = awaitRegistry(rollup -> !rollup.get("active").asBoolean());
+    awaitSlot(seenIn + 2);
+    assertThat(find(C).orElseThrow().get("inCurrentSlot").asBoolean()).isFalse();
+    assertThat(chainsOf(network.currentSlot().get("slot"))).containsExactly(A, B);
+    return seenIn;
   }
 
   private void commitsAnXtWith(Devnet.Joined joined, DevKey user) {

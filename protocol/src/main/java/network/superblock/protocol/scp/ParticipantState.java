@@ -19,10 +19,6 @@ public sealed interface ParticipantState {
     Exchange exchange();
 
     Running with(Exchange next);
-
-    default boolean hasReceived(MailboxHeader header) {
-      return exchange().arrived().find(header).isPresent();
-    }
   }
 
   /** The leg is to be executed on the head, behind the messages that the exchange delivers. */

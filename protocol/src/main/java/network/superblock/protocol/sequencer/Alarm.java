@@ -15,6 +15,6 @@ public sealed interface Alarm {
   /** The publisher speaks a newer protocol: this rollup makes blocks and takes no xT. */
   record Outdated(int publishersVersion) implements Alarm {}
 
-  /** The execution client did not do what it was told; it is told again. */
+  /** The execution client did not do what it was told. */
   record ClientFailed(String detail) implements Alarm {}
 }

@@ -14,7 +14,8 @@ public sealed interface ClientAnswer {
    * The block is built and executed. It begins with exactly the transactions of the top.
    *
    * @param results what each xT of the top came to, in the top's order. The first one that did not
-   *     succeed spoils those behind it and the block, which then needs no evidence
+   *     succeed spoils those behind it and the block, which then needs no evidence. A block with a
+   *     pool part may leave them out if all have succeeded
    */
   record Built(BuiltBlock block, List<SimulationResult> results) implements ClientAnswer {
     public Built {

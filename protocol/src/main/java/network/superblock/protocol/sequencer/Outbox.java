@@ -1,11 +1,11 @@
 package network.superblock.protocol.sequencer;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L2Block;
 
@@ -15,26 +15,26 @@ import network.superblock.protocol.message.L2Block;
  */
 final class Outbox {
 
-  /** So many blocks are sent before the first of them stands in the topic. */
+  /** At most this many sent blocks wait for a verdict: the block store holds them in memory. */
   private static final int WINDOW = 64;
 
   private BlockRef accepted;
   private BlockRef sent;
-  private BlockNumber written;
-
-  /** A block that was sent. */
-  private record Sent(BlockRef block, Hash32 parentHash) {}
 
   /** Sent and without a verdict: what follows the accepted block, up to the last sent one. */
-  private final TreeMap<BlockNumber, Sent> unjudged = new TreeMap<>();
+  private final TreeMap<BlockNumber, L2Block> unjudged = new TreeMap<>();
 
   private final TreeMap<BlockNumber, L2Block> unsent = new TreeMap<>();
   private final Set<BlockRef> disowned = new HashSet<>();
 
+  /** The first block without a verdict when the current slot began. */
+  private Optional<L2Block> awaited = Optional.empty();
+
+  private boolean isProbing;
+
   Outbox(BlockRef head) {
     this.accepted = new BlockRef(new BlockNumber(0), head.hash());
     this.sent = head;
-    this.written = head.number();
   }
 
   /** The last block that was sent. */
@@ -49,7 +49,7 @@ final class Outbox {
 
   /** A process before this one has sent the block. */
   void inherit(L2Block block) {
-    unjudged.put(block.number(), new Sent(block.ref(), block.parentHash()));
+    unjudged.put(block.number(), block);
   }
 
   /** The block of a process before this one was rejected. */
@@ -67,11 +67,11 @@ final class Outbox {
     start(named);
     sent = accepted;
     for (var next : unjudged.tailMap(accepted.number(), false).values())
-      if (next.parentHash().equals(sent.hash()) && !disowned.contains(next.block()))
-        sent = next.block();
+      if (next.parentHash().equals(sent.hash()) && !disowned.contains(next.ref()))
+        sent = next.ref();
     unjudged.headMap(accepted.number(), true).clear();
     unjudged.tailMap(sent.number(), false).clear();
-    written = sent.number();
+    unsent.headMap(sent.number(), true).clear();
   }
 
   /** Whether the block is known to be in the chain that was sent. */
@@ -83,7 +83,7 @@ final class Outbox {
 
   private boolean isUnjudged(BlockRef block) {
     var sent = unjudged.get(block.number());
-    return sent != null && sent.block().equals(block);
+    return sent != null && sent.ref().equals(block);
   }
 
   /** The client's chain ends with this block, which was not sent yet unless it is an old one. */
@@ -106,9 +106,13 @@ final class Outbox {
    * The number of the block to be sent next; empty if there is none, or if too many are under way.
    */
   Optional<BlockNumber> next(BlockRef head) {
-    return countUnsent(head) > 0 && sent.number().value() - written.value() < WINDOW
+    return countUnsent(head) > 0 && !isFull()
         ? Optional.of(sent.number().next())
         : Optional.empty();
+  }
+
+  boolean isFull() {
+    return unjudged.size() >= WINDOW;
   }
 
   /** The block of this number; empty if it must be read from the client. */
@@ -118,19 +122,29 @@ final class Outbox {
 
   void send(L2Block block) {
     sent = block.ref();
-    unjudged.put(sent.number(), new Sent(sent, block.parentHash()));
+    unjudged.put(sent.number(), block);
     unsent.remove(sent.number());
   }
 
-  /** The block stands in the topic. */
-  void write(BlockNumber number) {
-    if (number.compareTo(written) > 0) written = number;
+  /**
+   * A slot begins. Returns the first block without a verdict if it has waited for a whole slot: it
+   * may be lost. Only this one is sent again, because the block store may just be away.
+   */
+  Optional<L2Block> probe() {
+    var first = unjudged.values().stream().findFirst();
+    isProbing = first.isPresent() && first.equals(awaited);
+    awaited = first;
+    return first.filter(_ -> isProbing);
   }
 
-  void accept(BlockRef block) {
-    if (!isUnjudged(block)) return;
+  /** Notes an accepted block. After a probe it returns the later blocks, to be sent again. */
+  List<L2Block> accept(BlockRef block) {
+    if (!isUnjudged(block)) return List.of();
     accepted = block;
     unjudged.headMap(block.number(), true).clear();
+    List<L2Block> again = isProbing ? List.copyOf(unjudged.values()) : List.of();
+    isProbing = false;
+    return again;
   }
 
   /**
@@ -151,6 +165,5 @@ final class Outbox {
     unjudged.tailMap(block.number(), false).clear();
     unsent.clear();
     sent = block;
-    if (written.compareTo(block.number()) > 0) written = block.number();
   }
 }

@@ -58,8 +58,8 @@ final class RollupBlocks {
     return restoration.isIdle() && outbox.sent().equals(head()) && missing(outstanding).isEmpty();
   }
 
-  long countUnsent() {
-    return outbox.countUnsent(head());
+  long countKeptBack(boolean maySend) {
+    return maySend && !outbox.isFull() ? 0 : outbox.countUnsent(head());
   }
 
   /** A block or candidate block of the rollup that may be needed again. */
@@ -73,11 +73,6 @@ final class RollupBlocks {
     outbox.inherit(block);
   }
 
-  /** A block that this process has sent stands in the topic. */
-  void readBack(L2Block block) {
-    outbox.write(block.number());
-  }
-
   /** Begins to send blocks: those behind what was sent already, or behind the accepted one. */
   void join(BlockRef accepted) {
     isJoined = true;
@@ -85,13 +80,15 @@ final class RollupBlocks {
     restoration.hold(outbox.sent());
   }
 
-  /** The publisher names the block: the client's chain must hold it. */
-  void hold(BlockRef accepted) {
-    if (restoration.isIdle() && !outbox.holds(accepted)) restoration.hold(accepted);
+  /** A slot names the block, so the client's chain must hold it. Sends lost blocks again (Q10). */
+  void hold(BlockRef accepted, Consumer<L2Block> topic) {
+    accept(accepted, topic);
+    if (outbox.holds(accepted)) outbox.probe().ifPresent(topic);
+    else if (restoration.isIdle()) restoration.hold(accepted);
   }
 
-  void accept(BlockRef block) {
-    if (isJoined) outbox.accept(block);
+  void accept(BlockRef block, Consumer<L2Block> topic) {
+    if (isJoined) outbox.accept(block).forEach(topic);
     else outbox.start(block);
   }
 
@@ -226,7 +223,7 @@ final class RollupBlocks {
   private Optional<String> parentMissing(L2Block block, ParentMissing answer) {
     if (!answer.head().equals(head())) moveTo(answer.head(), answer.timestamp());
     else if (!restoration.isAdopting(block.ref()))
-      return Optional.of("it lacks the parent of block " + block.ref());
+      return Optional.of("the client is syncing, or lacks the parent of block " + block.ref());
     restoration.parentMissing(block);
     return Optional.empty();
   }
@@ -241,8 +238,11 @@ final class RollupBlocks {
   private void read(BuiltBlock block) {
     var checked = restoration.checking();
     if (checked.isEmpty()) outbox.fill(rules.block(block, List.of()));
-    else if (checked.get().equals(block.ref())) restoration.found();
-    else bringBack(checked.get());
+    else if (checked.get().equals(block.ref())) {
+      restoration.found();
+      // Blocks up to a new anchor get no verdict, so they must not fill the outbox's window.
+      if (!outbox.holds(block.ref())) outbox.restartAfter(block.ref());
+    } else bringBack(checked.get());
   }
 
   private void bringBack(BlockRef block) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
@@ -78,7 +79,7 @@ import network.superblock.protocol.sequencer.XtRun.Withdrawn;
 
 /**
  * One rollup's sequencer. It takes one input after the other and says what must be done; it has no
- * clock and reaches nothing by itself. Confined to one thread. See docs/protocol.md, Q1 to Q9.
+ * clock and reaches nothing by itself. Confined to one thread. See docs/protocol.md, Q1 to Q10.
  */
 public final class Sequencer {
 
@@ -99,6 +100,7 @@ public final class Sequencer {
   private SequencerState state = new Waiting(Reason.READING);
   private Optional<SlotOpening> opening = Optional.empty();
   private Instant heardAt = Instant.MIN;
+  private boolean hasRunFailed;
   private Optional<Instant> wakeAt = Optional.empty();
 
   /**
@@ -140,7 +142,7 @@ public final class Sequencer {
         blocks.next().timestamp(),
         outOfStep(now),
         outstanding.ids(),
-        maySend() ? 0 : blocks.countUnsent());
+        blocks.countKeptBack(maySend()));
   }
 
   private Optional<String> outOfStep(Instant now) {
@@ -178,7 +180,7 @@ public final class Sequencer {
         yield s;
       }
 
-      // Section 5
+      // One run of an xT
       case When(BuildingLocked(Taken run), CircReceived(var circ))
           when circ.instance().equals(run.instance()) ->
           new BuildingLocked(voting.carryOn(run, new MessageReceived(circ.message())));
@@ -231,11 +233,15 @@ public final class Sequencer {
         yield settled();
       }
       case When(_, VerdictRead(Accepted v)) -> {
-        blocks.accept(v.head().ref());
+        blocks.accept(v.head().ref(), this::send);
         outstanding.accept(v.xts());
         yield settled();
       }
 
+      // Q10: an earlier block is lost or was rejected, so this verdict says nothing of the block
+      case When(_, VerdictRead(Rejected v))
+          when v.reason().equals(BlockFault.WRONG_PARENT.label()) ->
+          state;
       // Q9
       case When(_, VerdictRead(Rejected v)) -> {
         effects.add(new Report(new Alarm.BlockRejected(v)));
@@ -247,10 +253,6 @@ public final class Sequencer {
       case When(_, ClientAnswered e) -> client.answered(e).map(o -> go(o, e, now)).orElse(state);
       case When(_, BlockFetched(var block)) -> {
         blocks.know(block);
-        yield state;
-      }
-      case When(_, OwnRecordRead(_, L2Block block)) -> {
-        blocks.readBack(block);
         yield state;
       }
 
@@ -305,6 +307,7 @@ public final class Sequencer {
       case Opens r -> {
         opening = Optional.of(r.opening());
         outstanding.read(r.opening());
+        if (r.opening().headOf(rules.chain()).isPresent()) tenure.repeat().ifPresent(effects::add);
       }
       case StartSc r when startsHere(r) -> history.start(r.instance(), r.id());
       case Decided r -> {
@@ -341,10 +344,11 @@ public final class Sequencer {
   }
 
   private SequencerState open(SlotOpening slot) {
+
     opening = Optional.of(slot);
     early.open(slot.slot());
     var accepted = slot.headOf(rules.chain());
-    if (accepted.isPresent() && blocks.isJoined()) blocks.hold(accepted.get());
+    if (accepted.isPresent() && blocks.isJoined()) blocks.hold(accepted.get(), this::send);
     else if (accepted.isPresent()) {
       outstanding.read(slot);
       blocks.join(accepted.get());
@@ -370,6 +374,10 @@ public final class Sequencer {
 
   /** Q3, Q4: the client has executed the leg, or could not. */
   private XtRun simulated(Unvoted run, Build order, ClientAnswer answer, Instant now) {
+    // Blocks may go on while every xT fails, for example when the coordinator has no funds.
+    if (answer instanceof Failed(var why) && !hasRunFailed)
+      effects.add(new Report(new Alarm.ClientFailed(why)));
+    hasRunFailed = answer instanceof Failed;
     var next = voting.carryOn(run, new SimulationEnded(resultOf(run, answer)));
     if (!(next instanceof Unvoted(Executed leg, var last))
         || !(answer instanceof Built built)

@@ -65,6 +65,15 @@ final class Tenure {
     return claimIn(OwnTopic.VOTES);
   }
 
+  /** Repeats an unanswered claim: readers refuse it as long as the rollup is not registered. */
+  Optional<Claim> repeat() {
+    return switch (phase) {
+      case CLAIMING_VOTES -> Optional.of(claimIn(OwnTopic.VOTES));
+      case CLAIMING_BLOCKS -> Optional.of(claimIn(OwnTopic.BLOCKS));
+      case READING, HELD, LOST -> Optional.empty();
+    };
+  }
+
   /** What follows from a claim in a topic. */
   Optional<SequencerEffect> read(ClaimRead read, Instant now) {
     var claim = read.claim();

@@ -1,5 +1,5 @@
 /**
  * A rollup's sequencer: it makes a block whenever one is due, whatever happens outside the rollup,
- * and takes part in cross-chain transactions in between. See docs/protocol.md, Q1 to Q9.
+ * and takes part in cross-chain transactions in between. See docs/protocol.md, Q1 to Q10.
  */
 package network.superblock.protocol.sequencer;

@@ -13,7 +13,7 @@ import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.BlockRef;
 
 /**
- * One slot's L2 blocks as one block.
+ * The rollups' settled heads after a slot.
  *
  * @param parentHash the superblock before it
  * @param includedXts in sequence order

@@ -193,8 +193,10 @@ class SequencerRestartTest {
   @Test
   void bringsANewClientToTheAcceptedBlock() {
     var rollup = TestRollup.inStep();
-    rollup.blocksDue(300);
-    rollup.acceptAll();
+    for (int i = 0; i < 6; i++) {
+      rollup.blocksDue(50);
+      rollup.acceptAll();
+    }
     rollup.startSlot();
     rollup.client.loseAll();
     rollup.loseStore();

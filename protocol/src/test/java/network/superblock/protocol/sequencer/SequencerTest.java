@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotOpening;
@@ -24,7 +25,7 @@ import network.superblock.protocol.sequencer.SequencerState.Submission;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
 import org.junit.jupiter.api.Test;
 
-/** Each row of the sequencer's table, Q1 to Q9. */
+/** Each row of the sequencer's table, Q1 to Q10. */
 class SequencerTest {
 
   private static final Duration A_MOMENT = Duration.ofMillis(50);
@@ -61,6 +62,7 @@ class SequencerTest {
     rollup.restart();
     rollup.readTopics();
     rollup.startSlot();
+    for (int i = 0; i < 3; i++) rollup.acceptAll();
     rollup.assertSentUpTo(200);
     assertThat(rollup.blocksSent()).hasSize(200);
   }
@@ -72,6 +74,38 @@ class SequencerTest {
     assertThat(rollup.status().state()).isEqualTo(new Waiting(Reason.NOT_NAMED));
     rollup.blocksDue(1);
     rollup.assertSentUpTo(1);
+  }
+
+  /** Readers refuse blocks while a key is exchanged, and then miss the parent of the next one. */
+  @Test
+  void sendsLostBlocksAgainAndTakesNoneBack() {
+    var rollup = TestRollup.inStep();
+    rollup.client.offer("a");
+    rollup.start("x");
+    rollup.commit("x");
+    rollup.blocksDue(3);
+    var blocks = rollup.blocksSent();
+    rollup.sent.clear();
+    var verdict = new BlockVerdict.Rejected(US, blocks.getLast().ref(), "wrong_parent", "");
+    rollup.on(new SequencerInput.VerdictRead(verdict));
+
+    rollup.startSlot();
+    assertThat(rollup.blocksSent()).isEmpty();
+    rollup.startSlot();
+    assertThat(rollup.blocksSent()).containsExactly(blocks.getFirst());
+    rollup.acceptAll();
+    assertThat(rollup.blocksSent()).isEqualTo(blocks);
+    assertThat(rollup.client.contentOf(1)).isEqualTo("x a");
+  }
+
+  @Test
+  void skipsTheBlocksUpToANewAnchor() {
+    var rollup = TestRollup.inStep();
+    rollup.blocksDue(100);
+    rollup.anchorAtHead();
+    rollup.startSlot();
+    rollup.blocksDue(1);
+    assertThat(rollup.lastSent(L2Block.class).number().value()).isEqualTo(101);
   }
 
   @Test
@@ -146,6 +180,7 @@ class SequencerTest {
     rollup.start("x");
     rollup.answerHeld(new ClientAnswer.Failed("away"));
     assertThat(refusal(rollup)).isEqualTo(new VoteRefusal(Cause.NODE_UNAVAILABLE, "away"));
+    assertThat(rollup.alarms).containsExactly(new Alarm.ClientFailed("away"));
   }
 
   @Test
@@ -387,13 +422,13 @@ class SequencerTest {
   }
 
   @Test
-  void sendsNoMoreThanTheTopicTakes() {
+  void sendsAtMost64BlocksAheadOfTheVerdicts() {
     var rollup = TestRollup.inStep();
-    rollup.loseKafka();
     rollup.blocksDue(100);
     assertThat(rollup.blocksSent()).hasSize(64);
+    assertThat(rollup.status().keptBack()).isEqualTo(36);
     assertThat(rollup.client.head().ref().number().value()).isEqualTo(100);
-    rollup.findKafka();
+    rollup.acceptAll();
     rollup.assertSentUpTo(100);
   }
 

@@ -89,7 +89,7 @@ final class TestRollup {
   private int sequence;
   private long slot;
   private boolean isStoreAway;
-  private boolean isKafkaAway;
+
   private boolean isClientHeld;
   private Optional<SequencerEffect.GiveOrder> order = Optional.empty();
   Instant now = GENESIS;
@@ -165,16 +165,6 @@ final class TestRollup {
     return order.orElseThrow().order();
   }
 
-  /** What is sent from now on stands in no topic yet. */
-  void loseKafka() {
-    isKafkaAway = true;
-  }
-
-  void findKafka() {
-    isKafkaAway = false;
-    for (var own : List.copyOf(ownTopics)) on(own);
-  }
-
   /** The topics keep no record that is older. */
   void forgetOwnTopics() {
     ownTopics.clear();
@@ -248,6 +238,11 @@ final class TestRollup {
                     new TreeMap<>(Map.of(US, rollup)),
                     unsettled,
                     0))));
+  }
+
+  /** The registry names the client's head as the rollup's new anchor. */
+  void anchorAtHead() {
+    accepted = client.head().ref();
   }
 
   void seal() {
@@ -428,7 +423,7 @@ final class TestRollup {
 
   private void own(SequencerInput input) {
     ownTopics.add(input);
-    if (!isKafkaAway) on(input);
+    on(input);
   }
 
   /** Another process claims the rollup. */

@@ -59,6 +59,9 @@ public interface ExecutionClient {
    */
   List<Bytes> receipts(Payload executed);
 
+  /** Proves an account and some of its storage slots in the state of such a block (EIP-1186). */
+  AccountProof prove(Payload executed, Address account, List<Hash32> slots);
+
   /**
    * All that there is to know of such a block, in one exchange: votes wait for it.
    *

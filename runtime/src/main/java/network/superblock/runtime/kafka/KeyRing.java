@@ -1,5 +1,6 @@
 package network.superblock.runtime.kafka;
 
+import network.superblock.protocol.message.SlotOpening;
 import network.superblock.wire.envelope.SenderKeys;
 
 /** Which keys may sign, as L1 says. See docs/protocol.md, "Envelopes". */
@@ -11,6 +12,11 @@ public interface KeyRing {
    * that was added for the next slot counts already.
    */
   SenderKeys since(long l1Block);
+
+  /** The keys that count in a slot. By default these are the keys since the slot's L1 block. */
+  default SenderKeys in(SlotOpening slot) {
+    return since(slot.l1Block().number());
+  }
 
   /**
    * Asks L1 for what became final since the last look. Blocks.

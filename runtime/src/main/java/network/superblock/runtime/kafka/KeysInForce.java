@@ -2,6 +2,7 @@ package network.superblock.runtime.kafka;
 
 import java.util.Set;
 import network.superblock.protocol.Address;
+import network.superblock.protocol.message.SlotOpening;
 import network.superblock.wire.Sender;
 import network.superblock.wire.envelope.SenderKeys;
 
@@ -25,9 +26,8 @@ final class KeysInForce implements SenderKeys {
     return new KeysInForce(ring, l1Block);
   }
 
-  /** A slot was opened that names {@code l1Block}. */
-  void opened(long l1Block) {
-    current = ring.since(l1Block);
+  void opened(SlotOpening slot) {
+    current = ring.in(slot);
   }
 
   @Override

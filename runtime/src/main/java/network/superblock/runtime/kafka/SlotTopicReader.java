@@ -56,8 +56,8 @@ public final class SlotTopicReader implements AutoCloseable {
     private SlotEntry accept(Received received, Leader writer, SlotRecord record) {
       if (record instanceof SlotRecord.Opens opens) {
         l1Block = opens.opening().l1Block().number();
-        ownKeys.opened(l1Block);
-        sharedKeys.opened(l1Block);
+        ownKeys.opened(opens.opening());
+        sharedKeys.opened(opens.opening());
       }
       var after = new SlotPlace(received.offset() + 1, Optional.of(writer), l1Block);
       return new SlotEntry(received.offset(), received.timestamp(), writer, record, after);

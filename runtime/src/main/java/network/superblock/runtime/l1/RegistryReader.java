@@ -4,13 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.SlotOpening;
 import network.superblock.runtime.kafka.KeyRing;
 import network.superblock.runtime.l1.L1Client.PlacedLog;
 import network.superblock.runtime.lifecycle.Dependency;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.wire.Sender;
 import network.superblock.wire.envelope.SenderKeys;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,6 +78,18 @@ public final class RegistryReader implements Dependency, KeyRing {
   @Override
   public SenderKeys since(long l1Block) {
     return sender -> known().keysSince(Math.min(l1Block, finalized().at().number()), sender);
+  }
+
+  /** A deactivated rollup keeps its key as long as slots name it, because it still owes blocks. */
+  @Override
+  public SenderKeys in(SlotOpening slot) {
+    var active = since(slot.l1Block().number());
+    return sender -> {
+      var keys = new HashSet<>(active.keysOf(sender));
+      if (sender instanceof Sender.Sequencer(var chain) && slot.headOf(chain).isPresent())
+        at(slot.l1Block()).rollup(chain).ifPresent(rollup -> keys.add(rollup.sequencer()));
+      return keys;
+    };
   }
 
   /** Asks at most a few times a second; other calls end at once, as the last one did. */

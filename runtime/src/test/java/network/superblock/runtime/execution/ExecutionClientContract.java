@@ -142,6 +142,7 @@ public abstract class ExecutionClientContract {
 
   private Object valueOfSlot(Payload payload, Address contract) {
     AccountProof proof = client.inspect(payload, contract, List.of(SLOT)).proof();
+    assertThat(client.prove(payload, contract, List.of(SLOT))).isEqualTo(proof);
     var account = StateProof.account(payload.header().stateRoot(), contract, proof.account());
     if (!(account instanceof Present<?>(AccountState state))) return account;
     var slot = proof.slots().getFirst();

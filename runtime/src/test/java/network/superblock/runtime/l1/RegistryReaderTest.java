@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
@@ -20,7 +22,10 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.BlockRef;
+import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.SlotOpening;
 import network.superblock.runtime.clock.ManualClock;
 import network.superblock.runtime.clock.WallClock;
 import network.superblock.runtime.jsonrpc.TestNodes;
@@ -110,6 +115,32 @@ class RegistryReaderTest {
     assertThat(reader.at(updated).rollup(A)).contains(rollup(5, address(2), true));
     assertThat(reader.at(deactivated).activeIn(new Slot(9))).isEmpty();
     assertThat(reader.finalized().rollup(A)).contains(rollup(5, address(2), false));
+  }
+
+  @Test
+  void aLeavingRollupKeepsItsKeyWhileSlotsNameIt() {
+    var rollup = rollup(1, address(1), true);
+    chain.own(RegistryContract.register(rollup));
+    chain.own(RegistryContract.deactivate(A));
+    var deactivated = now(l1.latestBlock());
+    chain.mine(2);
+    var reader = reader(1);
+    reader.open();
+
+    var sequencer = new Sender.Sequencer(A);
+    assertThat(reader.in(slot(deactivated, Map.of(A, rollup.anchor()))).keysOf(sequencer))
+        .containsExactly(address(1));
+    assertThat(reader.in(slot(deactivated, Map.of())).keysOf(sequencer)).isEmpty();
+  }
+
+  private static SlotOpening slot(L1BlockRef l1Block, Map<ChainId, BlockRef> heads) {
+    return new SlotOpening(
+        new Slot(2),
+        SlotOpening.VERSION,
+        new TreeMap<>(heads),
+        l1Block,
+        InputOffsets.NONE,
+        Ledger.genesis(Hash32.ZERO));
   }
 
   @Test

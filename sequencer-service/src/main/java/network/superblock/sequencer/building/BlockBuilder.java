@@ -14,7 +14,6 @@ import network.superblock.protocol.ethereum.EthereumBlock;
 import network.superblock.protocol.ethereum.Receipt;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.BlockEvidence;
-import network.superblock.protocol.message.BlockEvidence.StorageProof;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.VoteRefusal;
@@ -31,6 +30,7 @@ import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.ClientOrder.Pool;
 import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.runtime.execution.AccountProof;
 import network.superblock.runtime.execution.BuildResult;
 import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.execution.Payload;
@@ -42,11 +42,13 @@ import network.superblock.wire.transaction.TransactionSender;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Carries out the sequencer's orders with the rollup's execution client. Every call waits for the
  * client. Safe for many threads, as far as the client is.
  */
+@Component
 public final class BlockBuilder {
 
   private static final Logger log = LoggerFactory.getLogger(BlockBuilder.class);
@@ -121,37 +123,50 @@ public final class BlockBuilder {
     return switch (built) {
       case BuildResult.OtherHead _ -> head();
       case BuildResult.Refused refused -> refused(order.top(), refused);
-      case BuildResult.Built(var payload) -> execute(order.top(), payload);
+      case BuildResult.Built(var payload) -> execute(order, payload, top.size());
     };
   }
 
-  private ClientAnswer execute(List<TopXt> top, Payload payload) {
-    if (client.execute(payload) instanceof PayloadStatus.Invalid(var reason))
+  private ClientAnswer execute(ClientOrder.Build order, Payload payload, int topSize) {
+    var top = order.top();
+    var status = client.execute(payload);
+    if (status instanceof PayloadStatus.Syncing(var remedy)) return new Failed(remedy);
+    if (status instanceof PayloadStatus.Invalid(var reason))
       return new Failed("the client refuses the block that it has built: " + reason);
     if (top.isEmpty()) return new Built(block(payload), List.of());
     var peers = new TreeSet<ChainId>();
     for (var xt : top) peers.addAll(xt.leg().peers());
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
+    // The top was traced for the votes. A second trace would run all of the mempool's part again.
+    if (order.pool() instanceof Pool.Mempool) {
+      var receipts = client.receipts(payload);
+      if (!receipts.stream().limit(topSize).allMatch(BlockBuilder::succeeded))
+        return new Failed("a committed xT fails in block " + payload.header().ref());
+      var proof = client.prove(payload, coordinator.mailbox(), slots);
+      return new Built(block(payload, receipts, proof), List.of());
+    }
     var found = client.inspect(payload, coordinator.mailbox(), slots);
-    var proof = found.proof();
+    var receipts = found.receipts().stream().map(Receipt::encoded).toList();
     return new Built(
-        block(
-            payload,
-            found.receipts().stream().map(Receipt::encoded).toList(),
-            proof.account(),
-            proof.slots()),
-        results.of(top, found.traces(), found.receipts()));
+        block(payload, receipts, found.proof()), results.of(top, found.traces(), found.receipts()));
+  }
+
+  private static boolean succeeded(Bytes receipt) {
+    try {
+      return Receipt.decode(receipt).succeeded();
+    } catch (MalformedRlpException _) {
+      return false;
+    }
   }
 
   private BuiltBlock block(Payload payload) {
     var isEmpty = payload.block().transactions().isEmpty();
     var receipts = isEmpty ? List.<Bytes>of() : client.receipts(payload);
-    return block(payload, receipts, List.of(), List.of());
+    return block(payload, receipts, new AccountProof(List.of(), List.of()));
   }
 
   /** The block with its evidence: the mailbox's roots towards all other participants. */
-  private static BuiltBlock block(
-      Payload payload, List<Bytes> receipts, List<Bytes> mailbox, List<StorageProof> slots) {
+  private static BuiltBlock block(Payload payload, List<Bytes> receipts, AccountProof mailbox) {
     var header = payload.header();
     return new BuiltBlock(
         header.ref(),
@@ -159,7 +174,7 @@ public final class BlockBuilder {
         header.timestamp(),
         payload.block().encoded(),
         payload.requests(),
-        new BlockEvidence(receipts, mailbox, slots));
+        new BlockEvidence(receipts, mailbox.account(), mailbox.slots()));
   }
 
   /** Names the xT whose transaction cannot be in the block. */

@@ -19,8 +19,10 @@ import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.runtime.simulation.LegQuestion;
+import org.springframework.stereotype.Component;
 
 /** Runs legs of xTs that nobody started, for people who ask, and keeps nothing of it. */
+@Component
 public final class LegTrials {
 
   private static final int AT_A_TIME = 4;

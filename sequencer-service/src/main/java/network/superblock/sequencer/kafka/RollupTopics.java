@@ -59,6 +59,7 @@ public final class RollupTopics implements AutoCloseable {
   private final BlockPromises promises;
   private final Thread thread;
   private volatile Instant historyStart;
+  private volatile Instant acceptedUpTo = Instant.EPOCH;
 
   /** Begins to read, as soon as Kafka is there. */
   public RollupTopics(
@@ -103,7 +104,8 @@ public final class RollupTopics implements AutoCloseable {
     try (var slots = slots(place)) {
       slots.caughtUp().toCompletableFuture().get();
       var since = ReadFrom.since(historyStart.minus(MARGIN));
-      try (var others = clients.readOf(chain, "messages", OTHERS, since, this::receive)) {
+      var oldest = acceptedUpTo.minus(MARGIN);
+      try (var others = clients.readOf(chain, "messages", OTHERS, since, r -> receive(r, oldest))) {
         others.caughtUp().toCompletableFuture().get();
         promises.caughtUp();
         inbox.put(new SequencerInput.HistoryRead());
@@ -136,6 +138,7 @@ public final class RollupTopics implements AutoCloseable {
     public void receive(List<SlotEntry> entries) throws InterruptedException {
       for (var entry : entries) {
         if (entry.record() instanceof SlotRecord.Opens opens) {
+          acceptedUpTo = opens.opening().acceptedUpTo(chain).orElse(Instant.EPOCH);
           historyStart = opens.opening().acceptedUpTo(chain).orElse(entry.timestamp());
           if (place.leader().isPresent()) shared.keep(place, entry.after().next());
         }
@@ -148,9 +151,13 @@ public final class RollupTopics implements AutoCloseable {
     public void caughtUp() {}
   }
 
-  private void receive(List<Received> records) throws InterruptedException {
+  private void receive(List<Received> records, Instant oldest) throws InterruptedException {
     for (var received : records) {
-      promises.read(received.message());
+      // A verdict may be repeated. An old block's promise was not read, so it would get a second.
+      var isOld =
+          received.message() instanceof BlockVerdict.Accepted block
+              && block.head().timestamp().isBefore(oldest);
+      if (!isOld) promises.read(received.message());
       var input = inputOf(received);
       if (input.isPresent()) inbox.put(input.get());
     }

@@ -4,6 +4,8 @@ import static network.superblock.simulator.world.Scene.A;
 import static network.superblock.simulator.world.Scene.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
@@ -24,6 +26,15 @@ class AbsenceTest {
                 () -> {
                   s.excuse(A);
                   s.rollup(A).sequencer().crashFor(s.downtime());
+                  var other = s.world().users().request(XtKind.PING_PONG, List.of(B, Scene.C));
+                  s.world().users().submit(other, Duration.ofMinutes(5));
+                  s.after(
+                      2_000,
+                      () ->
+                          assertThat(s.said(Decided.class))
+                              .as("the others go on")
+                              .anyMatch(
+                                  end -> end.xt().equals(other.id()) && end.decision().isCommit()));
                 }),
         s -> {
           assertThat(s.said(SlotClosed.class)).anyMatch(closed -> closed.leftOut().contains(B));

@@ -3,12 +3,14 @@ package network.superblock.simulator.world;
 import static network.superblock.simulator.world.Scene.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.queue.XtStatus;
 import org.junit.jupiter.api.Test;
 
 /** Nobody reaches Kafka, and clocks are wrong: the rollups' blocks come on time. */
@@ -30,6 +32,25 @@ class OutageTest {
           outage,
           message ->
               message instanceof Decided decided && decided.decision() instanceof Decision.Commit);
+  }
+
+  /** Both rollups have voted for the xT, but their messages do not match. */
+  @Test
+  void kafkaIsAwayRightAfterADecisionAgainst() {
+    for (var outage : List.of(2_000, 10_000))
+      Scene.playFor(
+          outage,
+          s -> {
+            var users = s.world().users();
+            var unread = users.request(XtKind.UNREAD, List.of(A, Scene.B));
+            s.after(5_400, () -> users.submit(unread, Duration.ofMinutes(5)));
+            s.upon(
+                message -> message instanceof Decided end && end.xt().equals(unread.id()),
+                () -> s.world().stage().kafka().goAwayFor(outage));
+          },
+          s ->
+              assertThat(s.world().xts().statuses().values())
+                  .hasAtLeastOneElementOfType(XtStatus.Aborted.class));
   }
 
   @Test

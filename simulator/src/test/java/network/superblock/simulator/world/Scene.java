@@ -26,6 +26,7 @@ final class Scene {
 
   static final ChainId A = new ChainId(1);
   static final ChainId B = new ChainId(2);
+  static final ChainId C = new ChainId(3);
 
   /** Less than the leader's silence, more than it, more than a slot. */
   private static final List<Integer> DOWNTIMES = List.of(60, 1_200, 4_000);

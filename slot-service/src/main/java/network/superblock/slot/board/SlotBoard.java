@@ -27,11 +27,13 @@ import network.superblock.runtime.http.RecentEvents;
 import network.superblock.runtime.http.StreamEvent;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
+import org.springframework.stereotype.Component;
 
 /**
  * The last slots, as the log tells them; older ones are forgotten here and stand in the log.
  * Written by the driver's thread, read by many.
  */
+@Component
 public final class SlotBoard implements SlotObserver {
 
   /** How many slots are shown. */

@@ -12,11 +12,13 @@ import network.superblock.protocol.slot.SlotState;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.stereotype.Component;
 
 /**
  * Whether slots go on, and whose blocks come. It is no part of readiness: what is known is served,
  * and another replica would see the same.
  */
+@Component
 public final class SlotHealth implements SlotObserver {
 
   /** How many slots may pass without a new one, or without a rollup's block. */

@@ -18,6 +18,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.BlockHeader;
 import network.superblock.protocol.ethereum.Receipt;
 import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.runtime.execution.AccountProof;
 import network.superblock.runtime.execution.BuildResult;
 import network.superblock.runtime.execution.BuildResult.Built;
 import network.superblock.runtime.execution.BuildResult.Cause;
@@ -196,6 +197,11 @@ public final class AnvilClient implements ExecutionClient {
   @Override
   public synchronized List<Bytes> receipts(Payload executed) {
     return at(executed, rpc::receipts).stream().map(Receipt::encoded).toList();
+  }
+
+  @Override
+  public synchronized AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
+    return at(executed, hash -> rpc.prove(hash, account, slots));
   }
 
   @Override

@@ -14,6 +14,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.BlockHeader;
 import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.runtime.execution.AccountProof;
 import network.superblock.runtime.execution.BuildResult;
 import network.superblock.runtime.execution.BuildResult.Built;
 import network.superblock.runtime.execution.BuildResult.Cause;
@@ -175,6 +176,11 @@ public final class GethClient implements ExecutionClient {
   @Override
   public List<Bytes> receipts(Payload executed) {
     return Hex.bytesList(rpc.call("debug_getRawReceipts", executed.hash().toString()));
+  }
+
+  @Override
+  public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
+    return rpc.prove(executed.hash(), account, slots);
   }
 
   @Override

@@ -131,18 +131,28 @@ public final class EthereumRpc {
   /** What came of a block's transactions, with a proof of an account (EIP-1186). */
   public Inspection inspect(Hash32 block, Address account, List<Hash32> slots) {
     String hash = block.toString();
-    List<String> keys = slots.stream().map(Hash32::toString).toList();
+
     var tracer = Map.of("tracer", "callTracer", "tracerConfig", Map.of("withLog", true));
     List<JsonNode> answers =
         callAll(
             List.of(
                 Call.of("eth_getBlockReceipts", hash),
                 Call.of("debug_traceBlockByHash", hash, tracer),
-                Call.of("eth_getProof", account.toString(), keys, hash)));
+                proofCall(block, account, slots)));
     var traces = new ArrayList<CallFrame>();
     for (JsonNode trace : answers.get(1))
       traces.add(TraceReader.frame(Hex.required(trace, "result")));
     return new Inspection(BlockReader.receipts(answers.get(0)), traces, proof(answers.get(2)));
+  }
+
+  /** Proves an account and some of its storage slots in a block's state (EIP-1186). */
+  public AccountProof prove(Hash32 block, Address account, List<Hash32> slots) {
+    return proof(callAll(List.of(proofCall(block, account, slots))).getFirst());
+  }
+
+  private static Call proofCall(Hash32 block, Address account, List<Hash32> slots) {
+    List<String> keys = slots.stream().map(Hash32::toString).toList();
+    return Call.of("eth_getProof", account.toString(), keys, block.toString());
   }
 
   private static AccountProof proof(JsonNode proof) {

@@ -1,0 +1,108 @@
+package network.superblock.sequencer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import network.superblock.embedded.junit.RunningService;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.ClientAnswer;
+import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.runtime.execution.ExecutionClient;
+import network.superblock.runtime.execution.PayloadStatus;
+import network.superblock.sequencer.building.BlockBuilder;
+import network.superblock.sequencer.building.Coordinator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A fault of the rollup's own geth gives a clear message, and the rollup goes on afterwards. */
+@Timeout(300)
+class ClientFaultsTest {
+
+  private static final Duration LONG = Duration.ofSeconds(90);
+
+  private final TestNetwork network = TestNetwork.shared();
+  private final ScriptedPublisher publisher = network.publisher();
+
+  @Test
+  void raisesAnAlarmWhenTheCoordinatorHasNoFunds() {
+    var unfunded = Map.of("superblock.sequencer.coordinator-key", "11".repeat(32));
+    try (var rollup = TestRollup.onGeth(71_061);
+        var sequencer = network.sequencer(rollup, unfunded)) {
+      publisher.open(rollup);
+      sequencer.awaitInStep();
+      var xt = PingPongXts.next(rollup);
+      var vote = publisher.vote(publisher.start(xt), VoteNumber.NONE);
+      publisher.abort(xt, vote.instance());
+
+      assertThat(vote.ballot())
+          .isInstanceOfSatisfying(
+              Vote.Ballot.Abort.class,
+              abort ->
+                  assertThat(abort.refusal().cause())
+                      .isEqualTo(VoteRefusal.Cause.NODE_UNAVAILABLE));
+      awaitAlarm(sequencer, "have funds?");
+      publisher.assertLogAndChainAgree(rollup);
+    }
+  }
+
+  @Test
+  void raisesAnAlarmWhenTheClientStandsStill() {
+    try (var rollup = TestRollup.onGeth(71_062);
+        var sequencer =
+            network.sequencer(rollup, Map.of("superblock.sequencer.node-timeout", "2s"))) {
+      publisher.open(rollup);
+      sequencer.awaitInStep();
+      rollup.process().pause();
+      awaitAlarm(sequencer, "does not answer");
+      rollup.process().resume();
+
+      var height = rollup.height();
+      await().atMost(LONG).until(() -> rollup.height() > height + 1);
+      publisher.assertLogAndChainAgree(rollup);
+    }
+  }
+
+  /** A real geth cannot be made to answer SYNCING to a block that it has just built. */
+  @Test
+  void buildsNoBlockOnAClientThatIsSyncing() {
+    try (var rollup = TestRollup.onAnvil(71_063)) {
+      InvocationHandler syncing =
+          (_, method, arguments) ->
+              method.getName().equals("execute")
+                  ? new PayloadStatus.Syncing("it answers SYNCING")
+                  : method.invoke(rollup.client(), arguments);
+      var client =
+          (ExecutionClient)
+              Proxy.newProxyInstance(
+                  getClass().getClassLoader(), new Class<?>[] {ExecutionClient.class}, syncing);
+      var builder =
+          new BlockBuilder(
+              client, new Coordinator(TestRollup.BOB, rollup.chain(), rollup.mailbox()));
+      var head = rollup.anchor();
+      var next =
+          BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), rollup.mailbox());
+
+      assertThat(
+              builder.carryOut(
+                  new ClientOrder.Build(next, List.of(), new ClientOrder.Pool.Empty())))
+          .isEqualTo(new ClientAnswer.Failed("it answers SYNCING"));
+    }
+  }
+
+  private static void awaitAlarm(RunningSequencer sequencer, String words) {
+    await()
+        .atMost(LONG)
+        .untilAsserted(
+            () -> assertThat(sequencer.report().path("alarms").toString()).contains(words));
+    assertThat(new RunningService(sequencer.base()).get("/actuator/prometheus").body())
+        .containsPattern("superblock_sequencer_alarms_total.*ClientFailed.* [1-9]");
+  }
+}
