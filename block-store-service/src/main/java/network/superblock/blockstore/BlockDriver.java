@@ -59,6 +59,8 @@ import reactor.core.publisher.Mono;
 final class BlockDriver {
 
   private static final Logger log = LoggerFactory.getLogger(BlockDriver.class);
+  private static final int BLOCKS_PER_FORK_CHOICE = 16;
+  private static final int VERDICTS_PER_TRANSACTION = 128;
   private static final Duration TICK = Duration.ofSeconds(30);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
   private static final BackOff BACK_OFF =
@@ -75,6 +77,7 @@ final class BlockDriver {
   private final SortedMap<ChainId, ChainState> chains;
   private final SortedMap<ChainId, ChainState> stored;
   private final List<BlockVerdict> untold;
+  private final List<Judgement> unstored = new ArrayList<>();
   private LogPosition position;
   private boolean isStoringDue;
   private boolean begun;
@@ -181,18 +184,25 @@ final class BlockDriver {
       List<BlockRequest> requests,
       Later later)
       throws InterruptedException {
-    var judgements = new ArrayList<Judgement>();
+
     var repeated = new ArrayList<BlockVerdict>();
     for (var each : steps) {
       chains.put(each.before().chain(), each.step().state());
       for (var effect : each.step().effects())
         if (effect instanceof Tell(var block, var verdict)) {
-          var earlier = acceptedBefore(verdict, judgements);
+          var earlier = acceptedBefore(verdict);
           if (earlier.isPresent()) repeated.add(earlier.get());
-          else judgements.add(new Judgement(block, verdict));
+          else unstored.add(new Judgement(block, verdict));
         }
     }
+    // The verifying clients work while the verdicts are stored. Their answers wait in the inbox.
+    for (var each : steps)
+      for (var effect : each.step().effects()) carryOut(each.before().chain(), effect, later);
     position = after;
+    steps.forEach(this::measure);
+    if (repeated.isEmpty() && requests.isEmpty() && settlements.isEmpty() && mayGather()) return;
+    var judgements = List.copyOf(unstored);
+    unstored.clear();
     if (isStoringDue || !judgements.isEmpty() || !settlements.isEmpty())
       store(judgements, settlements);
     if (!judgements.isEmpty()) Failpoints.reach("block-store.verdict-recorded");
@@ -200,9 +210,23 @@ final class BlockDriver {
     var verdicts = judgements.stream().map(Judgement::verdict).toList();
     tell(verdicts, Stream.concat(repeated.stream(), found(requests).stream()).toList());
     if (!judgements.isEmpty()) Failpoints.reach("block-store.verdict-told");
-    steps.forEach(this::measure);
-    for (var each : steps)
-      for (var effect : each.step().effects()) carryOut(each.before().chain(), effect, later);
+  }
+
+  /**
+   * Whether the verdicts may wait for more. After an outage a verifying client answers block by
+   * block, and a transaction for each answer would make catching up slow. If the client falls
+   * silent, the next tick stores them.
+   */
+  private boolean mayGather() {
+    return !isStoringDue
+        && unstored.size() < VERDICTS_PER_TRANSACTION
+        && unstored.stream()
+            .allMatch(
+                each -> each.verdict() instanceof Accepted && isCatchingUp(each.block().chain()));
+  }
+
+  private boolean isCatchingUp(ChainId chain) {
+    return chains.get(chain) instanceof ChainState.Executing(_, ChainInput.BlockSent _, _);
   }
 
   private void store(List<Judgement> judgements, List<Settlement> settlements)
@@ -230,8 +254,7 @@ final class BlockDriver {
   }
 
   /** A block that comes again after it was accepted is no second one at its height. */
-  private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict, List<Judgement> unstored)
-      throws InterruptedException {
+  private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) throws InterruptedException {
     if (!(verdict instanceof Rejected rejected)
         || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) return Optional.empty();
     for (var earlier : unstored)
@@ -263,11 +286,16 @@ final class BlockDriver {
 
   private void carryOut(ChainId chain, ChainEffect effect, Later later)
       throws InterruptedException {
+
     switch (effect) {
       case Tell _ -> {}
       case Execute(var block) ->
           clients.execute(block, answer -> later.at(clock.instant(), new Answered(chain, answer)));
-      case Adopt(var block) -> clients.adopt(block);
+      case Adopt(var block) -> {
+        // One fork choice adopts all earlier blocks too, so catching up needs only a few.
+        if (!isCatchingUp(chain) || block.number().value() % BLOCKS_PER_FORK_CHOICE == 0)
+          clients.adopt(block);
+      }
       case ReadOn(var record) -> {
         var end = patiently(() -> Mono.fromCallable(() -> topics.endOf(chain))).orElseThrow();
         later.at(clock.instant(), new ReadingOn(record, end));

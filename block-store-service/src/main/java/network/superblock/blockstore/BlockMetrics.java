@@ -33,7 +33,7 @@ public final class BlockMetrics {
         Timer.builder("superblock.block.validation").publishPercentileHistogram().register(meters);
     this.verdict =
         Timer.builder("superblock.block.verdict")
-            .description("From reading a block to telling the verdict on it")
+            .description("From reading a block to the verdict on it")
             .publishPercentileHistogram()
             .register(meters);
     this.storedBytes =
@@ -55,7 +55,7 @@ public final class BlockMetrics {
     return validation.record(check);
   }
 
-  /** A verdict was told on a block that was read then. */
+  /** A verdict was reached on a block that was read then. */
   void told(Instant readAt) {
     verdict.record(Duration.between(readAt, clock.instant()));
   }

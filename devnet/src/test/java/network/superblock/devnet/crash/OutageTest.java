@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import network.superblock.embedded.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -176,8 +177,12 @@ class OutageTest {
   private void assertSurvived(Duration toGoOn) {
     assertThat(duringOutage).isNotEmpty().allMatch(blocks -> blocks.all() >= 2, "blocks go on");
     // The limit includes the submission, which waits for the queue.
-    var xt = network.signPingPong();
-    await("xTs go on").atMost(toGoOn).until(() -> network.isCommitted(network.submit(xt)));
+    await("xTs go on")
+        .atMost(toGoOn)
+        .until(() -> {
+          var xt = network.submit(network.signPingPong());
+          return Patience.until(toGoOn, () -> network.isCommitted(xt));
+        });
     payers.forEach(Payer::requireAllInBlocks);
     var _ = Audit.of(network);
   }

@@ -30,7 +30,7 @@ final class Outbox {
   /** The first block without a verdict when the current slot began. */
   private Optional<L2Block> awaited = Optional.empty();
 
-  private boolean isProbing;
+  private boolean hasGap;
 
   Outbox(BlockRef head) {
     this.accepted = new BlockRef(new BlockNumber(0), head.hash());
@@ -132,18 +132,23 @@ final class Outbox {
    */
   Optional<L2Block> probe() {
     var first = unjudged.values().stream().findFirst();
-    isProbing = first.isPresent() && first.equals(awaited);
+    boolean isOverdue = first.equals(awaited);
     awaited = first;
-    return first.filter(_ -> isProbing);
+    return first.filter(_ -> isOverdue);
   }
 
-  /** Notes an accepted block. After a probe it returns the later blocks, to be sent again. */
+  /** The block store lacks the parent of a sent block. */
+  void noteGap() {
+    hasGap = true;
+  }
+
+  /** Notes an accepted block. After a gap it returns the later blocks, to be sent again. */
   List<L2Block> accept(BlockRef block) {
     if (!isUnjudged(block)) return List.of();
     accepted = block;
     unjudged.headMap(block.number(), true).clear();
-    List<L2Block> again = isProbing ? List.copyOf(unjudged.values()) : List.of();
-    isProbing = false;
+    List<L2Block> again = hasGap ? List.copyOf(unjudged.values()) : List.of();
+    hasGap = false;
     return again;
   }
 

@@ -87,6 +87,10 @@ final class RollupBlocks {
     else if (restoration.isIdle()) restoration.hold(accepted);
   }
 
+  void noteGap() {
+    outbox.noteGap();
+  }
+
   void accept(BlockRef block, Consumer<L2Block> topic) {
     if (isJoined) outbox.accept(block).forEach(topic);
     else outbox.start(block);

@@ -240,8 +240,10 @@ public final class Sequencer {
 
       // Q10: an earlier block is lost or was rejected, so this verdict says nothing of the block
       case When(_, VerdictRead(Rejected v))
-          when v.reason().equals(BlockFault.WRONG_PARENT.label()) ->
-          state;
+          when v.reason().equals(BlockFault.WRONG_PARENT.label()) -> {
+        blocks.noteGap();
+        yield state;
+      }
       // Q9
       case When(_, VerdictRead(Rejected v)) -> {
         effects.add(new Report(new Alarm.BlockRejected(v)));

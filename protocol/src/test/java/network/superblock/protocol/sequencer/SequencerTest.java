@@ -99,6 +99,18 @@ class SequencerTest {
   }
 
   @Test
+  void repeatsOnlyOneBlockForAStoreThatWasAway() {
+    var rollup = TestRollup.inStep();
+    rollup.blocksDue(3);
+    rollup.startSlot();
+    rollup.startSlot();
+    rollup.acceptAll();
+    assertThat(rollup.blocksSent())
+        .map(block -> block.number().value())
+        .containsExactly(1L, 2L, 3L, 1L);
+  }
+
+  @Test
   void skipsTheBlocksUpToANewAnchor() {
     var rollup = TestRollup.inStep();
     rollup.blocksDue(100);

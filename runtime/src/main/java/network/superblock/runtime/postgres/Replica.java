@@ -1,6 +1,7 @@
 package network.superblock.runtime.postgres;
 
 import io.r2dbc.spi.ConnectionFactory;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 import network.superblock.runtime.lifecycle.Activity;
@@ -23,6 +24,9 @@ public final class Replica implements Activity {
   private static final Logger log = LoggerFactory.getLogger(Replica.class);
   private static final long BETWEEN_LOOKS_MILLIS = 500;
   private static final int LOOKS_BETWEEN_REPORTS = 10;
+  // No xT is decided until a replica leads, so it must notice soon that Postgres is back.
+  private static final BackOff BACK_OFF =
+      new BackOff(Duration.ofMillis(100), Duration.ofSeconds(1));
 
   private final ConnectionFactory connections;
   private final Supplier<? extends Lead> leads;
@@ -179,7 +183,7 @@ public final class Replica implements Activity {
 
   private boolean paused() {
     try {
-      Thread.sleep(BackOff.DEFAULT.after(Math.max(1, failures)));
+      Thread.sleep(BACK_OFF.after(Math.max(1, failures)));
       return true;
     } catch (InterruptedException _) {
       return false;
