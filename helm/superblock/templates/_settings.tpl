@@ -40,7 +40,7 @@ superblock:
   {{- include "superblock.databaseSettings" . | nindent 2 }}
 {{- end }}
 
-{{/* The console's page is the only one of a browser that may read a service's answers. */}}
+{{/* The console's page may make every call from a browser. */}}
 {{- define "superblock.corsSettings" -}}
 {{- if .Values.console.enabled -}}
 cors:

@@ -8,11 +8,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Which web pages may call the service from a browser.
  *
- * @param allowedOrigins such as {@code https://console.example.org}, without a path; none by
- *     default. There is no wildcard: a page of anybody's could use what its reader may reach
+ * @param allowedOrigins pages that may make every call, such as {@code
+ *     https://console.example.org}, without a path
+ * @param anyOrigin whether all other pages may make the calls that never need a key: read the API,
+ *     and use a sequencer's JSON-RPC
  */
 @ConfigurationProperties("superblock.cors")
-public record CorsProperties(@DefaultValue({}) List<String> allowedOrigins) {
+public record CorsProperties(
+    @DefaultValue({}) List<String> allowedOrigins, @DefaultValue("true") boolean anyOrigin) {
 
   public CorsProperties {
     allowedOrigins = List.copyOf(allowedOrigins);

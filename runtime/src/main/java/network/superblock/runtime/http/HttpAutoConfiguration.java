@@ -51,15 +51,27 @@ public class HttpAutoConfiguration {
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
   CorsWebFilter corsFilter(CorsProperties properties) {
+    var named = allowing(properties.allowedOrigins(), "GET", "HEAD", "POST", "DELETE");
+    var others = new UrlBasedCorsConfigurationSource();
+    if (properties.anyOrigin()) {
+      others.registerCorsConfiguration("/api/**", allowing(List.of("*"), "GET", "HEAD"));
+      // A sequencer's JSON-RPC stands at the root; no other service takes a POST there.
+      others.registerCorsConfiguration("/", allowing(List.of("*"), "POST"));
+    }
+    return new CorsWebFilter(exchange -> {
+      var origin = exchange.getRequest().getHeaders().getOrigin();
+      var open = others.getCorsConfiguration(exchange);
+      return open == null || named.checkOrigin(origin) != null ? named : open;
+    });
+  }
+
+  private static CorsConfiguration allowing(List<String> origins, String... methods) {
     var allowed = new CorsConfiguration();
-    allowed.setAllowedOrigins(properties.allowedOrigins());
-    allowed.setAllowedMethods(List.of("GET", "HEAD", "POST", "DELETE"));
+    allowed.setAllowedOrigins(origins);
+    allowed.setAllowedMethods(List.of(methods));
     allowed.setAllowedHeaders(List.of("*"));
     allowed.setExposedHeaders(List.of("Location", "Retry-After"));
     allowed.setMaxAge(Duration.ofHours(1));
-    var source = new UrlBasedCorsConfigurationSource();
-    // A service that names no page says nothing of CORS at all, and a browser refuses by itself.
-    if (!properties.allowedOrigins().isEmpty()) source.registerCorsConfiguration("/**", allowed);
-    return new CorsWebFilter(source);
+    return allowed;
   }
 }

@@ -8,17 +8,19 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 @Timeout(60)
@@ -35,7 +37,7 @@ class CorsTest {
   @RestController
   static class Api {
 
-    @GetMapping("/hello")
+    @RequestMapping({"/", "/hello", "/api/hello"})
     String hello() {
       return "hello";
     }
@@ -96,19 +98,30 @@ class CorsTest {
     }
   }
 
-  @Test
-  void saysNothingOfCorsByDefault() throws Exception {
-    try (var context =
-            ServiceApplication.start(
-                App.class,
-                "cors",
-                Map.of("server.port", "0", "superblock.security.profile", "devnet"));
+  @ParameterizedTest
+  @CsvSource({"true, 200", "false, 403"})
+  void anyPageMayReadAndUseJsonRpcUnlessTheOperatorForbidsIt(boolean anyOrigin, int status)
+      throws Exception {
+    var settings =
+        new HashMap<>(Map.of("server.port", "0", "superblock.security.profile", "devnet"));
+    if (!anyOrigin) settings.put("superblock.cors.any-origin", "false");
+    try (var context = ServiceApplication.start(App.class, "cors", settings);
         var client = HttpClient.newHttpClient()) {
       var base = base(context.getEnvironment().getRequiredProperty("local.server.port"));
-      var hello = get(client, base.resolve("/hello"), CONSOLE);
-      assertThat(hello.statusCode()).isEqualTo(200);
-      assertThat(hello.headers().firstValue(ALLOWED)).isEmpty();
+      var read = get(client, base.resolve("/api/hello"), "https://app.example");
+      assertThat(read.statusCode()).isEqualTo(status);
+      assertThat(read.headers().firstValue(ALLOWED).isPresent()).isEqualTo(anyOrigin);
+      assertThat(postAsWallet(client, base.resolve("/"))).isEqualTo(status);
+      assertThat(postAsWallet(client, base.resolve("/api/hello"))).isEqualTo(403);
     }
+  }
+
+  private static int postAsWallet(HttpClient client, URI uri) throws Exception {
+    var request =
+        HttpRequest.newBuilder(uri)
+            .header("Origin", "chrome-extension://wallet")
+            .POST(HttpRequest.BodyPublishers.noBody());
+    return client.send(request.build(), BodyHandlers.discarding()).statusCode();
   }
 
   @ParameterizedTest
@@ -126,7 +139,7 @@ class CorsTest {
       })
   void refusesWhatIsNoOrigin(String text) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new CorsProperties(List.of(text)))
+        .isThrownBy(() -> new CorsProperties(List.of(text), true))
         .withMessageContaining("superblock.cors.allowed-origins");
   }
 
