@@ -56,7 +56,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: No slot has started for more than a minute.
-              action: Look at slot-service's log and readiness (L1, Kafka), and at the clocks.
+              action: Look at slot-service's log and health (L1, Kafka), and at the clocks.
               runbook: docs/operators/alerts.md#slotsstandstill
   - name: slots close without a rollup
     interval: 5s
@@ -123,11 +123,11 @@ tests:
   - name: a record is refused
     interval: 5s
     input_series:
-      - { series: 'superblock_dead_letters_total{topic="sbcp.vote",reason="unknown_key"}', values: '0x12 1x100' }
-      - { series: 'superblock_dead_letters_total{topic="sbcp.xt",reason="malformed"}', values: '2x112' }
+      - { series: 'superblock_dead_letters_total{topic="sbcp.vote",reason="unknown_key"}', values: '_x72 1x100' }
+      - { series: 'superblock_dead_letters_total{topic="sbcp.xt",reason="malformed"}', values: '2x172' }
     alert_rule_test:
-      - { eval_time: 30s, alertname: DeadLetters, exp_alerts: [] }
-      - eval_time: 2m
+      - { eval_time: 330s, alertname: DeadLetters, exp_alerts: [] }
+      - eval_time: 7m
         alertname: DeadLetters
         exp_alerts:
           - exp_labels: { severity: warn, topic: sbcp.vote, reason: unknown_key }
@@ -135,7 +135,7 @@ tests:
               summary: Records were refused.
               action: "superblock tail <topic>.dlt says which and why; an unknown key may be one that was just registered."
               runbook: docs/operators/alerts.md#deadletters
-      - { eval_time: 8m, alertname: DeadLetters, exp_alerts: [] }
+      - { eval_time: 13m, alertname: DeadLetters, exp_alerts: [] }
   - name: a sequencer raises its first alarm, and no other for a while
     interval: 5s
     input_series:
@@ -368,6 +368,20 @@ tests:
               action: It is sent again by itself; look whether it gets included.
               runbook: docs/operators/alerts.md#l1reorged
       - { eval_time: 15m, alertname: L1Reorged, exp_alerts: [] }
+  - name: L1 is away for a moment, then for good
+    interval: 5s
+    input_series:
+      - { series: 'superblock_dependency_available{dependency="l1",service="slot-service"}', values: '1x5 0x3 1x10 0x30' }
+    alert_rule_test:
+      - { eval_time: 45s, alertname: L1Away, exp_alerts: [] }
+      - eval_time: 3m
+        alertname: L1Away
+        exp_alerts:
+          - exp_labels: { severity: page, service: slot-service }
+            exp_annotations:
+              summary: A service cannot use L1.
+              action: Look at the L1 node; /actuator/health/dependencies of the service has the reason.
+              runbook: docs/operators/alerts.md#l1away
   - name: a gateway has peers and stays behind, another has none
     interval: 30s
     input_series:

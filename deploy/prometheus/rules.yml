@@ -3,7 +3,7 @@ groups:
   - name: superblock-slots
     rules:
       - alert: NoLeader
-        expr: sum(superblock_leader_leading) < 1
+        expr: (sum(superblock_leader_leading) or vector(0)) < 1
         for: 15s
         labels: { severity: page }
         annotations:
@@ -24,7 +24,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: No slot has started for more than a minute.
-          action: Look at slot-service's log and readiness (L1, Kafka), and at the clocks.
+          action: Look at slot-service's log and health (L1, Kafka), and at the clocks.
           runbook: docs/operators/alerts.md#slotsstandstill
       - alert: SlotsSealLate
         expr: max(superblock_slot_cutover_lag_seconds_max) > 2
@@ -51,7 +51,10 @@ groups:
   - name: superblock-rollups
     rules:
       - alert: RollupStandsStill
-        expr: sum by (replica) (increase(superblock_sequencer_block_delay_seconds_count[1m])) == 0
+        # A dead sequencer has no series, so the rule looks at all that were there in the last day.
+        expr: >-
+          count by (replica) (last_over_time(superblock_sequencer_block_delay_seconds_count[1d]))
+          unless sum by (replica) (increase(superblock_sequencer_block_delay_seconds_count[1m])) > 0
         for: 15s
         labels: { severity: page }
         annotations:
@@ -131,7 +134,11 @@ groups:
           action: More xTs come than the chains they touch can take; or none starts (see NoLeader).
           runbook: docs/operators/alerts.md#queuegrowsold
       - alert: DeadLetters
-        expr: sum by (topic, reason) (increase(superblock_dead_letters_total[5m])) > 0
+        # The first dead letter of a kind creates its series, which is no increase.
+        expr: >-
+          sum by (topic, reason) (
+            (superblock_dead_letters_total unless superblock_dead_letters_total offset 5m)
+            or increase(superblock_dead_letters_total[5m])) > 0
         labels: { severity: warn }
         annotations:
           summary: Records were refused.
@@ -155,6 +162,14 @@ groups:
           runbook: docs/operators/alerts.md#clocksdisagree
   - name: superblock-l1
     rules:
+      - alert: L1Away
+        expr: min by (service) (superblock_dependency_available{dependency="l1"}) == 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: A service cannot use L1.
+          action: Look at the L1 node; /actuator/health/dependencies of the service has the reason.
+          runbook: docs/operators/alerts.md#l1away
       - alert: PublishingHalted
         expr: max(superblock_publishing_halted) > 0
         labels: { severity: page }

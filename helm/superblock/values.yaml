@@ -27,6 +27,8 @@ l1:
   settlement: ""
   # The L1 block of the registry's deployment.
   deployedAt: 0
+  # If it is set, the services do not work with a node of another chain.
+  # chainId: 1
   poll: 2s
   timeout: 5s
   logRange: 10000

@@ -12,6 +12,7 @@ l1:
   registry: "0x1000000000000000000000000000000000000001"
   settlement: "0x1000000000000000000000000000000000000002"
   deployedAt: 23456789
+  chainId: 1
 tracing: { endpoint: "http://collector.monitoring:4318/v1/traces", sampleRatio: 0.1 }
 security:
   apiKeysSecret: { name: superblock-api-keys }

@@ -11,4 +11,4 @@ management:
     health:
       group:
         readiness:
-          include: readinessState,activities,kafka,postgres,l1,preconfirmation
+          include: readinessState,activities,kafka,postgres,preconfirmation

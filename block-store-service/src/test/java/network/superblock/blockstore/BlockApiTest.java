@@ -122,7 +122,7 @@ class BlockApiTest {
   @Test
   void describesItselfAndItsHealth() throws Exception {
     assertThat(raw("/v3/api-docs")).contains("/api/v1/chains/{chainId}/blocks/{block}");
-    assertThat(raw("/actuator/health/readiness")).contains("\"status\":\"UP\"", "postgres", "l1");
+    assertThat(raw("/actuator/health/readiness")).contains("\"status\":\"UP\"", "postgres");
     assertThat(raw("/actuator/health")).contains("without a verifying client");
     assertThat(raw("/actuator/prometheus")).contains("superblock_block_validation_seconds");
   }

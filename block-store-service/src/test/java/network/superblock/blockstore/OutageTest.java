@@ -112,11 +112,12 @@ class OutageTest {
       publisher.open();
       toL1.cut();
       service.awaitAway("l1");
+      service.awaitReady();
       var block = rollup.moveOn("without L1");
       sequencer.write(Topic.BLOCK, block);
       isAccepted(block);
       toL1.mend();
-      service.awaitReady();
+      service.awaitThere("l1");
     }
 
     private void isAccepted(L2Block block) {

@@ -258,6 +258,7 @@ class ServicesTest {
     assertThat(made.out()).contains("address").contains("0x");
     assertThat(Terminal.run("keys", "generate", file).err()).contains("a key is never overwritten");
 
+    answers.put("/actuator/health/dependencies", "{\"status\":\"UP\"}");
     answers.put("/actuator/health/readiness", "{\"status\":\"UP\"}");
     answers.put(
         "/actuator/metrics/superblock.clock.ahead",

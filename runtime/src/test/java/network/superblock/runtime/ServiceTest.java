@@ -16,6 +16,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.contracts.L1Deployment;
+import network.superblock.contracts.PublisherKey;
+import network.superblock.contracts.PublisherRole;
+import network.superblock.contracts.RegistryContract;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
@@ -116,12 +119,10 @@ class ServiceTest {
       await()
           .untilAsserted(() ->
               assertThat(
-                      readiness(service)
-                          .at("/components/" + missing + "/details/reason")
-                          .asString())
+                      health(service).at("/components/" + missing + "/details/reason").asString())
                   .isNotEmpty()
                   .isNotEqualTo("not tried yet"));
-    assertThat(readiness(service).at("/components/activities/details/reason").asString())
+    assertThat(health(service).at("/components/activities/details/reason").asString())
         .startsWith("waiting for");
     var work = service.getBean(Work.class);
     assertThat(work.calls).isEmpty();
@@ -138,7 +139,7 @@ class ServiceTest {
     await()
         .atMost(SOON)
         .until(() -> get(service, "/actuator/health/readiness").statusCode() == 503);
-    assertThat(readiness(service).at("/components/kafka/status").asString()).isEqualTo("UP");
+    assertThat(health(service).at("/components/kafka/status").asString()).isEqualTo("UP");
     closing(EmbeddedPostgres.start(PostgresOptions.keptIn(directory).on(postgresPort)));
     awaitReady(service);
     assertThat(database.sql("SELECT text FROM note").mapValue(String.class).one().block())
@@ -189,7 +190,11 @@ class ServiceTest {
 
   private void startL1() {
     var node = closing(EthereumNode.start(NodeOptions.l2(1).on(l1Port)));
-    new L1Chain(node).mine(3);
+    var chain = new L1Chain(node);
+    chain.own(
+        RegistryContract.addPublisherKey(
+            new PublisherKey(PublisherRole.SLOT_SERVICE, L1Chain.OWNER)));
+    chain.mine(3);
   }
 
   private void awaitReady(ConfigurableApplicationContext service) {
@@ -201,8 +206,8 @@ class ServiceTest {
         });
   }
 
-  private JsonNode readiness(ConfigurableApplicationContext service) throws Exception {
-    return JsonMapper.shared().readTree(get(service, "/actuator/health/readiness").body());
+  private JsonNode health(ConfigurableApplicationContext service) throws Exception {
+    return JsonMapper.shared().readTree(get(service, "/actuator/health").body());
   }
 
   private HttpResponse<String> get(ConfigurableApplicationContext service, String path)

@@ -53,10 +53,11 @@ class OutageTest {
   private static void withoutL1(RunningService service, Participants participants, CutLine toL1) {
     toL1.cut();
     service.awaitAway("l1");
+    service.awaitReady();
     participants.awaitBuilt(2);
     assertThat(service.get(CURRENT).body()).contains("\"LEADING\"");
     toL1.mend();
-    service.awaitReady();
+    service.awaitThere("l1");
   }
 
   /** The leader steps down when the log does not acknowledge, and claims it again afterwards. */

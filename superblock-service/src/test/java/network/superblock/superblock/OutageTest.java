@@ -165,10 +165,11 @@ class OutageTest {
     void withoutL1(CutLine toL1) {
       toL1.cut();
       service.awaitAway("l1");
+      service.awaitReady();
       topics.write(script.build());
       awaitStatus(3, "QUEUED");
       toL1.mend();
-      service.awaitReady();
+      service.awaitThere("l1");
       mineUntilFinal(3);
     }
 

@@ -111,9 +111,10 @@ class OutageTest {
   private static void withoutL1(QueueClient client, CutLine toL1) {
     toL1.cut();
     client.service().awaitAway("l1");
+    client.service().awaitReady();
     taken(client, 65);
     toL1.mend();
-    client.service().awaitReady();
+    client.service().awaitThere("l1");
   }
 
   private static XtId taken(QueueClient client, int wallet) {

@@ -57,14 +57,15 @@ public final class Doctor {
     }
   }
 
-  /** A service's readiness, with what it lacks. */
+  /** Checks that a service is ready and reaches everything that it depends on, L1 included. */
   public static Finding service(Service service) {
     var place = service.name() + " " + service.at();
     try {
+      service.get("/actuator/health/dependencies");
       service.get("/actuator/health/readiness");
       return Finding.good(place, "is ready");
     } catch (RefusedException e) {
-      return Finding.bad(place, "is not ready", String.valueOf(e.getMessage()));
+      return Finding.bad(place, "lacks something", String.valueOf(e.getMessage()));
     } catch (UnreachableException e) {
       return Finding.bad(place, "does not answer", String.valueOf(e.getMessage()));
     }

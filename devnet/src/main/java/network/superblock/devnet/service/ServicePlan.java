@@ -11,6 +11,7 @@ import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.ground.Chains;
 import network.superblock.devnet.ground.Chains.RollupNode;
 import network.superblock.devnet.ground.Ground;
 import network.superblock.devnet.network.NetworkFacts;
@@ -195,6 +196,7 @@ public final class ServicePlan {
   private void l1(Map<String, String> settings) {
     var contracts = L1Deployment.by(Accounts.deployer().address());
     settings.put("superblock.l1.url", ground.chains().l1().rpc().toString());
+    settings.put("superblock.l1.chain-id", Long.toString(Chains.L1_CHAIN));
     settings.put("superblock.l1.registry", contracts.registry().toString());
     settings.put("superblock.l1.settlement", contracts.settlement().toString());
     settings.put("superblock.l1.poll", "PT1S");

@@ -41,7 +41,7 @@ public record RunningService(URI base) {
     }
   }
 
-  /** Waits until everything that the service depends on is there and it is at work. */
+  /** Waits until the service can serve its users. */
   public void awaitReady() {
     await("ready", () -> readiness().statusCode() == 200);
   }
@@ -52,18 +52,20 @@ public record RunningService(URI base) {
   }
 
   /**
-   * Waits until the service, which must be alive, says of each of these that it is away, and why;
-   * it must not be ready then.
+   * Waits until the service, which must be alive, says of each of these that it is away, and why.
+   * It must not be ready then, unless only L1 is away.
    */
   public void awaitAway(String... dependencies) {
     for (var dependency : dependencies)
       await(dependency + " down", () -> stateOf(dependency).equals("DOWN"));
-    var answer = readiness();
+    var answer = dependencies();
     for (var dependency : dependencies) {
       var reason = component(answer, dependency).at("/details/reason").asString("");
       check(!reason.isBlank() && !reason.contains("\tat "), answer);
     }
-    check(answer.statusCode() == 503, answer);
+    var readiness = readiness();
+    if (!List.of(dependencies).equals(List.of("l1")))
+      check(readiness.statusCode() == 503, readiness);
     var liveness = get("/actuator/health/liveness");
     check(liveness.statusCode() == 200, liveness);
   }
@@ -79,8 +81,12 @@ public record RunningService(URI base) {
     return get("/actuator/health/readiness");
   }
 
+  private HttpResponse<String> dependencies() {
+    return get("/actuator/health/dependencies");
+  }
+
   private String stateOf(String dependency) {
-    return component(readiness(), dependency).path("status").asString("");
+    return component(dependencies(), dependency).path("status").asString("");
   }
 
   private static JsonNode component(HttpResponse<String> readiness, String dependency) {
@@ -89,7 +95,7 @@ public record RunningService(URI base) {
 
   private void await(String what, BooleanSupplier condition) {
     if (!Patience.until(LIMIT, condition))
-      throw new AssertionError("not " + what + ": " + readiness().body());
+      throw new AssertionError("not " + what + ": " + get("/actuator/health").body());
   }
 
   private static void check(boolean expected, HttpResponse<String> answer) {

@@ -11,6 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Where L1 is, and the network's contracts on it.
  *
  * @param url the node's JSON-RPC over HTTP; may hold a secret and is never logged
+ * @param chainId L1's chain id; if it is set, a service does not work with a node of another chain
  * @param registry the address of RollupRegistry
  * @param settlement the address of SuperblockSettlement; for the services that use it
  * @param deployedAt the L1 block from which the registry's events are read
@@ -21,6 +22,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("superblock.l1")
 public record L1Properties(
     URI url,
+    @Nullable Long chainId,
     String registry,
     @Nullable String settlement,
     @DefaultValue("0") long deployedAt,

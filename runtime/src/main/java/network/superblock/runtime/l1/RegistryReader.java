@@ -18,6 +18,8 @@ import network.superblock.wire.envelope.SenderKeys;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.DefaultBlockParameterName;
 
 /**
  * Reads the registry's events up to the last final L1 block, again and again, so that the registry
@@ -47,9 +49,31 @@ public final class RegistryReader implements Dependency, KeyRing {
     return "l1";
   }
 
+  /**
+   * Reads the registry for the first time. With the wrong registry a service would take every
+   * record for forged.
+   *
+   * @throws IllegalStateException if the node runs another chain, or the registry is missing or
+   *     empty
+   */
   @Override
   public void open() {
+    var expected = properties.chainId();
+    var chain = Long.decode(l1.call(Web3j::ethChainId).blockOptional().orElseThrow());
+    if (expected != null && !expected.equals(chain))
+      throw new IllegalStateException(
+          "the L1 node runs chain %d, not %d: check superblock.l1.url".formatted(chain, expected));
+    var registry = properties.registry();
+    if ("0x"
+        .equals(
+            l1.call(web3 -> web3.ethGetCode(registry, DefaultBlockParameterName.LATEST)).block()))
+      throw new IllegalStateException(
+          "chain %d has no contract at %s: check superblock.l1.url and superblock.l1.registry"
+              .formatted(chain, registry));
     extend();
+    if (finalized().rollups().isEmpty() && finalized().publisherKeys().isEmpty())
+      throw new IllegalStateException(
+          "the registry is empty: add the publisher's keys and wait until they are final, or check superblock.l1.deployed-at");
   }
 
   @Override

@@ -1,5 +1,8 @@
 package network.superblock.runtime.lifecycle;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +21,7 @@ import org.springframework.context.SmartLifecycle;
  * Opens a dependency as soon as it can be reached, then looks whether it still answers. Says so in
  * the service's health, and in one log line whenever that changes.
  */
-public final class DependencyWatch implements SmartLifecycle, HealthIndicator {
+public final class DependencyWatch implements SmartLifecycle, HealthIndicator, MeterBinder {
 
   private static final Logger log = LoggerFactory.getLogger(DependencyWatch.class);
 
@@ -85,6 +88,15 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator {
   }
 
   @Override
+  public void bindTo(MeterRegistry meters) {
+    Gauge.builder(
+            "superblock.dependency.available", () -> availability instanceof Available ? 1 : 0)
+        .description("1 while the service can use this dependency")
+        .tag("dependency", name())
+        .register(meters);
+  }
+
+  @Override
   public Health health() {
     return switch (availability) {
       case Available _ -> Health.up().build();
@@ -119,7 +131,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator {
         var reason = Reason.of(e);
         // The reason may differ from try to try; what the operator must know is said once.
         if (failures == 1)
-          log.warn("{} cannot be reached yet; trying until it can: {}", name(), reason);
+          log.warn("{} cannot be used yet; trying until it can: {}", name(), reason);
         availability = new Waiting(reason);
       }
       Thread.sleep(backOff.after(failures));

@@ -74,7 +74,7 @@ class RegistryReaderTest {
     var reader = reader(10_000);
     assertThatThrownBy(reader::finalized).isInstanceOf(UnavailableException.class);
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
-    reader.open();
+    reader.probe();
     assertThat(reader.finalized().rollups()).isEmpty();
     chain.mine(2);
     reader.probe();
@@ -89,7 +89,7 @@ class RegistryReaderTest {
     var reader = reader(10_000);
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
     chain.mine(1);
-    reader.open();
+    reader.probe();
     chain.reorg(2);
     chain.mine(3);
     reader.probe();
@@ -107,7 +107,7 @@ class RegistryReaderTest {
     var deactivated = now(l1.latestBlock());
     chain.mine(2);
     var reader = reader(1);
-    reader.open();
+    reader.probe();
     assertThat(reader.at(new L1BlockRef(1, Hash32.ZERO)).rollups()).isEmpty();
     assertThat(reader.at(registered).activeIn(new Slot(4))).isEmpty();
     assertThat(reader.at(registered).activeIn(new Slot(5))).containsOnlyKeys(A);
@@ -125,7 +125,7 @@ class RegistryReaderTest {
     var deactivated = now(l1.latestBlock());
     chain.mine(2);
     var reader = reader(1);
-    reader.open();
+    reader.probe();
 
     var sequencer = new Sender.Sequencer(A);
     assertThat(reader.in(slot(deactivated, Map.of(A, rollup.anchor()))).keysOf(sequencer))
@@ -154,7 +154,7 @@ class RegistryReaderTest {
     var after = now(l1.latestBlock());
     chain.mine(2);
     var reader = reader(10_000);
-    reader.open();
+    reader.probe();
     assertThat(reader.since(before.number()).keysOf(SEQUENCER))
         .containsExactlyInAnyOrder(address(1), address(2));
     assertThat(reader.since(before.number()).keysOf(SLOTS))
@@ -169,7 +169,7 @@ class RegistryReaderTest {
   void looksAgainForAKeyThatIsNotKnownButNotAtEveryOne() {
     chain.mine(3);
     var reader = reader(10_000);
-    reader.open();
+    reader.probe();
     var keys = reader.since(Long.MAX_VALUE);
     reader.refresh();
     chain.own(RegistryContract.addPublisherKey(key(3)));
@@ -186,7 +186,7 @@ class RegistryReaderTest {
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
     chain.mine(3);
     var reader = reader(10_000);
-    reader.open();
+    reader.probe();
     var before = reader.finalized();
     node.stop();
     assertThatThrownBy(reader::probe).isInstanceOf(UnavailableException.class);
@@ -202,12 +202,32 @@ class RegistryReaderTest {
     assertThat(again.finalized()).isEqualTo(before);
   }
 
+  @Test
+  void opensOnlyAFilledRegistryOnTheRightChain() {
+    chain.mine(2);
+    assertThatThrownBy(reader(5, chain.registry(), 100)::open)
+        .hasMessageContaining("runs chain 1, not 5");
+    assertThatThrownBy(reader(1, address(7), 100)::open).hasMessageContaining("has no contract at");
+    var reader = reader(100);
+    assertThatThrownBy(reader::open).hasMessageContaining("the registry is empty");
+
+    chain.own(RegistryContract.addPublisherKey(key(3)));
+    chain.mine(2);
+    reader.open();
+    assertThat(reader.finalized().keysOf(PublisherRole.SLOT_SERVICE)).containsExactly(address(3));
+  }
+
   private RegistryReader reader(long logRange) {
+    return reader(1, chain.registry(), logRange);
+  }
+
+  private RegistryReader reader(long chainId, Address registry, long logRange) {
     return new RegistryReader(
         l1,
         new L1Properties(
             node.rpc(),
-            chain.registry().toString(),
+            chainId,
+            registry.toString(),
             null,
             0,
             Duration.ofSeconds(1),

@@ -1,5 +1,6 @@
 package network.superblock.superblock.metrics;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -30,6 +31,7 @@ public final class SuperblockMetrics implements SuperblockObserver {
   private static final double GWEI = 1e9;
 
   private final MeterRegistry meters;
+  private final Counter reorged;
   private final AtomicLong known;
   private final AtomicLong published;
   private final AtomicLong finalized;
@@ -40,6 +42,8 @@ public final class SuperblockMetrics implements SuperblockObserver {
 
   public SuperblockMetrics(MeterRegistry meters) {
     this.meters = meters;
+    // It starts at 0, so that Prometheus sees the first reorg as an increase.
+    this.reorged = meters.counter("superblock.l1.reorged");
     this.known = gauge("superblock.known.number");
     this.published = gauge("superblock.l1.published.number");
     this.finalized = gauge("superblock.l1.finalized.number");
@@ -84,7 +88,7 @@ public final class SuperblockMetrics implements SuperblockObserver {
     switch (applied.change()) {
       case Included _ -> timer("superblock.l1.inclusion.lag").record(applied.sinceClosed());
       case Finalized _ -> timer("superblock.l1.finality.lag").record(applied.sinceClosed());
-      case Reorged _ -> meters.counter("superblock.l1.reorged").increment();
+      case Reorged _ -> reorged.increment();
       case RollBackSeen _ -> rollBack("seen");
       case RollBackReorgedOut _ -> rollBack("reorged_out");
       case RolledBack _ -> rollBack("finalized");

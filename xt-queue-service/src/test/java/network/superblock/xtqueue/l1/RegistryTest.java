@@ -135,6 +135,7 @@ class RegistryTest {
     var properties =
         new L1Properties(
             l1.url(),
+            null,
             l1.registry().toString(),
             null,
             0,
