@@ -75,7 +75,7 @@ public final class SuperblockCli {
 
   private static URI address(String text) {
     if (!text.matches("https?://\\S+"))
-      throw new TypeConversionException("'" + text + "' is no address such as http://host:8081");
+      throw new TypeConversionException("'" + text + "' is no address such as http://host:8080");
     return URI.create(text);
   }
 

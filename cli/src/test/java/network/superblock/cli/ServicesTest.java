@@ -77,7 +77,7 @@ class ServicesTest {
     answers.put(
         "/api/v1/slots?limit=2",
         "{\"items\":[{\"slot\":7,\"closing\":{\"leftOut\":[2]}},{\"slot\":6,\"l1\":null}]}");
-    var one = Terminal.run("slots", "7", "--slot-service", url());
+    var one = Terminal.run("slots", "7", "--url", url());
     assertThat(one.code()).isZero();
     assertThat(one.lines())
         .containsExactly(
@@ -87,9 +87,9 @@ class ServicesTest {
             "instances",
             "  xtId 0xab  chains 1, 2",
             "closing.superblock.number 3");
-    var list = Terminal.run("slots", "--limit", "2", "--slot-service", url());
+    var list = Terminal.run("slots", "--limit", "2", "--url", url());
     assertThat(list.lines()).containsExactly("slot 7  closing.leftOut 2", "slot 6");
-    var json = Terminal.run("slots", "7", "--json", "--slot-service", url());
+    var json = Terminal.run("slots", "7", "--json", "--url", url());
     assertThat(json.out().strip()).isEqualTo(answers.get("/api/v1/slots/7"));
   }
 
@@ -98,11 +98,11 @@ class ServicesTest {
     answers.put("/api/v1/superblocks/latest", "{\"number\":3}");
     answers.put("/api/v1/chains/77777/blocks/latest", "{\"number\":5}");
     answers.put("/api/v1/xts?limit=20", "{\"items\":[]}");
-    assertThat(Terminal.run("superblocks", "latest", "--superblock-service", url()).out())
+    assertThat(Terminal.run("superblocks", "latest", "--url", url()).out())
         .contains("number           3");
-    assertThat(Terminal.run("blocks", "77777", "latest", "--block-store-service", url()).out())
+    assertThat(Terminal.run("blocks", "77777", "latest", "--url", url()).out())
         .contains("number           5");
-    assertThat(Terminal.run("xt", "list", "--xt-queue-service", url()).code()).isZero();
+    assertThat(Terminal.run("xt", "list", "--url", url()).code()).isZero();
   }
 
   @Test
@@ -115,10 +115,10 @@ class ServicesTest {
          "timeline":[{"status":"QUEUED"},{"status":"STARTED","slot":2}]}\
         """);
     var request = Files.writeString(directory.resolve("xt.json"), "{\"transactions\":[]}");
-    var submitted = Terminal.run("xt", "submit", request.toString(), "--xt-queue-service", url());
+    var submitted = Terminal.run("xt", "submit", request.toString(), "--url", url());
     assertThat(submitted.out()).contains(XT);
     assertThat(posted.get("/api/v1/xts")).isEqualTo("{\"transactions\":[]}");
-    var watched = Terminal.run("xt", "watch", XT, "--xt-queue-service", url());
+    var watched = Terminal.run("xt", "watch", XT, "--url", url());
     assertThat(watched.lines()).containsExactly("status QUEUED", "status STARTED  slot 2");
   }
 
@@ -126,9 +126,9 @@ class ServicesTest {
   void pausesResumesAndDrains() {
     answers.put("/api/v1/admission/pause", "{\"paused\":true}");
     answers.put("/api/v1/admission/resume", "{\"paused\":false}");
-    assertThat(Terminal.run("pause", "--xt-queue-service", url()).out())
+    assertThat(Terminal.run("pause", "--url", url()).out())
         .contains("paused           true");
-    assertThat(Terminal.run("resume", "--xt-queue-service", url()).out())
+    assertThat(Terminal.run("resume", "--url", url()).out())
         .contains("paused           false");
     for (var status :
         List.of(
@@ -137,7 +137,7 @@ class ServicesTest {
     posted.clear();
     // Its first answer, and none after it.
     answersOnce.put("/api/v1/xts?limit=1&status=SETTLED", "{\"items\":[{}]}");
-    var drained = Terminal.run("drain", "--xt-queue-service", url());
+    var drained = Terminal.run("drain", "--url", url());
     assertThat(drained.code()).isZero();
     assertThat(drained.lines())
         .containsExactly("drained false  inside SETTLED", "drained true  inside ");
@@ -163,17 +163,17 @@ class ServicesTest {
         .contains("a key is never overwritten");
 
     answers.put("/api/v1/admission/pause", "{\"paused\":true}");
-    Terminal.run("pause", "--xt-queue-service", url());
+    Terminal.run("pause", "--url", url());
     assertThat(keysShown).isEmpty();
-    Terminal.run("pause", "--xt-queue-service", url(), "--api-key-file", file);
+    Terminal.run("pause", "--url", url(), "--api-key-file", file);
     assertThat(keysShown).containsEntry("/api/v1/admission/pause", "Bearer " + key);
 
     var none = directory.resolve("none").toString();
-    assertThat(Terminal.run("pause", "--xt-queue-service", url(), "--api-key-file", none).err())
+    assertThat(Terminal.run("pause", "--url", url(), "--api-key-file", none).err())
         .contains("the API key cannot be read from " + none);
     Files.writeString(directory.resolve("two"), "two words");
     var two = directory.resolve("two").toString();
-    assertThat(Terminal.run("pause", "--xt-queue-service", url(), "--api-key-file", two).err())
+    assertThat(Terminal.run("pause", "--url", url(), "--api-key-file", two).err())
         .contains("holds no API key")
         .doesNotContain("two words");
   }
@@ -217,18 +217,18 @@ class ServicesTest {
   void listsPeers() {
     answers.put(
         "/api/v1/peers", "[{\"id\":\"16Uiu2\",\"addresses\":[],\"score\":1.5,\"agent\":\"js\"}]");
-    assertThat(Terminal.run("peers", "--p2p-gateway", url()).lines())
+    assertThat(Terminal.run("peers", "--url", url()).lines())
         .containsExactly("id 16Uiu2  score 1.5  agent js");
   }
 
   @Test
   void saysWhatIsWrong() throws IOException {
-    var missing = Terminal.run("xt", "get", XT, "--xt-queue-service", url());
+    var missing = Terminal.run("xt", "get", XT, "--url", url());
     assertThat(missing.code()).isEqualTo(Exit.NO);
     assertThat(missing.err())
         .contains("xt-queue-service answers 404: Not found: there is no such thing");
     var nobody =
-        Terminal.run("slots", "--slot-service", "http://127.0.0.1:" + Port.findFree().number());
+        Terminal.run("slots", "--url", "http://127.0.0.1:" + Port.findFree().number());
     assertThat(nobody.code()).isEqualTo(Exit.UNREACHABLE);
     assertThat(nobody.err()).contains("slot-service does not answer at http://127.0.0.1");
     var file = Files.writeString(directory.resolve("no.json"), "{");
@@ -241,12 +241,12 @@ class ServicesTest {
     var unknown = Terminal.run("sloots");
     assertThat(unknown.code()).isEqualTo(Exit.USAGE);
     assertThat(unknown.err()).contains("sloots").contains("slots").contains("--help' tells more");
-    assertThat(Terminal.run("slots", "--slot-service", "127.0.0.1:8081").err())
-        .contains("'127.0.0.1:8081' is no address such as http://host:8081");
+    assertThat(Terminal.run("slots", "--url", "127.0.0.1:8081").err())
+        .contains("'127.0.0.1:8081' is no address such as http://host:8080");
     answers.put("/api/v1/chains/7/blocks?limit=20", "{\"items\":[]}");
     answers.put("/api/v1/rollups", "{\"rollups\":[{\"chainId\":1},{\"chainId\":2}]}");
     var noChain =
-        Terminal.run("blocks", "7", "--block-store-service", url(), "--slot-service", url());
+        Terminal.run("blocks", "7", "--url", url());
     assertThat(noChain.code()).isEqualTo(Exit.NO);
     assertThat(noChain.err()).contains("no blocks of chain 7; the network's rollups are 1, 2");
   }
@@ -258,10 +258,10 @@ class ServicesTest {
     assertThat(made.out()).contains("address").contains("0x");
     assertThat(Terminal.run("keys", "generate", file).err()).contains("a key is never overwritten");
 
-    answers.put("/actuator/health/dependencies", "{\"status\":\"UP\"}");
-    answers.put("/actuator/health/readiness", "{\"status\":\"UP\"}");
+    answers.put("/services/slot-service/actuator/health/dependencies", "{\"status\":\"UP\"}");
+    answers.put("/services/slot-service/actuator/health/readiness", "{\"status\":\"UP\"}");
     answers.put(
-        "/actuator/metrics/superblock.clock.ahead",
+        "/services/slot-service/actuator/metrics/superblock.clock.ahead",
         """
         {"measurements":[{"statistic":"COUNT","value":9.0},{"statistic":"MAX","value":2.004}],
          "availableTags":[{"tag":"sender","values":["sequencer/77777"]}]}\
@@ -276,14 +276,8 @@ class ServicesTest {
             "doctor",
             "--kafka",
             nobody,
-            "--slot-service",
+            "--url",
             url(),
-            "--xt-queue-service",
-            url(),
-            "--block-store-service",
-            url(),
-            "--superblock-service",
-            "http://" + nobody,
             "--l1",
             url(),
             "--key",
@@ -295,7 +289,7 @@ class ServicesTest {
         .contains("BAD  kafka " + nobody + " does not answer")
         .contains("ok   slot-service " + url() + " is ready")
         .contains("reads records from 2004 ms in the future, of [\"sequencer/77777\"]")
-        .contains("BAD  superblock-service http://" + nobody + " does not answer")
+        .contains("BAD  superblock-service " + url())
         .contains("BAD  clock of slot-service and this machine's are")
         .contains("ok   L1 " + url() + " block 5")
         .contains("ok   " + file + " is the key of 0x")

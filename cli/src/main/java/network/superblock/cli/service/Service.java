@@ -51,7 +51,9 @@ public record Service(String name, URI at, Optional<ApiKey> key) {
   }
 
   private HttpRequest.Builder request(String path) {
-    var request = HttpRequest.newBuilder(at.resolve(path)).timeout(TIMEOUT);
+    // All services have the same actuator paths, so the console needs the service's name.
+    var routed = path.startsWith("/actuator/") ? "/services/" + name + path : path;
+    var request = HttpRequest.newBuilder(at.resolve(routed)).timeout(TIMEOUT);
     key.ifPresent(shown -> request.header("Authorization", "Bearer " + shown.value()));
     return request;
   }
@@ -61,6 +63,8 @@ public record Service(String name, URI at, Optional<ApiKey> key) {
       var response = http.send(request, BodyHandlers.ofString());
       var body = JsonMapper.shared().readTree(response.body());
       if (response.statusCode() < 300) return body;
+      if (body.path("type").asString("").endsWith(":service-unreachable"))
+        throw new UnreachableException(body.path("detail").asString(""));
       throw new RefusedException(
           "%s answers %d: %s".formatted(name, response.statusCode(), problem(body)));
     } catch (JacksonException e) {
