@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
-# Whether the service in this container is ready. Without curl, which the image does not have.
+# Succeeds if the path $1 answers 200 in this container. The image has no curl.
 set -euo pipefail
-port=${SERVER_PORT:-$SERVICE_PORT}
-exec 3<>"/dev/tcp/127.0.0.1/$port"
-printf 'GET /actuator/health/readiness HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' >&3
+exec 3<>"/dev/tcp/127.0.0.1/${SERVER_PORT:-8080}"
+printf 'GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' "$1" >&3
 read -r -t 4 _ status _ <&3
 [ "$status" = 200 ]

@@ -7,12 +7,11 @@ scrape_configs:
     metrics_path: /actuator/prometheus
     static_configs:
       - targets:
-          - slot-service:8081
-          - slot-service-2:8081
-          - xt-queue-service:8082
-          - block-store-service:8083
-          - superblock-service:8084
-          - sequencer-a:8085
-          - sequencer-b:8086
-          - p2p-gateway:8090
-          - console:8094
+          - slot-service:8080
+          - xt-queue-service:8080
+          - block-store-service:8080
+          - superblock-service:8080
+          - sequencer-a:8080
+          - sequencer-b:8080
+          - p2p-gateway:8080
+          - console:8080

@@ -1,106 +1,69 @@
-# External Kafka with TLS and SCRAM, external Postgres, the Prometheus operator, a p2p-gateway.
-image:
-  repository: registry.example.org/superblock
-  tag: 0.1.0
-  pullSecrets: [{ name: registry }]
+# A network with everything on. It runs the sequencer of rollup 901; another team runs the one of 902.
 network:
   id: example-mainnet
   genesis: "2026-06-01T00:00:11Z"
   genesisHash: "0x3333333333333333333333333333333333333333333333333333333333333333"
 l1:
-  urlSecret: { name: l1-node, key: url }
+  chainId: 1
   registry: "0x1000000000000000000000000000000000000001"
   settlement: "0x1000000000000000000000000000000000000002"
   deployedAt: 23456789
-  chainId: 1
-tracing: { endpoint: "http://collector.monitoring:4318/v1/traces", sampleRatio: 0.1 }
-security:
-  apiKeysSecret: { name: superblock-api-keys }
-  publicSubmission: true
-  limit: { perAddress: 20, trustedProxies: 1 }
+rollups:
+  "901":
+    mailbox: "0x2000000000000000000000000000000000000001"
+    engine: http://rollup-901.example.org:8551
+    verifier: http://verifier-901.example.org:8551
+  "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://verifier-902.example.org:8551" }
+keys:
+  from: { postgres-password: { name: postgres-app, key: password } }
 kafka:
   bootstrapServers: kafka-0.example.org:9093,kafka-1.example.org:9093,kafka-2.example.org:9093
-  security:
-    protocol: SASL_SSL
-    saslMechanism: SCRAM-SHA-512
-    secret: kafka-admin
-    clientCertificate: true
-  acls: { create: true }
-  topics:
-    retention: { days: 14 }
-    partitions: { sbcp.vote: 16, sbcp.mailbox: 16 }
-postgres:
-  url: postgresql://postgres.example.org:6432/superblock
-  secret: { name: postgres-app }
-  migratorSecret: { name: postgres-migrator }
-  pool: 16
-slotService:
+  protocol: SASL_SSL
+  clientCertificate: true
+  topics: { acls: true, retentionDays: 14, partitions: { sbcp.vote: 16, sbcp.mailbox: 16 } }
+postgres: { url: "postgresql://postgres.example.org:6432/superblock", migrator: true }
+imagePullSecrets: [{ name: registry }]
+defaults:
   replicas: 3
-  identitySecret: { name: slot-service-key, key: private }
-  kafkaSecret: kafka-slot-service
-  settings: { maxConcurrentInstances: 128, silence: 2s, settleAfter: 30m }
-xtQueueService:
-  replicas: 3
-  identitySecret: { name: xt-queue-service-key }
-  kafkaSecret: kafka-xt-queue-service
-  settings: { maxPerSigner: 100, defaultExpiry: 5m }
-blockStoreService:
-  replicas: 3
-  identitySecret: { name: block-store-service-key }
-  kafkaSecret: kafka-block-store-service
-  settings: { retention: 14d }
-superblockService:
-  identitySecret: { name: superblock-service-key }
-  publisherSecret: { name: l1-publisher }
-  kafkaSecret: kafka-superblock-service
-  publishing: { maxFeeGwei: 300, maxGas: 800000 }
-sequencers:
-  settings: { nodeTimeout: 3s }
-  preconfirmation: { slasher: "0x3000000000000000000000000000000000000001" }
-  nodeSelector: { superblock/role: sequencer }
-  tolerations: [{ key: sequencer, operator: Exists, effect: NoSchedule }]
-  rollups:
-    - chainId: 901
-      mailbox: "0x2000000000000000000000000000000000000001"
-      nodeSecret: { name: rollup-901, key: node }
-      identitySecret: { name: rollup-901, key: sequencer }
-      coordinatorSecret: { name: rollup-901, key: coordinator }
-      engine: { url: "http://rollup-901.example.org:8551", jwtSecret: { name: rollup-901, key: jwt } }
-      verifier: { url: "http://verifier-901.example.org:8551", jwtSecret: { name: verifier-901, key: jwt } }
-      settings: { blockTime: 2s, feeRecipient: "0x2000000000000000000000000000000000000002" }
-      kafkaSecret: kafka-sequencer-901
-p2pGateway:
+  image: { registry: registry.example.org }
+  priorityClassName: superblock
+  podLabels: { team: rollups }
+  topologySpreadConstraints: [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule }]
+  extraEnv: [{ name: LOGGING_STRUCTURED_FORMAT_CONSOLE, value: ecs }]
+  config:
+    superblock:
+      tracing: { endpoint: "http://collector.monitoring:4318/v1/traces", sample-ratio: 0.1 }
+services:
+  slot-service:
+    image: { digest: "sha256:4444444444444444444444444444444444444444444444444444444444444444" }
+    extraEnv: [{ name: LOGGING_FILE_PATH, value: /var/log/superblock }]
+    extraVolumes: [{ name: logs, emptyDir: {} }]
+    extraVolumeMounts: [{ name: logs, mountPath: /var/log/superblock }]
+  xt-queue-service:
+    config: { superblock: { security: { public-submission: true } } }
+  sequencer:
+    tolerations: [{ key: sequencer, operator: Exists, effect: NoSchedule }]
+    config: { superblock: { sequencer: { preconfirmation: { slasher: "0x3000000000000000000000000000000000000001" } } } }
+  sequencer-901:
+    config: { superblock: { sequencer: { block-time: 2s } } }
+  p2p-gateway:
+    enabled: true
+    replicas: 2
+    config:
+      gateway:
+        announce: [/dns4/p2p.example.org/tcp/9000]
+        chains:
+          - { id: 901, slasher: "0x3000000000000000000000000000000000000001", schedule: "https://example.org/901" }
+p2p: { identitiesSecret: p2p-identities, service: { type: LoadBalancer } }
+ingress:
   enabled: true
-  replicas: 2
-  identitiesSecret: p2p-identities
-  p2pService: { type: LoadBalancer }
-  settings:
-    announce: [/dns4/p2p.example.org/tcp/9000]
-    readyPeers: 2
-    chains:
-      - id: 167000
-        slasher: "0x3000000000000000000000000000000000000001"
-        genesis: 1767225600
-        signers: ["0x3000000000000000000000000000000000000002"]
-      - id: 167001
-        slasher: "0x3000000000000000000000000000000000000001"
-        schedule: https://schedule.example.org/167001
-console:
-  enabled: true
-  origin: https://console.example.org
-  settings:
-    slotService: https://slots.example.org
-    xtQueueService: https://xts.example.org
-    blockStoreService: https://blocks.example.org
-    superblockService: https://superblocks.example.org
-    sequencers: [{ chain: 901, url: "https://sequencer-901.example.org" }]
-    gateways: [{ name: p2p-gateway-0, url: "https://p2p-0.example.org" }]
+  className: nginx
+  hosts: [{ host: superblock.example.org }]
+  tls: [{ hosts: [superblock.example.org], secretName: superblock-tls }]
 networkPolicy:
-  clients:
-    - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ingress } }
-  monitoring:
-    - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
-  rpcPorts: [443, 8551]
+  clients: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ingress } } }]
+  monitoring: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }]
+  egressPorts: [443, 4318, 8545, 8551]
 serviceMonitor: { enabled: true, labels: { release: prometheus } }
 prometheusRule: { enabled: true, labels: { release: prometheus } }
 dashboards: { enabled: true }

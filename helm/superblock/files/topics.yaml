@@ -1,4 +1,4 @@
-# What every topic must be and who writes and reads it. A test compares it with the services.
+# The topics, with their writers and readers. A test compares this list with the services.
 - name: sbcp.slot
   partitions: 1
   maxMessageBytes: 9437184

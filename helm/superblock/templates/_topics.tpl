@@ -1,23 +1,21 @@
 {{/* Creates the topics that are missing, as the services themselves would. */}}
 {{- define "superblock.topicScript" -}}
 {{- $topics := .Values.kafka.topics -}}
-{{- $security := .Values.kafka.security -}}
 set -euo pipefail
 umask 077
-login=/tmp/client.properties
+login=client.properties
 {
-  echo "security.protocol={{ $security.protocol }}"
-  {{- if $security.saslMechanism }}
-  echo "sasl.mechanism={{ $security.saslMechanism }}"
-  echo "sasl.jaas.config=$JAAS_CONFIG"
+  echo "security.protocol={{ .Values.kafka.protocol }}"
+  {{- if contains "SASL" .Values.kafka.protocol }}
+  echo "sasl.mechanism={{ .Values.kafka.saslMechanism }}"
+  echo "sasl.jaas.config=$SPRING_KAFKA_PROPERTIES_SASL_JAAS_CONFIG"
   {{- end }}
-  {{- if contains "SSL" $security.protocol }}
-  echo "ssl.truststore.type=PEM"
-  echo "ssl.truststore.location=/etc/superblock/kafka/ca.crt"
-  {{- if $security.clientCertificate }}
-  cat /etc/superblock/kafka/tls.key /etc/superblock/kafka/tls.crt > /tmp/client.pem
-  echo "ssl.keystore.type=PEM"
-  echo "ssl.keystore.location=/tmp/client.pem"
+  {{- if contains "SSL" .Values.kafka.protocol }}
+  echo "$SPRING_KAFKA_SSL_TRUSTSTORECERTIFICATES" > ca.pem
+  printf '%s\n' ssl.truststore.type=PEM ssl.truststore.location=ca.pem
+  {{- if .Values.kafka.clientCertificate }}
+  printf '%s\n' "$SPRING_KAFKA_SSL_KEYSTOREKEY" "$SPRING_KAFKA_SSL_KEYSTORECERTIFICATECHAIN" > client.pem
+  printf '%s\n' ssl.keystore.type=PEM ssl.keystore.location=client.pem
   {{- end }}
   {{- end }}
 } > "$login"
@@ -31,31 +29,29 @@ create() {
     --config min.insync.replicas={{ $topics.minInsyncReplicas }} "$@"
 }
 
-{{ $retention := mul $topics.retention.days 86400000 -}}
-{{- $deadLetterRetention := mul $topics.deadLetterRetention.days 86400000 -}}
-{{- $slotRetention := mul $topics.slotRetention.gibibytes 1073741824 -}}
+{{ $retention := mul $topics.retentionDays 86400000 -}}
+{{- $deadLetterRetention := mul $topics.deadLetterRetentionDays 86400000 -}}
+{{- $slotRetention := mul $topics.slotRetentionGiB 1073741824 -}}
 {{- range .Files.Get "files/topics.yaml" | fromYamlArray }}
 {{- $partitions := get $topics.partitions .name | default .partitions }}
 create {{ .name }} {{ $partitions }} --config cleanup.policy=delete {{ if eq .name "sbcp.slot" }}--config retention.ms=-1 --config retention.bytes={{ $slotRetention }}{{ else }}--config retention.ms={{ $retention }}{{ end }} --config max.message.bytes={{ .maxMessageBytes | int64 }} --config unclean.leader.election.enable=false
 create {{ .name }}.dlt 1 --config cleanup.policy=compact,delete --config retention.ms={{ $deadLetterRetention }} --config max.message.bytes={{ add (.maxMessageBytes | int64) 65536 }}
 {{- end }}
-{{- if .Values.kafka.acls.create }}
+{{- if $topics.acls }}
 {{ include "superblock.aclScript" . }}
 {{- end }}
 {{- end }}
 
-{{/*
-What each service's Kafka user may: it sees all topics, reads and writes its own, and puts what it
-cannot read into their dead letters.
-*/}}
+{{/* Each Kafka user may describe all topics, read and write its own, and write the dead letters of those it reads. */}}
 {{- define "superblock.aclScript" -}}
 {{- $topics := .Files.Get "files/topics.yaml" | fromYamlArray -}}
 {{- $network := .Values.network.id -}}
-{{- $users := dict "slot-service" (list "slot-service") "xt-queue-service" (list "xt-queue-service") "block-store-service" (list "block-store-service") "superblock-service" (list "superblock-service") -}}
+{{- $users := dict -}}
+{{- range list "slot-service" "xt-queue-service" "block-store-service" "superblock-service" "p2p-gateway" -}}
+{{- $_ := set $users . (list .) }}{{ end -}}
 {{- $sequencers := list -}}
-{{- range .Values.sequencers.rollups }}{{ $sequencers = append $sequencers (printf "sequencer-%d" (.chainId | int64)) }}{{ end -}}
-{{- $_ := set $users "sequencer" $sequencers -}}
-{{- if .Values.p2pGateway.enabled }}{{ $_ := set $users "p2p-gateway" (list "p2p-gateway") }}{{ end -}}
+{{- range $chain, $_ := .Values.rollups }}{{ $sequencers = append $sequencers (print "sequencer-" $chain) }}{{ end -}}
+{{- with $sequencers }}{{ $_ := set $users "sequencer" . }}{{ end -}}
 allow() {
   local operation=$1
   shift

@@ -1,14 +1,8 @@
-{{- $name := include "superblock.fullname" . }}
-{{- $labels := include "superblock.labels" (dict "root" . "component" "monitoring") }}
 {{- if .Values.serviceMonitor.enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-metadata:
-  name: {{ $name }}
-  labels: {{- $labels | nindent 4 }}
-    {{- with .Values.serviceMonitor.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+{{ include "superblock.metadata" (list . "") }}
+    {{- with .Values.serviceMonitor.labels }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
   selector:
     matchLabels:
@@ -25,12 +19,8 @@ spec:
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-metadata:
-  name: {{ $name }}
-  labels: {{- $labels | nindent 4 }}
-    {{- with .Values.prometheusRule.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+{{ include "superblock.metadata" (list . "") }}
+    {{- with .Values.prometheusRule.labels }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
   {{- .Files.Get "files/rules.yml" | nindent 2 }}
 {{- end }}
@@ -39,9 +29,7 @@ spec:
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: {{ $name }}-dashboard-{{ base $path | trimSuffix ".json" }}
-  labels: {{- $labels | nindent 4 }}
+{{ include "superblock.metadata" (list $ (print "dashboard-" (base $path | trimSuffix ".json"))) }}
     {{ $.Values.dashboards.label }}: "1"
 data:
   {{ base $path }}: |

@@ -1,5 +1,9 @@
 package network.superblock.deploy.chart;
 
+import org.springframework.util.FileSystemUtils;
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.nio.file.Files;
 import com.marcnuri.helm.Helm;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +18,8 @@ import tools.jackson.databind.JsonNode;
 final class Chart {
 
   static final Path DIRECTORY = Path.of("../helm/superblock").toAbsolutePath().normalize();
-  static final Path TRIAL = DIRECTORY.resolve("examples/trial.yaml");
+  static final Path DEFAULTS = DIRECTORY.resolve("values.yaml");
+static final Path SEQUENCER = DIRECTORY.resolve("examples/sequencer.yaml");
   static final Path PRODUCTION = DIRECTORY.resolve("examples/production.yaml");
 
   static final String RELEASE = "one";
@@ -32,7 +37,10 @@ final class Chart {
           .toList();
     }
 
-    JsonNode named(String kind, String name) {
+    JsonNode pod(String service) {
+return of("Deployment", "StatefulSet").stream().filter(each -> name(each).endsWith("-" + service)).findFirst().orElseThrow().at("/spec/template");}
+
+JsonNode named(String kind, String name) {
       return of(kind).stream()
           .filter(each -> Chart.name(each).equals(name))
           .findFirst()
@@ -40,82 +48,43 @@ final class Chart {
     }
   }
 
-  private static final Rendered OF_TRIAL = render(TRIAL, Map.of());
-  private static final Rendered OF_PRODUCTION = render(PRODUCTION, Map.of());
-  private static final Rendered OF_USERS = render(TRIAL, kafkaUsers());
-  private static final Rendered OF_MANY = render(TRIAL, manyRollups(150));
+  private static final Path COPY = withoutHooks();
+private static final Rendered EVERYTHING = render(PRODUCTION, "keys.values.api-keys=hashes", "test.xt=signed");
+private static final List<Named<Rendered>> ALL = List.of(
+Named.of("defaults", render(DEFAULTS)), Named.of("one sequencer", render(SEQUENCER)), Named.of("everything", EVERYTHING), Named.of("150 rollups", render(SEQUENCER, rollups(150))));
 
-  private Chart() {}
+private Chart() {}
 
-  static Rendered trial() {
-    return OF_TRIAL;
-  }
+static Rendered production() { return EVERYTHING; }
 
-  static Rendered production() {
-    return OF_PRODUCTION;
-  }
+static List<Named<Rendered>> all() { return ALL; }
 
-  /** Every example, rendered. */
-  static List<Named<Rendered>> all() {
-    return List.of(
-        Named.of("trial", OF_TRIAL),
-        Named.of("production", OF_PRODUCTION),
-        Named.of("trial whose Kafka has users", OF_USERS),
-        Named.of("150 rollups", OF_MANY));
-  }
-
-  /** Renders with single values on top of a file. */
-  static Rendered render(Path values, Map<String, String> more) {
+/** Renders with single values on top of a file. */
+  static Rendered render(Path values, String... more) {
     var command =
-        new Helm(DIRECTORY)
+        new Helm(COPY)
             .template()
             .withName(RELEASE)
             .withNamespace(NAMESPACE)
             .withKubeVersion(KUBERNETES)
             .withValuesFile(values);
-    more.forEach(command::set);
+    for (var value : more) command.set(value.split("=", 2)[0], value.split("=", 2)[1]);
     return new Rendered(YamlFile.parse(command.call()));
   }
 
-  static String name(JsonNode manifest) {
+  static void copyTo(Path target) throws IOException { FileSystemUtils.copyRecursively(DIRECTORY, target); }
+
+/** This binding of Helm does not print hooks, so the copy has the test's pod as a plain one. */
+private static Path withoutHooks() {
+try { var copy = Files.createTempDirectory(Path.of("target"), "chart"); copyTo(copy);
+var pod = copy.resolve("templates/test.yaml");
+Files.writeString(pod, Files.readString(pod).replace("helm.sh/hook: test,", ""));
+return copy; } catch (IOException e) { throw new UncheckedIOException(e); } }
+
+static String name(JsonNode manifest) {
     return manifest.at("/metadata/name").asString("");
   }
 
-  private static Map<String, String> kafkaUsers() {
-    return Map.of(
-        "kafka.trial.usersSecret", "kafka-users",
-        "kafka.acls.create", "true",
-        "kafka.security.protocol", "SASL_PLAINTEXT",
-        "kafka.security.saslMechanism", "SCRAM-SHA-512",
-        "kafka.security.secret", "kafka-admin",
-        "slotService.kafkaSecret", "kafka-slot-service");
-  }
-
-  private static Map<String, String> manyRollups(int count) {
-    return IntStream.range(0, count)
-        .boxed()
-        .flatMap(i -> {
-          var rollup = "sequencers.rollups[" + i + "].";
-          return Map.of(
-              rollup + "chainId",
-              Integer.toString(1000 + i),
-              rollup + "mailbox",
-              "0x%040x".formatted(i + 1),
-              rollup + "nodeSecret.name",
-              "rollup-" + i,
-              rollup + "nodeSecret.key",
-              "node",
-              rollup + "identitySecret.name",
-              "rollup-" + i,
-              rollup + "identitySecret.key",
-              "sequencer",
-              rollup + "coordinatorSecret.name",
-              "rollup-" + i,
-              rollup + "coordinatorSecret.key",
-              "coordinator")
-              .entrySet()
-              .stream();
-        })
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  private static String[] rollups(int count) { return IntStream.rangeClosed(1, count).mapToObj(i -> "rollups.%d.mailbox=0x%040x".formatted(i, i)).toArray(String[]::new);
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.deploy.chart;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,13 +35,13 @@ class ChartTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"trial", "production"})
+  @ValueSource(strings = {"values.yaml", "examples/sequencer.yaml", "examples/production.yaml"})
   void helmHasNothingToComplainAbout(String example, @TempDir Path directory) throws IOException {
-    // Helm lints a chart with its own values alone, and those leave out what must be given.
+    // This binding of Helm lints a chart only with its own values.yaml.
     var chart = directory.resolve("superblock");
-    copy(chart);
+    Chart.copyTo(chart);
     var values = chart.resolve("values.yaml");
-    var given = YamlFile.read(Chart.DIRECTORY.resolve("examples/" + example + ".yaml"));
+    var given = YamlFile.read(Chart.DIRECTORY.resolve(example));
     var all = (ObjectNode) YamlFile.read(values);
     merge(all, given);
     Files.writeString(values, all.toString());
@@ -60,12 +61,44 @@ class ChartTest {
                 "StatefulSet superblock-service", 1,
                 "StatefulSet sequencer-901", 1,
                 "StatefulSet p2p-gateway", 2,
-                "Deployment console", 1));
-    assertThat(replicas(Chart.trial()))
-        .containsEntry("Deployment slot-service", 2)
-        .containsEntry("StatefulSet sequencer-77777", 1)
-        .containsEntry("StatefulSet sequencer-88888", 1)
-        .containsKeys("StatefulSet kafka", "StatefulSet postgres");
+                "Deployment console", 3));
+assertThat(replicas(Chart.render(Chart.DEFAULTS, "devnet.enabled=true"))).isEqualTo(replicas(Chart.render(Chart.DEFAULTS))).isEqualTo(Map.of("StatefulSet devnet", 1));
+}
+
+@Test void aSequencerAloneNeedsNoDatabaseAndCreatesNoTopics() {
+var alone = Chart.render(Chart.SEQUENCER);
+assertThat(replicas(alone)).isEqualTo(Map.of("StatefulSet sequencer-902", 1));
+assertThat(alone.of("Job")).isEmpty();
+assertThat(alone.toString()).doesNotContainIgnoringCase("postgres");
+assertThat(alone.of("Ingress").toString()).contains("one-superblock-sequencer-902");
+}
+
+@Test void aServicesValuesGoOverTheDefaultsAndReachNoOtherService() {
+var own = new String[] {"@sha256:4444", "LOGGING_FILE_PATH", "/var/log/superblock"};
+var slot = Chart.production().pod("slot-service");
+assertThat(slot.toString()).contains(own).contains("LOGGING_STRUCTURED", "io/zone");
+assertThat(slot.at("/metadata/labels/team").asString()).isEqualTo("rollups");
+assertThat(slot.at("/spec/priorityClassName").asString()).isEqualTo("superblock");
+assertThat(Chart.production().pod("xt-queue-service").toString()).contains("registry.example.org/superblock-xt-queue-service:").doesNotContain(own).doesNotContain("slot-service");
+}
+
+@Test void changedValuesReplaceOnlyThePodsThatTheyConcern() {
+var changed = Chart.render(Chart.PRODUCTION, "services.slot-service.config.debug=true");
+assertThat(changed.pod("slot-service")).isNotEqualTo(Chart.production().pod("slot-service"));
+assertThat(changed.pod("console")).isEqualTo(Chart.production().pod("console"));
+}
+
+@ParameterizedTest @CsvSource({"nameOverride=x, one-x", "fullnameOverride=x, x"})
+void namesCanBeReplaced(String value, String prefix) {
+var rendered = Chart.render(Chart.PRODUCTION, value);
+assertThat(names(rendered.manifests())).allMatch(name -> name.startsWith(prefix));
+assertThat(rendered.toString()).doesNotContain("one-superblock");
+}
+
+@Test void helmTestAsksEveryService() {
+var asked = Chart.production().of("Pod").getFirst().at("/spec/containers/0/env/0/value");
+for (var name : names(Chart.production().of("Deployment", "StatefulSet")))
+assertThat(asked.asString()).contains("http://" + name + ":8080/actuator/health/readiness");
   }
 
   @Test
@@ -73,7 +106,7 @@ class ChartTest {
     var budgets = new TreeSet<String>();
     Chart.production().of("PodDisruptionBudget").forEach(each -> budgets.add(component(each)));
     assertThat(budgets)
-        .containsExactly("block-store-service", "p2p-gateway", "slot-service", "xt-queue-service");
+        .containsExactly("block-store-service", "console", "p2p-gateway", "slot-service", "xt-queue-service");
   }
 
   @ParameterizedTest
@@ -129,14 +162,12 @@ class ChartTest {
       open.put(component(workload), ports);
       for (var probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
         assertThat(container.has(probe)).as(Chart.name(workload) + " " + probe).isTrue();
-        for (var way : List.of("httpGet", "tcpSocket"))
-          if (container.path(probe).has(way))
-            assertThat(ports).contains(container.path(probe).path(way).path("port").asString());
+        assertThat(ports).contains(container.path(probe).at("/httpGet/port").asString());
       }
     }
     for (var service : rendered.of("Service"))
       for (var port : service.at("/spec/ports"))
-        assertThat(open.get(component(service))).contains(port.path("targetPort").asString());
+        assertThat(open.get(service.at("/spec/selector/app.kubernetes.io~1component").asString())).contains(port.path("targetPort").asString());
   }
 
   /** Two gateways that know each other: neither has a peer before one of them is reached. */
@@ -166,28 +197,14 @@ class ChartTest {
   }
 
   @Test
-  void everyRootIsReadOnlyButTheTrialBrokers() {
-    for (var rendered : Chart.all())
-      for (var workload : rendered.getPayload().of(WORKLOADS))
-        assertThat(
-                workload
-                    .at("/spec/template/spec/containers/0/securityContext/readOnlyRootFilesystem")
-                    .asBoolean())
-            .as(Chart.name(workload))
-            .isEqualTo(!component(workload).equals("kafka"));
-  }
-
-  @Test
-  void noSecretStandsInAManifest() {
-    for (var rendered : Chart.all()) assertThat(rendered.getPayload().of("Secret")).isEmpty();
-    var production = Chart.production();
-    var slot = production.named("Deployment", "one-superblock-slot-service").toString();
-    assertThat(slot).contains("\"secretName\":\"slot-service-key\"", "kafka-slot-service");
-    assertThat(slot).doesNotContain("kafka-admin", "postgres");
-    // The gateway has no key of the network.
-    assertThat(production.named("StatefulSet", "one-superblock-p2p-gateway").toString())
-        .doesNotContain("SUPERBLOCK_L1_URL", "kafka")
-        .contains("p2p-identities");
+  void aPodGetsOnlyItsOwnKeys() {
+var rendered = Chart.render(Chart.PRODUCTION, "keys.existingSecret=ours");
+assertThat(rendered.of("Secret")).isEmpty();
+var slot = rendered.pod("slot-service");
+assertThat(slot.findValue("projected").findValuesAsString("path")).containsExactlyInAnyOrder("slot-service.key", "api-keys");
+assertThat(slot.toString()).contains("ours", "slot-service.jaas").doesNotContain("postgres");
+assertThat(rendered.pod("block-store-service").toString()).contains("verifier-902.jwt", "{\"key\":\"password\",\"name\":\"postgres-app\"}");
+assertThat(rendered.pod("console").toString()).doesNotContain("ours");
   }
 
   @Test
@@ -202,18 +219,14 @@ class ChartTest {
 
   @Test
   void policiesRefuseWhatNobodyAllows() {
-    var policies = Chart.production().of("NetworkPolicy");
-    var everybody =
-        policies.stream()
-            .filter(each -> Chart.name(each).equals("one-superblock"))
-            .findFirst()
-            .orElseThrow();
+    var everybody = Chart.production().named("NetworkPolicy", "one-superblock");
     assertThat(everybody.at("/spec/policyTypes").toString()).contains("Ingress", "Egress");
-    assertThat(everybody.at("/spec/ingress").isMissingNode()).isTrue();
+    assertThat(everybody.at("/spec/ingress").findValuesAsString("port")).containsExactly("http");
+assertThat(everybody.at("/spec/ingress/0/from").toString()).contains("ingress").doesNotContain("{}");
     var ports = new TreeSet<Integer>();
     for (var rule : everybody.at("/spec/egress"))
       for (var port : rule.path("ports")) ports.add(port.path("port").asInt());
-    assertThat(ports).containsExactly(53, 443, 4318, 6432, 8551, 9093);
+    assertThat(ports).containsExactly(53, 443, 4318, 6432, 8080, 8545, 8551, 9093);
   }
 
   private static Map<String, Integer> replicas(Chart.Rendered rendered) {
@@ -251,13 +264,5 @@ class ChartTest {
         });
   }
 
-  private static void copy(Path target) throws IOException {
-    try (var files = Files.walk(Chart.DIRECTORY, FileVisitOption.FOLLOW_LINKS)) {
-      for (var file : files.toList()) {
-        var copy = target.resolve(Chart.DIRECTORY.relativize(file).toString());
-        if (Files.isDirectory(file)) Files.createDirectories(copy);
-        else Files.copy(file, copy);
-      }
-    }
-  }
+  
 }

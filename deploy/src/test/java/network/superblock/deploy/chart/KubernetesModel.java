@@ -1,5 +1,8 @@
 package network.superblock.deploy.chart;
 
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Pod;
 import static java.util.Map.entry;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -30,7 +33,7 @@ final class KubernetesModel {
           entry("ServiceAccount", ServiceAccount.class),
           entry("Deployment", Deployment.class),
           entry("StatefulSet", StatefulSet.class),
-          entry("Job", Job.class),
+          entry("Job", Job.class), entry("Pod", Pod.class), entry("Secret", Secret.class), entry("Ingress", Ingress.class),
           entry("NetworkPolicy", NetworkPolicy.class),
           entry("PodDisruptionBudget", PodDisruptionBudget.class));
 

@@ -21,7 +21,8 @@ final class ManifestSchema {
   private ManifestSchema() {}
 
   static List<String> complaints(JsonNode manifest) {
-    return SCHEMA.validate(manifest.toString(), InputFormat.JSON).stream()
+    var byKind = "{%s: %s}".formatted(manifest.path("kind"), manifest);
+return SCHEMA.validate(byKind, InputFormat.JSON).stream()
         .map(Object::toString)
         .toList();
   }

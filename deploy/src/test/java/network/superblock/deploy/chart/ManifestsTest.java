@@ -21,7 +21,7 @@ class ManifestsTest {
   @ParameterizedTest
   @MethodSource("all")
   void everyFieldIsOneOfKubernetes(Chart.Rendered rendered) {
-    assertThat(rendered.manifests()).hasSizeGreaterThan(20);
+    assertThat(rendered.manifests()).hasSizeGreaterThan(4);
     for (var manifest : rendered.manifests())
       if (KubernetesModel.has(manifest.path("kind").asString("")))
         assertThat(KubernetesModel.complaint(manifest)).as(label(manifest)).isEmpty();
@@ -49,7 +49,7 @@ class ManifestsTest {
         .containsExactlyInAnyOrder(
             "ConfigMap",
             "Deployment",
-            "Job",
+            "Ingress", "Job", "Pod", "Secret",
             "NetworkPolicy",
             "PodDisruptionBudget",
             "PrometheusRule",
@@ -62,7 +62,7 @@ class ManifestsTest {
   /** So that the checks can fail. */
   @Test
   void anUnknownFieldAndAWrongOneAreSeen() {
-    var deployment = Chart.trial().of("Deployment").getFirst().deepCopy();
+    var deployment = Chart.production().of("Deployment").getFirst().deepCopy();
     var container = (ObjectNode) deployment.at("/spec/template/spec/containers/0");
     container.put("imagePullPolice", "Always");
     assertThat(KubernetesModel.complaint(deployment).orElse("")).contains("imagePullPolice");

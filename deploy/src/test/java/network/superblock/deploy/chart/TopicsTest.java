@@ -35,21 +35,7 @@ class TopicsTest {
   private record Created(int partitions, int replicas, Map<String, String> configs) {}
 
   @Test
-  void theTrialsTopicsAreThoseThatTheServicesWouldCreate() throws Exception {
-    var properties =
-        new TopicProperties(
-            true,
-            (short) 1,
-            1,
-            Map.of(),
-            Duration.ofDays(7),
-            DataSize.ofGigabytes(2),
-            Duration.ofDays(30));
-    assertThat(created(Chart.trial())).isEqualTo(definitions(properties));
-  }
-
-  @Test
-  void theOperatorsPartitionsAndRetentionAreHeeded() throws Exception {
+  void theTopicsAreThoseThatTheServicesWouldCreate() throws Exception {
     var properties =
         new TopicProperties(
             true,
@@ -65,24 +51,25 @@ class TopicsTest {
   @Test
   void theJobLogsInAsTheValuesSay() throws Exception {
     var _ = created(Chart.production());
-    assertThat(Files.readAllLines(directory.resolve("tmp/client.properties")))
+    assertThat(Files.readAllLines(directory.resolve("client.properties")))
         .containsExactly(
             "security.protocol=SASL_SSL",
             "sasl.mechanism=SCRAM-SHA-512",
             "sasl.jaas.config=login",
             "ssl.truststore.type=PEM",
-            "ssl.truststore.location=" + directory + "/login/ca.crt",
+            "ssl.truststore.location=ca.pem",
             "ssl.keystore.type=PEM",
-            "ssl.keystore.location=" + directory + "/tmp/client.pem");
-    assertThat(directory.resolve("tmp/client.pem")).hasContent("key\ncertificate\n");
+            "ssl.keystore.location=client.pem");
+    assertThat(directory.resolve("client.pem")).hasContent("key\ncertificate\n");
   }
 
   @Test
   void eachUserMayWhatItsServiceDoes() throws Exception {
     var _ = created(Chart.production());
     var expected = new TreeSet<String>();
-    for (var role : Role.values()) {
-      var user = role == Role.SEQUENCER ? "sequencer-901" : role.wireName();
+    var users = new TreeMap<>(Map.of("sequencer-902", Role.SEQUENCER));
+for (var role : Role.values()) users.put(role == Role.SEQUENCER ? "sequencer-901" : role.wireName(), role);
+for (var user : users.keySet()) { var role = users.get(user);
       for (var topic : Topic.values()) {
         expected.add(user + " Describe " + topic.topicName());
         expected.add(user + " Describe " + topic.deadLetterTopicName());
@@ -92,7 +79,7 @@ class TopicsTest {
         expected.add(user + " Write " + topic.deadLetterTopicName());
       }
     }
-    for (var group : List.of("slot-service", "xt-queue-service", "sequencer-901"))
+    for (var group : List.of("slot-service", "xt-queue-service", "sequencer-901", "sequencer-902"))
       expected.add(group + " Read prefixed group example-mainnet-" + group + "-");
     assertThat(acls).isEqualTo(expected);
   }
@@ -119,19 +106,11 @@ class TopicsTest {
 
   /** What the script asks Kafka's tool for, which only writes its arguments down here. */
   private Map<String, Created> created(Chart.Rendered rendered) throws IOException {
-    Files.createDirectories(directory.resolve("tmp"));
-    var login = Files.createDirectories(directory.resolve("login"));
-    Files.writeString(login.resolve("tls.key"), "key\n");
-    Files.writeString(login.resolve("tls.crt"), "certificate\n");
-    var script =
-        rendered
-            .named("ConfigMap", "one-superblock-topics")
-            .at("/data/create.sh")
+    var script = rendered.of("Job").getFirst().at("/spec/template/spec/containers/0/command/2")
             .asString()
             .replace("/opt/kafka/bin/kafka-topics.sh", "echo")
             .replace("/opt/kafka/bin/kafka-acls.sh", "echo ACL")
-            .replace("/etc/superblock/kafka", login.toString())
-            .replace("/tmp/client", directory.resolve("tmp/client").toString());
+            ;
     var file = Files.writeString(directory.resolve("create.sh"), script);
     var ended =
         Programs.runAnyway(
@@ -139,7 +118,7 @@ class TopicsTest {
             List.of(
                 "env",
                 "BOOTSTRAP_SERVERS=kafka:9092",
-                "JAAS_CONFIG=login",
+                "SPRING_KAFKA_PROPERTIES_SASL_JAAS_CONFIG=login", "SPRING_KAFKA_SSL_TRUSTSTORECERTIFICATES=ca", "SPRING_KAFKA_SSL_KEYSTOREKEY=key", "SPRING_KAFKA_SSL_KEYSTORECERTIFICATECHAIN=certificate",
                 "bash",
                 file.toString()));
     assertThat(ended.code()).as(ended.output()).isZero();

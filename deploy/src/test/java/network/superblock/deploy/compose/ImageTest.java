@@ -82,6 +82,7 @@ class ImageTest {
 
   private static int healthCheck(int port) throws IOException {
     var script = ROOT.resolve("docker/healthcheck.sh").toString();
-    return Programs.runAnyway(ROOT, List.of("env", "SERVICE_PORT=" + port, "bash", script)).code();
+    var command = List.of("env", "SERVER_PORT=" + port, "bash", script, "/actuator/health/readiness");
+return Programs.runAnyway(ROOT, command).code();
   }
 }

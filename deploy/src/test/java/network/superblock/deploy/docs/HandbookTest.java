@@ -66,25 +66,14 @@ class HandbookTest {
     var rows =
         YamlFile.text(ROOT.resolve("docs/operators/security.md"))
             .lines()
-            .filter(line -> line.matches("\\| [a-z0-9-]+ \\| `[a-z]+\\..*"))
-            .toList();
-    var expected = Stream.of(Role.values()).map(HandbookTest::rowOf).toList();
+            .filter(line -> line.matches("\\| `(sbcp|preconf)\\..*")).toList();
+var expected = Stream.of(Topic.values()).map(HandbookTest::rowOf).toList();
     assertThat(rows).containsExactlyElementsOf(expected);
   }
 
-  private static String rowOf(Role role) {
-    return "| %s | %s | %s |"
-        .formatted(
-            role.wireName(),
-            quoted(topic -> topic.writers().contains(role)),
-            quoted(topic -> topic.readers().contains(role)));
-  }
+  private static String rowOf(Topic topic) { return "| `%s` | %s | %s |".formatted(topic.topicName(), names(topic.writers()), names(topic.readers())); }
 
-  private static String quoted(Predicate<Topic> which) {
-    return Stream.of(Topic.values())
-        .filter(which)
-        .map(topic -> "`" + topic.topicName() + "`")
-        .collect(Collectors.joining(" "));
+private static String names(Set<Role> roles) { return roles.stream().sorted().map(role -> role.wireName().replace("-service", "")).collect(Collectors.joining(", "));
   }
 
   @ParameterizedTest

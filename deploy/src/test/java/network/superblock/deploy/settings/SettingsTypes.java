@@ -9,7 +9,7 @@ import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /** The classes that hold the services' settings. */
-public final class SettingsTypes {
+final class SettingsTypes {
 
   private static final List<Class<?>> ALL = scan();
 
@@ -29,14 +29,5 @@ public final class SettingsTypes {
         .toList();
   }
 
-  /** The names of a class's settings in camel case, as the chart's values spell them. */
-  public static List<String> namesOf(String prefix) {
-    var type =
-        all().stream()
-            .filter(
-                each -> each.getAnnotation(ConfigurationProperties.class).value().equals(prefix))
-            .findFirst()
-            .orElseThrow();
-    return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
-  }
+  
 }

@@ -10,8 +10,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       DevnetCommand.class,
       SubmitCommand.class,
-      PrepareCommand.class,
-      KafkaUsersCommand.class
+      PrepareCommand.class
     })
 public final class SuperblockCommand {
 

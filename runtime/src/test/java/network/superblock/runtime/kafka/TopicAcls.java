@@ -28,7 +28,7 @@ final class TopicAcls {
 
   private TopicAcls() {}
 
-  /** Of one service's Kafka user, which is named like the service, as {@code sequencer-77777}. */
+  /** The ACLs of one service's Kafka user, which is named like the service, as {@code sequencer-77777}. */
   static List<AclBinding> of(Role role, String user, NetworkId network) {
     var acls = new ArrayList<AclBinding>();
     for (var topic : Topic.values()) {
@@ -46,13 +46,7 @@ final class TopicAcls {
     return acls;
   }
 
-  /** Of one who may look at everything and write nothing. */
-  static List<AclBinding> reading(String user) {
-    return Stream.of(Topic.values())
-        .flatMap(topic -> Stream.of(topic.topicName(), topic.deadLetterTopicName()))
-        .map(name -> topic(name, user, READ))
-        .toList();
-  }
+  
 
   private static AclBinding topic(String name, String user, AclOperation operation) {
     return acl(ResourceType.TOPIC, name, PatternType.LITERAL, user, operation);

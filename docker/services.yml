@@ -1,0 +1,65 @@
+# The Spring configuration of docker-compose.yml. An image activates the profile of its service. All keys are public.
+slasher: "0x1000000000000000000000000000000000000001"
+---
+spring.config.activate.on-profile: "!console"
+spring.kafka.bootstrap-servers: kafka:9092
+superblock:
+  security: { profile: devnet, limit.trusted-proxies: 1 }
+  network:
+    id: compose
+    genesis: "2026-01-01T00:00:00Z"
+    genesis-hash: "0xc0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0"
+  l1:
+    url: http://l1:8545
+    registry: "0xb16ae1b7334660a2af32aaf214a4dab1105d1c0a"
+    settlement: "0x7d7ade7a7a5b93bb841418a8f0d0d54233165257"
+---
+spring.config.activate.on-profile: xt-queue-service | block-store-service | superblock-service | p2p-gateway
+superblock.postgres.url: postgresql://postgres:5432/postgres
+---
+spring.config.activate.on-profile: slot-service
+superblock.identity.key: "0x93a82facd4a4cca459e5c0bdb8a369f24a0c30647b2ddea8ea88e6790e449b06"
+---
+spring.config.activate.on-profile: xt-queue-service
+superblock.identity.key: "0x9e19b186553d91b2a609945418881fea4ef8bf4ffd9db9f57cc8fe4ccbc8a0d5"
+---
+spring.config.activate.on-profile: block-store-service
+superblock.identity.key: "0x1ea13d33520877624623f27c81eb17633d3966f5169d0cbd68fea5c9d05d77fa"
+---
+spring.config.activate.on-profile: superblock-service
+superblock.identity.key: "0x9256cb30c1f2f3c821b5b30a804c5e67a308138e9fc9462fd5ba189698cbf70c"
+superblock.publishing.key: "0xda0acd909e5597d443e8e7e6c472cb32ebdf100b1026609f601c9d9dd07d4097"
+---
+spring.config.activate.on-profile: sequencer-a | sequencer-b
+superblock.sequencer: { mailbox: "0xb16ae1b7334660a2af32aaf214a4dab1105d1c0a", preconfirmation.slasher: "${slasher}" }
+---
+spring.config.activate.on-profile: sequencer-a
+superblock:
+  identity: { sender: sequencer/77777, key: "0xf2554da5ff875b03f9a0dddabc775bcebf68adbcf114222af50648d32a56685d" }
+  sequencer.node: http://rollup-a:8545
+  sequencer.coordinator-key: "0xf5cadcb02cd0601f2da9a47380329aecd3332c515098ec007f0fb010f76cbb68"
+---
+spring.config.activate.on-profile: sequencer-b
+superblock:
+  identity: { sender: sequencer/88888, key: "0xc8d3bb66004322ce0689a40684a94f25fb411708c65471da7fb56809809065d7" }
+  sequencer.node: http://rollup-b:8545
+  sequencer.coordinator-key: "0xb0d9f47f81762d68d46c65a6534258ffbf552d89e1d31ff8104b4e8426a1c828"
+---
+spring.config.activate.on-profile: p2p-gateway
+superblock:
+  identity: { sender: p2p-gateway/one, key: "0xaff14d3a045bcaae00f370832e88a8863422aa94a971e781eea5466f31e9a019" }
+gateway:
+  identity-file: /var/lib/superblock/identity.key
+  chains:
+    - { id: 77777, slasher: "${slasher}", genesis: 1767225600, signers: ["0x531894bcec7282979f78e0a542729ca8a8776758"] }
+    - { id: 88888, slasher: "${slasher}", genesis: 1767225600, signers: ["0x012e244cabc9746ff840faf5947d76e88e28a439"] }
+---
+spring.config.activate.on-profile: console
+console:
+  network: compose
+  slot-service: http://slot-service:8080
+  xt-queue-service: http://xt-queue-service:8080
+  block-store-service: http://block-store-service:8080
+  superblock-service: http://superblock-service:8080
+  sequencers: [{ chain: 77777, url: "http://sequencer-a:8080" }, { chain: 88888, url: "http://sequencer-b:8080" }]
+  gateways: [{ name: p2p-gateway, url: "http://p2p-gateway:8080" }]

@@ -1,0 +1,120 @@
+{{/* A service's Spring configuration, before its `config` is merged in. It holds no secret. */}}
+{{- define "superblock.config" -}}
+{{- $values := .root.Values }}
+{{- $name := .service.name }}
+{{- $own := .service.config.superblock | default dict }}
+{{- /* The console and the ingress each add their caller to X-Forwarded-For. */}}
+{{- $proxies := list (hasKey .all "console") $values.ingress.enabled | compact | len }}
+{{- range $values.ingress.hosts }}{{ if eq $name (.service | default "") }}{{ $proxies = min 1 $proxies }}{{ end }}{{ end }}
+superblock:
+  security: { keys-file: /etc/superblock/keys/api-keys, limit: { trusted-proxies: {{ $proxies }} } }
+  {{- if .database }}
+  postgres:
+    url: {{ quote $values.postgres.url }}
+    {{- if eq $name "p2p-gateway" }}
+    schema: p2p_gateway_${POD_INDEX}
+    {{- end }}
+  {{- end }}
+  {{- if eq $name "superblock-service" | and (not (dig "publishing" "signer" "" $own)) }}
+  publishing: { key-file: /etc/superblock/keys/publisher.key }
+  {{- end }}
+  {{- with get $values.rollups (.service.chain | default "") }}
+  sequencer:
+    mailbox: {{ required "A rollup's mailbox is empty." .mailbox | quote }}
+    {{- if not (dig "sequencer" "coordinator-signer" "" $own) }}
+    coordinator-key-file: /etc/superblock/keys/{{ $name }}.coordinator.key
+    {{- end }}
+    {{- with .engine }}
+    engine: {{ quote . }}
+    jwt-secret-file: /etc/superblock/keys/{{ $name }}.jwt
+    {{- end }}
+  {{- end }}
+  {{- if .network }}
+  identity:
+    sender: {{ with .service.chain }}sequencer/{{ . }}{{ else }}{{ $name }}/${HOSTNAME}{{ end }}
+    {{- if not (dig "identity" "signer" "" $own) }}
+    key-file: /etc/superblock/keys/{{ $name }}.key
+    {{- end }}
+  {{- range $section := list "network" "l1" }}
+  {{ $section }}:
+    {{- range $key, $value := index $values $section }}{{ if $value }}
+    {{ kebabcase $key }}: {{ toJson $value }}
+    {{- end }}{{ end }}
+  {{- end }}
+  kafka: { create: false }
+spring:
+  kafka:
+    bootstrap-servers: {{ quote $values.kafka.bootstrapServers }}
+    security: { protocol: {{ $values.kafka.protocol }} }
+    {{- if contains "SSL" $values.kafka.protocol }}
+    ssl: { trust-store-type: PEM{{ if $values.kafka.clientCertificate }}, key-store-type: PEM{{ end }} }
+    {{- end }}
+    {{- if contains "SASL" $values.kafka.protocol }}
+    properties: { sasl.mechanism: {{ $values.kafka.saslMechanism }} }
+    {{- end }}
+  {{- end }}
+{{- if eq $name "p2p-gateway" }}
+gateway: { identity-file: /var/lib/superblock/identity.key }
+{{- end }}
+{{- $verifiers := dict }}
+{{- if eq $name "block-store-service" }}{{ range $chain, $rollup := $values.rollups }}{{ with $rollup.verifier }}
+  {{- $jwt := printf "/etc/superblock/keys/verifier-%s.jwt" $chain }}
+  {{- $_ := set $verifiers $chain (dict "engine" . "jwt-secret-file" $jwt) }}
+{{- end }}{{ end }}{{ end }}
+{{- with $verifiers }}
+block-store: { verifying-clients: {{ toJson . }} }
+{{- end }}
+{{- end }}
+
+{{- define "superblock.consoleConfig" -}}
+{{- $prefix := print "http://" (include "superblock.fullname" .root) }}
+console:
+  network: {{ .root.Values.network.id | default "superblock" | quote }}
+  {{- range list "slot-service" "xt-queue-service" "block-store-service" "superblock-service" }}
+  {{ . }}: {{ $prefix }}-{{ . }}:8080
+  {{- end }}
+  {{- with .root.Values.rollups }}
+  sequencers:
+    {{- range $chain, $rollup := . }}
+    - chain: {{ quote $chain }}
+      url: {{ $rollup.sequencerUrl | default (printf "%s-sequencer-%s:8080" $prefix $chain) | quote }}
+    {{- end }}
+  {{- end }}
+  {{- if hasKey .all "p2p-gateway" }}
+  gateways: [{ name: p2p-gateway, url: "{{ $prefix }}-p2p-gateway:8080" }]
+  {{- end }}
+{{- end }}
+
+{{/* The secret environment variables of a service, each with its entry. URLs of nodes often hold a token. */}}
+{{- define "superblock.variables" -}}
+{{- if .network }}
+SUPERBLOCK_L1_URL: l1-url
+{{ include "superblock.kafkaLogin" (list .root .service.name) }}
+{{- end }}
+{{- if .service.chain }}
+SUPERBLOCK_SEQUENCER_NODE: {{ .service.name }}.node-url
+{{- end }}
+{{- if .database }}
+SUPERBLOCK_POSTGRES_USERNAME: postgres-username
+SUPERBLOCK_POSTGRES_PASSWORD: postgres-password
+{{- if .root.Values.postgres.migrator }}
+SPRING_FLYWAY_USER: migrator-username
+SPRING_FLYWAY_PASSWORD: migrator-password
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The same for one Kafka user: (list $ "slot-service"). */}}
+{{- define "superblock.kafkaLogin" -}}
+{{- $kafka := (first .).Values.kafka }}
+{{- if contains "SASL" $kafka.protocol }}
+SPRING_KAFKA_PROPERTIES_SASL_JAAS_CONFIG: {{ last . }}.jaas
+{{- end }}
+{{- if contains "SSL" $kafka.protocol }}
+SPRING_KAFKA_SSL_TRUSTSTORECERTIFICATES: kafka-ca.crt
+{{- if $kafka.clientCertificate }}
+SPRING_KAFKA_SSL_KEYSTORECERTIFICATECHAIN: {{ last . }}.tls.crt
+SPRING_KAFKA_SSL_KEYSTOREKEY: {{ last . }}.tls.key
+{{- end }}
+{{- end }}
+{{- end }}

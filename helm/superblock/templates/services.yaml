@@ -1,0 +1,151 @@
+{{- range $name, $service := include "superblock.services" . | fromJson }}
+{{- $fullname := printf "%s-%s" (include "superblock.fullname" $) $name }}
+{{- $metadata := include "superblock.metadata" (list $ $name) }}
+{{- $selector := include "superblock.selector" (list $ $name) | fromYaml }}
+{{- $gateway := eq $name "p2p-gateway" }}
+{{- $devnet := eq $name "devnet" }}
+{{- $image := list .image.registry (.image.repository | default (print "superblock-" .module)) | compact | join "/" }}
+{{- $tag := print ":" (.image.tag | default $.Chart.AppVersion) }}
+{{- $image = print $image (empty .image.digest | ternary $tag (print "@" .image.digest)) }}
+{{- if not $devnet }}
+---
+apiVersion: v1
+kind: ConfigMap
+{{ $metadata }}
+data:
+  # JSON quotes every address. In YAML, Spring would read 0x... as a number.
+  config.yml: | {{- toPrettyJson .config | nindent 4 }}
+{{- end }}
+---
+apiVersion: v1
+kind: Service
+{{ $metadata }}
+    superblock.network/metrics: "true"
+spec:
+  selector: {{ toJson $selector }}
+  ports: [{ name: http, port: 8080, targetPort: http, protocol: TCP }]
+---
+apiVersion: apps/v1
+{{- /* A StatefulSet stops the old pod before it starts the new one. */}}
+kind: {{ if or .single $gateway }}StatefulSet{{ else }}Deployment{{ end }}
+{{ $metadata }}
+spec:
+  replicas: {{ .replicas }}
+  {{- if or .single $gateway }}
+  serviceName: {{ $fullname }}
+  podManagementPolicy: Parallel
+  {{- else }}
+  strategy: { type: RollingUpdate, rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } }
+  {{- end }}
+  selector: { matchLabels: {{ toJson $selector }} }
+  template:
+    metadata:
+      labels: {{- merge (include "superblock.labels" (list $ $name) | fromYaml) .podLabels | toYaml | nindent 8 }}
+      annotations: {{ merge (dict "checksum/config" (toJson .config | sha256sum)) .podAnnotations | toJson }}
+    spec: {{- include "superblock.pod" (list $ .) | nindent 6 }}
+      terminationGracePeriodSeconds: 45
+      topologySpreadConstraints:
+        {{- $hosts := dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway" }}
+        {{- range .topologySpreadConstraints | default (list $hosts) }}
+        - {{ set . "labelSelector" (.labelSelector | default (dict "matchLabels" $selector)) | toJson }}
+        {{- end }}
+      {{- if $gateway }}
+      # The gateway refuses an identity file that its group can read, and Kubernetes mounts files that way.
+      initContainers:
+        - name: identity {{- include "superblock.container" (list $image .) | nindent 10 }}
+          workingDir: /var/lib/superblock
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/superblock }
+          {{- if $.Values.p2p.identitiesSecret }}
+            - { name: identities, mountPath: /etc/superblock/identities, readOnly: true }
+          command: [sh, -c, 'install -m 600 "/etc/superblock/identities/$HOSTNAME.key" identity.key']
+          {{- else }}
+          command: [sh, -c, "[ ! -e identity.key ] || chmod 600 identity.key"]
+          {{- end }}
+      {{- end }}
+      containers:
+        - name: {{ .module }} {{- include "superblock.container" (list $image .) | nindent 10 }}
+          env:
+            - { name: JAVA_TOOL_OPTIONS, value: {{ quote .jvmOptions }} }
+            {{- if $gateway }}
+            - name: POD_INDEX
+              valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
+            {{- end }}
+            {{- range $variable, $entry := .variables }}
+            - { name: {{ $variable }}, valueFrom: { secretKeyRef: {{ include "superblock.key" (list $ $entry) }} } }
+            {{- end }}
+            {{- with .extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
+          ports:
+            - { name: http, containerPort: 8080, protocol: TCP }
+            {{- if $gateway }}
+            - { name: p2p, containerPort: 9000, protocol: TCP }
+            {{- end }}
+          {{- $started := $devnet | ternary "/api/v1/network/readiness" "/actuator/health/liveness" }}
+          startupProbe:
+            { httpGet: { path: {{ $started }}, port: http }, periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 100 }
+          livenessProbe: { httpGet: { path: /actuator/health/liveness, port: http }, timeoutSeconds: 3 }
+          readinessProbe:
+            { httpGet: { path: /actuator/health/readiness, port: http }, periodSeconds: 3, timeoutSeconds: 3 }
+          volumeMounts:
+            {{- if not $devnet }}
+            - { name: config, mountPath: /etc/superblock/config, readOnly: true }
+            {{- end }}
+            - { name: tmp, mountPath: /tmp }
+            {{- if .files }}
+            - { name: keys, mountPath: /etc/superblock/keys, readOnly: true }
+            {{- end }}
+            {{- if or $gateway $devnet }}
+            - { name: data, mountPath: /var/lib/superblock }
+            {{- end }}
+            {{- with .extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+      volumes:
+        {{- if not $devnet }}
+        - { name: config, configMap: { name: {{ $fullname }} } }
+        {{- end }}
+        # The JVM unpacks native libraries here.
+        - { name: tmp, emptyDir: { sizeLimit: 512Mi } }
+        {{- with .files }}
+        - name: keys
+          projected:
+            defaultMode: 0440
+            sources:
+              {{- range . }}
+              {{- $key := include "superblock.key" (list $ .) | fromJson }}
+              - secret: { name: {{ quote $key.name }}, items: [{ key: {{ quote $key.key }}, path: {{ quote . }} }] }
+              {{- end }}
+        {{- end }}
+        {{- if $devnet }}
+        - { name: data, emptyDir: {} }
+        {{- else if and $gateway $.Values.p2p.identitiesSecret }}
+        - { name: identities, secret: { secretName: {{ $.Values.p2p.identitiesSecret }}, defaultMode: 0440 } }
+        {{- end }}
+        {{- with .extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
+{{- if $gateway }}
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: { requests: { storage: 1Gi } }
+        {{- with $.Values.p2p.storageClass }}
+        storageClassName: {{ . }}
+        {{- end }}
+---
+apiVersion: v1
+kind: Service
+{{ include "superblock.metadata" (list $ "p2p") }}
+  annotations: {{ toJson $.Values.p2p.service.annotations }}
+spec:
+  type: {{ $.Values.p2p.service.type }}
+  # A gateway becomes ready once it has peers, so they must reach it before.
+  publishNotReadyAddresses: true
+  selector: {{ toJson $selector }}
+  ports: [{ name: p2p, port: 9000, targetPort: p2p, protocol: TCP }]
+{{- end }}
+{{- if gt (int .replicas) 1 }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+{{ $metadata }}
+spec: { maxUnavailable: 1, selector: { matchLabels: {{ toJson $selector }} } }
+{{- end }}
+{{- end }}
