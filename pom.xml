@@ -64,6 +64,7 @@
     <!-- generate-resources in ./superblock build, which so puts into each service's jar what it is made of. -->
     <sbom.phase>none</sbom.phase>
     <resilience4j.version>2.4.0</resilience4j.version>
+    <spring-cloud-gateway.version>5.0.3</spring-cloud-gateway.version>
     <springdoc.version>3.1.0</springdoc.version>
     <secp256k1.version>0.22.0</secp256k1.version>
     <zstd.version>1.5.6-10</zstd.version>

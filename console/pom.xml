@@ -12,7 +12,7 @@
 
   <artifactId>console</artifactId>
   <name>Superblock :: console</name>
-  <description>A web page that shows a running network, live from each service's own events.</description>
+  <description>The HTTP entrance of a network: the web page, all APIs and JSON-RPC.</description>
 
   <properties>
     <start-class>network.superblock.console.ConsoleApplication</start-class>
@@ -22,6 +22,18 @@
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>runtime</artifactId>
+    </dependency>
+    <!-- The starter would add service discovery and configuration refresh, which the console does not use. -->
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-gateway-server-webflux</artifactId>
+      <version>${spring-cloud-gateway.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-restclient</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

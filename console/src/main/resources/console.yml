@@ -1,14 +1,24 @@
 server:
-  port: 8094
+  port: 8080
   compression:
     enabled: true
+  # On Kubernetes, Spring Boot would otherwise believe the address that a caller claims for itself.
+  forward-headers-strategy: none
+superblock:
+  http:
+    # This is the largest body that any service takes. Each service applies its own limit too.
+    max-body: 5MB
 spring:
   web:
     resources:
-      # Not Spring Boot's own folder: in a JVM with other services these would serve the page too.
+      # With Spring Boot's usual folder, the other services in the devnet's JVM would serve the page too.
       static-locations: classpath:/page/
+  cloud.gateway.server.webflux:
+    enabled: true
+    httpclient:
+      connect-timeout: 2000
+      response-timeout: 30s
+      websocket.max-frame-payload-length: 5242880
 springdoc:
-  api-docs:
-    enabled: false
   swagger-ui:
-    enabled: false
+    url: /api/v1/openapi.json

@@ -1,5 +1,4 @@
-// What to read from each kind of service: its stream, the names of the events, and what to ask
-// for when the stream has (again) begun.
+// Says for each kind of service which events matter, and what to ask when the service connects.
 
 import { ask } from './ask.js';
 import { STATUS_OF } from './state/superblocks.js';
@@ -16,7 +15,7 @@ const ITEMS = 12;
  * @returns the feed; `every` says after how many milliseconds to ask again where events do not tell all
  */
 export function feedsOf(service, dispatch) {
-  const get = (path) => ask(service.url + path);
+  const get = (path) => ask(`/services/${service.id}${path}`);
   switch (service.kind) {
     case 'slots':
       return slots(get, dispatch);
@@ -24,7 +23,6 @@ export function feedsOf(service, dispatch) {
       return xts(get, dispatch);
     case 'blocks':
       return {
-        stream: '/api/v1/blocks/events',
         // The sequencers tell of the others.
         types: ['REJECTED'],
         onEvent: (_, news) => dispatch({ type: 'block/event', news }),
@@ -35,8 +33,8 @@ export function feedsOf(service, dispatch) {
     case 'sequencer':
       return sequencer(service.chain, get, dispatch);
     case 'gateway': {
-      const refresh = async () => dispatch({ type: 'peers', gateway: service.gateway, peers: await get('/api/v1/peers') });
-      return { stream: '/api/v1/events', types: GATEWAY_EVENTS, onEvent: () => void refresh().catch(() => {}), refresh, every: 5000 };
+      const refresh = async () => dispatch({ type: 'peers', gateway: service.id, peers: await get('/api/v1/peers') });
+      return { types: GATEWAY_EVENTS, onEvent: () => void refresh().catch(() => {}), refresh, every: 5000 };
     }
     default:
       throw new Error(`no feed of ${service.kind}`);
@@ -51,7 +49,6 @@ function slots(get, dispatch) {
   };
   const whole = async (slot) => dispatch({ type: 'slot/report', report: await get(`/api/v1/slots/${slot}`) });
   return {
-    stream: '/api/v1/slots/events',
     types: SLOT_EVENTS,
     onEvent: (kind, news) => {
       dispatch({ type: 'slot/event', kind, news });
@@ -69,7 +66,6 @@ function slots(get, dispatch) {
 function xts(get, dispatch) {
   const asked = new Set();
   return {
-    stream: '/api/v1/xts/events',
     types: XT_EVENTS,
     onEvent: (_, news) => {
       dispatch({ type: 'xt/event', news });
@@ -89,7 +85,6 @@ function superblocks(get, dispatch) {
   const refresh = async () =>
     dispatch({ type: 'superblocks/page', items: (await get(`/api/v1/superblocks?limit=${ITEMS}`)).items });
   return {
-    stream: '/api/v1/superblocks/events?from=now',
     types: [...Object.keys(STATUS_OF), 'rollback-seen', 'rollback-finalized', 'rollback-reorged-out'],
     onEvent: (kind, news) => {
       dispatch({ type: 'superblock/event', kind, news });
@@ -102,7 +97,6 @@ function superblocks(get, dispatch) {
 
 function sequencer(chain, get, dispatch) {
   return {
-    stream: '/api/v1/sequencer/events',
     types: SEQUENCER_EVENTS,
     onEvent: (kind, news) => dispatch({ type: 'sequencer/event', chain, kind, news }),
     refresh: async () => dispatch({ type: 'sequencer/report', chain, report: await get('/api/v1/sequencer') }),

@@ -1,7 +1,6 @@
 // Wires the services' streams to the state and the state to the page.
 
 import { ask } from './ask.js';
-import { readConfig } from './config.js';
 import { byId, text } from './dom.js';
 import { feedsOf } from './feeds.js';
 import { announcement } from './state/services.js';
@@ -21,20 +20,24 @@ start().catch((failure) => stop(`The console cannot start: ${failure.message}`))
 async function start() {
   if (!('EventSource' in window))
     return stop(
-      'This browser does not know server-sent events (EventSource), which this page lives on. Use a current ' +
+      'This page needs server-sent events (EventSource), and your browser lacks them. Use a current ' +
         'Firefox, Chrome, Edge or Safari, or watch on the command line: ./superblock tail slot --follow');
-  const config = readConfig(await ask('config.json'));
-  text(byId('network'), config.network);
-  document.title = `${config.network} – Superblock console`;
+  const network = await ask('/api/v1/network');
+  const services = network.services.map(({ name, kind, chainId }) =>
+    ({ id: name, label: name, kind: kind.toLowerCase(), chain: chainId }));
+  text(byId('network'), network.name);
+  document.title = `${network.name} – Superblock console`;
   const store = storeOf(draw());
   store.dispatch({
     type: 'configured',
     at: Date.now(),
-    services: config.services,
-    chains: config.services.filter((each) => each.kind === 'sequencer').map((each) => each.chain),
+    services,
+    chains: services.filter((each) => each.kind === 'sequencer').map((each) => each.chain),
   });
-  for (const service of config.services) listen(service, store);
-  if (config.demos) offerDemos(config, store);
+  const listeners = new Map(services.map((service) => [service.id, listen(service, store)]));
+  follow((event) => listeners.get(event.service)?.(event),
+    () => listeners.forEach((listener) => listener({ type: 'unreachable' })));
+  if (network.demos) offerDemos(store);
   tick(store);
 }
 
@@ -74,26 +77,24 @@ function listen(service, store) {
   const feed = feedsOf(service, store.dispatch);
   let lostOnce = false;
   const report = (status) => {
+    if (store.state.services[service.id].status === status) return;
     store.dispatch({ type: 'service/state', id: service.id, label: service.label, status, at: Date.now(), again: lostOnce });
     if (status === 'lost') lostOnce = true;
   };
   const refresh = () => feed.refresh().catch(() => {
     // The stream says whether the service is there; the next connection asks again.
   });
-  follow({
-    url: service.url + feed.stream,
-    types: feed.types,
-    onEvent: feed.onEvent,
-    onState: (status) => {
-      report(status);
-      // Whatever was missed in between is in the answer.
-      if (status === 'live') refresh();
-    },
-  });
   if (feed.every)
     setInterval(() => {
       if (!document.hidden && store.state.services[service.id].status === 'live') refresh();
     }, feed.every);
+  return ({ type, data }) => {
+    if (type === 'unreachable') report('lost');
+    else if (type === 'connected') {
+      report('live');
+      refresh();
+    } else if (feed.types.includes(type)) feed.onEvent(type, data);
+  };
 }
 
 function tick(store) {

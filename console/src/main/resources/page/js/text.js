@@ -31,8 +31,8 @@ export const wholeSeconds = (ms) => `${Math.ceil(Math.max(0, ms) / 1000)} s`;
 const STATES = {
   BUILDING_FREE: 'building',
   BUILDING_LOCKED: 'voting on an xT',
-  SUBMISSION: 'building, an xT is still to be delivered',
-  WAITING: 'building, takes no xT',
+  SUBMISSION: 'building, must still include an xT',
+  WAITING: 'building, not accepting xTs',
 };
 
 export const sequencerState = (name) => STATES[name] ?? String(name ?? '').toLowerCase().replaceAll('_', ' ');
@@ -43,7 +43,7 @@ const REASONS = {
   TIMEOUT: 'a vote was missing',
   CANDIDATE_REJECTED: 'a candidate block was rejected',
   CUTOVER: 'the slot was sealed',
-  LEADER_CHANGED: 'another publisher leads',
+  LEADER_CHANGED: 'the leader changed',
   ROLLED_BACK: 'rolled back on L1',
 };
 
@@ -51,7 +51,7 @@ const REASONS = {
 export function reasonText(reason) {
   if (!reason) return '';
   const words = [REASONS[reason.kind] ?? String(reason.kind).toLowerCase().replaceAll('_', ' ')];
-  if (reason.chains?.length) words.push(`by ${reason.chains.join(', ')}`);
+  if (reason.chains?.length) words.push(`${reason.kind === 'TIMEOUT' ? 'from' : 'by'} ${reason.chains.join(', ')}`);
   if (reason.cause) words.push(`(${reason.cause.toLowerCase().replaceAll('_', ' ')})`);
   return words.join(' ') + (reason.detail ? `: ${reason.detail}` : '');
 }

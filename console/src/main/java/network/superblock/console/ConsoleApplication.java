@@ -5,14 +5,12 @@ import network.superblock.runtime.security.SecurityAutoConfiguration;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
-/**
- * Serves the page and the addresses that it reads. There is nothing to write, so nobody has keys.
- */
+/** Runs the console. It has no API keys: the services behind it check keys and rate limits. */
 @SpringBootApplication(exclude = SecurityAutoConfiguration.class)
 @ConfigurationPropertiesScan
 public class ConsoleApplication {
 
-  /** Its name in settings and metrics. */
+  /** The console has this name in settings and metrics. */
   public static final String NAME = "console";
 
   /** Runs until the process is told to stop. */

@@ -1,5 +1,6 @@
 package network.superblock.console;
 
+import network.superblock.console.Upstream.Kind;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,11 +10,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where a reader's browser finds each service. Every address is http(s) with nothing after the
- * path, and each of these services must allow the page's origin (superblock.cors.allowed-origins).
+ * Tells the console where it reaches each service.
  *
- * @param network what the page calls the network
- * @param demos the devnet's signer of demo xTs; absent anywhere else, and the page then offers none
+ * @param network the name that the page shows
+ * @param demos the signer of demo xTs, which only the devnet has
+ * @param maxStreams how many clients may read the merged event stream at once
  */
 @ConfigurationProperties("console")
 public record ConsoleProperties(
@@ -24,7 +25,7 @@ public record ConsoleProperties(
     URI superblockService,
     @DefaultValue({}) List<Rollup> sequencers,
     @DefaultValue({}) List<Gateway> gateways,
-    @Nullable URI demos) {
+    @Nullable URI demos, @DefaultValue("500") int maxStreams) {
 
   /** A rollup's sequencer. */
   public record Rollup(long chain, URI url) {
@@ -35,16 +36,12 @@ public record ConsoleProperties(
     }
   }
 
-  /**
-   * A p2p-gateway.
-   *
-   * @param name for people
-   */
+  /** A p2p-gateway. Its name becomes part of a path. */
   public record Gateway(String name, URI url) {
 
     public Gateway {
-      if (name == null || name.isBlank())
-        throw new IllegalArgumentException("console.gateways[].name is missing");
+      if (name == null || !name.matches("[a-z0-9-]+"))
+        throw new IllegalArgumentException("console.gateways[].name needs a-z, 0-9 or -");
       requireAddress("console.gateways[].url", url);
     }
   }
@@ -55,31 +52,32 @@ public record ConsoleProperties(
     requireAddress("console.block-store-service", blockStoreService);
     requireAddress("console.superblock-service", superblockService);
     if (demos != null) requireAddress("console.demos", demos);
-    sequencers = List.copyOf(sequencers);
+    if (maxStreams < 1) throw new IllegalArgumentException("console.max-streams must be positive");
+sequencers = List.copyOf(sequencers);
     gateways = List.copyOf(gateways);
   }
 
-  /** Everything that the page may call. */
-  List<URI> addresses() {
-    var all = new ArrayList<URI>();
-    all.addAll(List.of(slotService, xtQueueService, blockStoreService, superblockService));
-    sequencers.forEach(rollup -> all.add(rollup.url()));
-    gateways.forEach(gateway -> all.add(gateway.url()));
-    Optional.ofNullable(demos).ifPresent(all::add);
-    return List.copyOf(all);
-  }
+  List<Upstream> services() {
+var all = new ArrayList<Upstream>();
+all.add(new Upstream(Kind.SLOTS, "slot-service", null, slotService));
+all.add(new Upstream(Kind.XTS, "xt-queue-service", null, xtQueueService));
+all.add(new Upstream(Kind.BLOCKS, "block-store-service", null, blockStoreService));
+all.add(new Upstream(Kind.SUPERBLOCKS, "superblock-service", null, superblockService));
+for (var each : sequencers) all.add(new Upstream(Kind.SEQUENCER, "sequencer-" + each.chain(), each.chain(), each.url()));
+for (var each : gateways) all.add(new Upstream(Kind.GATEWAY, "p2p-gateway-" + each.name(), null, each.url()));
+return all;
+}
 
-  // An address goes into a header as it stands: nothing but an address may.
   private static void requireAddress(String setting, @Nullable URI address) {
     if (address == null) throw new IllegalArgumentException(setting + " is missing");
     var fine =
         ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
             && address.getHost() != null
             && address.getRawUserInfo() == null
-            && address.getRawQuery() == null
+            && address.getRawPath().length() <= 1 && address.getRawQuery() == null
             && address.getRawFragment() == null;
     if (!fine)
       throw new IllegalArgumentException(
-          setting + " must be http(s)://host:port, with a path or without: " + address);
+          setting + " must be http(s)://host:port and nothing more:  " + address);
   }
 }

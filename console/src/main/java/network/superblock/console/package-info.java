@@ -1,9 +1,5 @@
 /**
- * A web page that shows a running network. The page is static; it reads each service's own events
- * from the browser, so that a service that is away takes nothing else with it. A program of its own
- * serves it for the same reason: it stays when any other is gone.
+ * The console is the HTTP entrance of a network. It serves the web page, forwards API and JSON-RPC
+ * calls to the services, and merges their event streams and OpenAPI documents. It stores nothing.
  */
-@NullMarked
 package network.superblock.console;
-
-import org.jspecify.annotations.NullMarked;

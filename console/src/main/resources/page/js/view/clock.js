@@ -6,9 +6,9 @@ import { count, plural, seconds, wholeSeconds } from '../text.js';
 
 const WORDS = { FREE: 'Free', LOCKED: 'Locked', SEALING: 'Sealing', SEALED: 'Sealed', CLOSED: 'Closed' };
 const MEANINGS = {
-  FREE: 'no xT is being voted on',
-  LOCKED: 'an xT is being voted on',
-  SEALING: 'no xT starts any more',
+  FREE: 'no vote is open',
+  LOCKED: 'rollups vote on an xT',
+  SEALING: 'new xTs wait for the next slot',
   SEALED: 'the next slot is about to start',
   CLOSED: 'the next slot is about to start',
 };
@@ -33,7 +33,7 @@ export function drawClock(slots) {
 }
 
 function countdown(clock) {
-  if (clock.overdue) return 'overdue: the publisher is silent, rollups go on';
+  if (clock.overdue) return 'overdue: the publisher is late, but rollups keep making blocks';
   return clock.untilSeal > 0 ? `sealed in ${wholeSeconds(clock.untilSeal)}` : 'sealed now';
 }
 

@@ -5,11 +5,8 @@ import { ask } from '../ask.js';
 import { byId, el, set, text } from '../dom.js';
 import { short } from '../text.js';
 
-const PAUSE = 5000;
-
-export async function offerDemos(config, store) {
-  const queue = config.services.find((each) => each.kind === 'xts').url;
-  const demos = await demosOf(config.demos);
+export async function offerDemos(store) {
+  const demos = await ask('/api/v1/demos');
   const select = byId('demo-name');
   select.replaceChildren(...demos.map((demo) => el('option', { value: demo.name, title: demo.description }, demo.name)));
   const form = byId('demo');
@@ -23,27 +20,16 @@ export async function offerDemos(config, store) {
     try {
       const demo = demos.find((each) => each.name === select.value);
       say(`Signing ${demo.name}…`);
-      const request = await ask(`${config.demos}/api/v1/demos/${encodeURIComponent(demo.name)}`, {});
-      const receipt = await ask(`${queue}/api/v1/xts`, request);
+      const request = await ask(`/api/v1/demos/${encodeURIComponent(demo.name)}`, {});
+      const receipt = await ask('/api/v1/xts', request);
       store.dispatch({ type: 'xt/own', xtId: receipt.xtId, label: `your ${demo.name}` });
-      say(`${demo.name} is submitted as ${short(receipt.xtId)}: ${demo.description}.`, 'good');
+      say(`You sent ${demo.name} as ${short(receipt.xtId)}: ${demo.description}.`, 'good');
     } catch (failure) {
-      say(`Not submitted: ${failure.message}`, 'bad');
+      say(`The xT was not sent: ${failure.message}`, 'bad');
     } finally {
       set(button, 'aria-disabled', null);
     }
   });
-}
-
-/** The signer starts last of all in a devnet, so it is asked again until it is there. */
-async function demosOf(desk) {
-  for (;;) {
-    try {
-      return await ask(`${desk}/api/v1/demos`);
-    } catch {
-      await new Promise((resume) => setTimeout(resume, PAUSE));
-    }
-  }
 }
 
 function say(words, tone = 'plain') {

@@ -43,7 +43,7 @@ function fill(row, lane, slot, services) {
 }
 
 function standingOf({ chain, report }, slot) {
-  if (!report) return 'not heard yet';
+  if (!report) return 'no answer yet';
   const words = [sequencerState(report.state)];
   if (report.head) words.push(`block #${count(report.head.number)}`);
   words.push(`every ${report.blockTime} s`);

@@ -17,8 +17,7 @@ function createService(service) {
   return el('li', { class: 'service', id: `service-${service.id}` },
     el('span', { class: 'dot', 'aria-hidden': 'true' }),
     el('span', { class: 'service-name' }, service.label),
-    el('span', { class: 'service-status' }),
-    el('span', { class: 'service-url quiet mono' }, service.url));
+    el('span', { class: 'service-status' }));
 }
 
 function fillService(item, service) {
@@ -31,8 +30,8 @@ export function drawPeers({ peers, services }) {
   const gateways = Object.values(services).filter((each) => each.kind === 'gateway');
   const parent = byId('peers');
   if (gateways.length === 0 && parent.childElementCount === 0)
-    parent.append(el('p', { class: 'empty' }, 'No p2p-gateway is named in config.json.'));
-  keyed(parent, gateways, (each) => each.id, createGateway, (table, each) => fillGateway(table, each, peers[each.gateway]));
+    parent.append(el('p', { class: 'empty' }, 'This network has no p2p-gateway.'));
+  keyed(parent, gateways, (each) => each.id, createGateway, (table, each) => fillGateway(table, each, peers[each.id]));
 }
 
 function createGateway(service) {
@@ -41,7 +40,7 @@ function createGateway(service) {
     el('thead', {}, el('tr', {},
       el('th', { scope: 'col' }, 'Peer'), el('th', { scope: 'col', class: 'number' }, 'Score'),
       el('th', { scope: 'col', class: 'number' }, 'Conduct'))),
-    el('tbody', { 'data-gateway': service.gateway }));
+    el('tbody', { 'data-gateway': service.id }));
 }
 
 function fillGateway(table, service, peers) {
@@ -57,8 +56,8 @@ function fillGateway(table, service, peers) {
 }
 
 function captionOf(service, peers) {
-  if (service.status === 'lost') return `${service.label}: unreachable, this was the last it said`;
-  if (!peers) return `${service.label}: not heard yet`;
+  if (service.status === 'lost') return `${service.label}: unreachable; these were its last peers`;
+  if (!peers) return `${service.label}: no answer yet`;
   return `${service.label}: ${peers.length === 0 ? 'no peers' : peers.length === 1 ? '1 peer' : `${peers.length} peers`}`;
 }
 

@@ -25,7 +25,7 @@ function create(xt) {
         el('span', { class: 'xt-label' })),
       el('div', { class: 'history' },
         el('p', { class: 'mono full-id' }, xt.id), el('ol', { class: 'events' }))),
-    el('ol', { class: 'steps', 'aria-label': 'How far it is' }, steps),
+    el('ol', { class: 'steps', 'aria-label': 'Progress' }, steps),
     el('p', { class: 'xt-reason' }));
 }
 

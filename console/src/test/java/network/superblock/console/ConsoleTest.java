@@ -1,5 +1,22 @@
 package network.superblock.console;
 
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.http.codec.ServerSentEvent;
+import reactor.core.publisher.Flux;
+import org.springframework.web.reactive.function.BodyInserters;
+import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.context.annotation.Bean;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,43 +41,51 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The page's server: files, addresses, and what a browser may do with them. */
+/** Runs the console in front of a service with the real security. All other services are away. */
 @Timeout(60)
 class ConsoleTest {
 
-  private static final Map<String, String> SETTINGS =
-      Map.of(
-          "server.port", "0",
-          "console.network", "net",
-          "console.slot-service", "http://slots.example:8081/",
-          "console.xt-queue-service", "https://example.org/xts",
-          "console.block-store-service", "https://example.org/blocks",
-          "console.superblock-service", "http://superblocks.example",
-          "console.sequencers[0].chain", "77777",
-          "console.sequencers[0].url", "http://sequencer.example:8085",
-          "console.gateways[0].name", "west",
-          "console.gateways[0].url", "http://gateway.example:8090");
+  private static final String AWAY = "http://127.0.0.1:1";
+private static final String KEY = "sbk_key";
+private static final String DAPP = "https://dapp.example";
+private static final Map<String, String> SETTINGS = Map.of("server.port", "0", "console.slot-service", AWAY, "console.xt-queue-service", AWAY, "console.block-store-service", AWAY, "console.superblock-service", "http://no-such-host.invalid", "console.sequencers[0].chain", "77777", "console.sequencers[0].url", AWAY, "console.gateways[0].name", "west", "console.gateways[0].url", AWAY, "console.max-streams", "1");
+
+/** This has no component annotation, so that the console's scan does not find it. */
+@EnableAutoConfiguration
+static class Guarded {
+@Bean
+RouterFunction<ServerResponse> endpoints() {
+return RouterFunctions.route().POST("/**", request -> ServerResponse.ok().bodyValue(request.path()))
+.GET("/api/v1/xts/events", request -> request.headers().firstHeader("Last-Event-ID") != null ? ServerResponse.status(410).build()
+: ServerResponse.ok().body(BodyInserters.fromServerSentEvents(Flux.<ServerSentEvent<Object>>never().startWith(List.of(ServerSentEvent.builder().comment("connected").build()))))).build();
+}
+}
+
+private static ConfigurableApplicationContext service;
 
   private static final HttpClient client = HttpClient.newHttpClient();
   private static ConfigurableApplicationContext context;
   private static URI base;
 
   @BeforeAll
-  static void start() {
-    context = start(SETTINGS);
-    base =
-        URI.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
-  }
+  static void start(@TempDir Path directory) throws Exception {
+var hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(KEY.getBytes(UTF_8)));
+var keys = Files.writeString(directory.resolve("keys"), "ops admin sha256:" + hash);
+service = ServiceApplication.start(Guarded.class, "guarded", Map.of("server.port", 0, "server.shutdown", "immediate", "superblock.security.keys-file", keys, "superblock.security.limit.per-address", 2, "superblock.security.limit.period", "1h", "superblock.security.limit.trusted-proxies", 1));
+var settings = new TreeMap<>(SETTINGS);
+settings.put("console.xt-queue-service", address(service));
+settings.put("console.sequencers[0].url", address(service));
+context = ServiceApplication.start(ConsoleApplication.class, ConsoleApplication.NAME, settings);
+base = URI.create(address(context));
+}
 
-  @AfterAll
+@AfterAll
   static void stop() {
-    context.close();
+    context.close(); service.close();
     client.close();
   }
 
-  private static ConfigurableApplicationContext start(Map<String, String> settings) {
-    return ServiceApplication.start(ConsoleApplication.class, ConsoleApplication.NAME, settings);
-  }
+  private static String address(ConfigurableApplicationContext of) { return "http://127.0.0.1:" + of.getEnvironment().getProperty("local.server.port"); }
 
   @Test
   void servesThePageAndAllThatItIsMadeOf() throws Exception {
@@ -77,17 +102,12 @@ class ConsoleTest {
   }
 
   @Test
-  void letsThePageRunItsOwnScriptsAndCallTheNamedServicesAlone() throws Exception {
+  void letsThePageRunItsOwnScriptsAndCallItsOwnAddressAlone() throws Exception {
     for (var path : List.of("/", "/js/main.js", "/css/base.css", "/nothing")) {
       var headers = get(path).headers();
       assertThat(headers.allValues("content-security-policy"))
           .as(path)
-          .containsExactly(
-              "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src"
-                  + " 'self' http://slots.example:8081 https://example.org"
-                  + " http://superblocks.example http://sequencer.example:8085"
-                  + " http://gateway.example:8090; base-uri 'none'; form-action 'none';"
-                  + " frame-ancestors 'none'");
+          .singleElement().asString().startsWith("default-src 'self';").doesNotContain("unsafe", "http");
       assertThat(headers.firstValue("x-content-type-options")).contains("nosniff");
       assertThat(headers.firstValue("referrer-policy")).contains("no-referrer");
       assertThat(headers.firstValue("cache-control").orElse("")).contains("no-cache");
@@ -95,25 +115,59 @@ class ConsoleTest {
   }
 
   @Test
-  void namesTheServicesAndNoDemosUnlessToldTo() throws Exception {
-    var addresses = addresses();
-    assertThat(addresses.get("network").asString()).isEqualTo("net");
-    assertThat(addresses.get("slotService").asString()).isEqualTo("http://slots.example:8081");
-    assertThat(addresses.get("xtQueueService").asString()).isEqualTo("https://example.org/xts");
-    assertThat(addresses.at("/sequencers/0/chainId").asLong()).isEqualTo(77_777);
-    assertThat(addresses.at("/gateways/0/name").asString()).isEqualTo("west");
-    assertThat(addresses.has("demos")).isFalse();
-  }
+  void namesTheServicesButNotTheirAddresses() throws Exception {
+assertThat(get("/api/v1/network").body()).contains("sequencer-77777", "p2p-gateway-west", "\"demos\":false").doesNotContain("http");
+assertThat(get("/api/v1/demos").statusCode()).isEqualTo(404);
+assertThat(get("/services/xt-queue-service/actuator/prometheus").statusCode()).isEqualTo(404);
+}
 
-  @Test
-  void isReadyByItself() throws Exception {
-    assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(200);
-  }
+@Test
+void answers503ForAServiceThatIsAwayAndStaysReady() throws Exception {
+for (var path : List.of("slots", "superblocks", "chains/1/blocks", "network/readiness"))
+assertThat(get("/api/v1/" + path).statusCode()).as(path).isEqualTo(503);
+assertThat(get("/api/v1/slots").body()).contains("slot-service does not answer");
+assertThat(get("/api/v1/network/readiness").body()).contains("\"slot-service\":false", "\"xt-queue-service\":true");
+assertThat(get("/api/v1/openapi.json").body()).contains("/api/v1/events");
+assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(200);
+}
 
-  @ParameterizedTest
+@Test
+void theServiceChecksKeysAndLimitsEachCallerWhateverAddressItClaims() {
+assertThat(postFrom("127.0.0.2", "X-Forwarded-For", "10.0.0.1")).isEqualTo(401);
+assertThat(postFrom("127.0.0.2", "Authorization", "Bearer wrong")).isEqualTo(401);
+assertThat(postFrom("127.0.0.2", "X-Forwarded-For", "10.0.0.2")).isEqualTo(429);
+assertThat(postFrom("127.0.0.3", "X-Forwarded-For", "127.0.0.2")).isEqualTo(401);
+assertThat(postFrom("127.0.0.2", "Authorization", "Bearer " + KEY)).isEqualTo(200);
+}
+
+@Test
+void otherPagesMayReadAndUseJsonRpcButNotWrite() throws Exception {
+var bearer = "Bearer " + KEY;
+var rpc = send("POST", "/rpc/77777", "Origin", DAPP, "Authorization", bearer);
+assertThat(rpc.body()).isEqualTo("/");
+var preflight = send("OPTIONS", "/rpc/77777", "Origin", DAPP, "Access-Control-Request-Method", "POST");
+for (var answer : List.of(rpc, preflight, send("GET", "/api/v1/slots", "Origin", DAPP)))
+assertThat(answer.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
+for (var site : Map.of("cross-site", 403, "same-origin", 200).entrySet()) {
+var headers = new String[] {"Origin", DAPP, "Authorization", bearer, "Sec-Fetch-Site", site.getKey()};
+assertThat(send("POST", "/api/v1/xts", headers).statusCode()).isEqualTo(site.getValue());
+}
+}
+
+@Test
+void theEventStreamSkipsForgottenEventsAndIsBounded() throws Exception {
+assertThat(send("GET", "/api/v1/events", "Last-Event-ID", "7").statusCode()).isEqualTo(400);
+var request = HttpRequest.newBuilder(base.resolve("/api/v1/events")).header("Last-Event-ID", "xt-queue-service=7");
+try (var lines = client.send(request.build(), BodyHandlers.ofLines()).body()) {
+assertThat(lines.filter(line -> line.contains("\"connected")).findFirst().orElseThrow()).contains("xt-queue-service");
+assertThat(get("/api/v1/events").statusCode()).isEqualTo(429);
+}
+}
+
+@ParameterizedTest
   @CsvSource({
     "console.slot-service, javascript:alert(1), console.slot-service",
-    "console.slot-service, 'http://a; script-src *', slot-service",
+    "console.slot-service, http://a/path, slot-service",
     "console.xt-queue-service, http://user:secret@a, console.xt-queue-service",
     "console.block-store-service, http://a/?x=1, console.block-store-service",
     "console.superblock-service, ftp://a, console.superblock-service",
@@ -141,12 +195,14 @@ class ConsoleTest {
         .bindOrCreate("console", ConsoleProperties.class);
   }
 
-  private static JsonNode addresses() throws Exception {
-    return JsonMapper.shared().readTree(get("/config.json").body());
-  }
+  private static int postFrom(String address, String header, String value) {
+return reactor.netty.http.client.HttpClient.newConnection().bindAddress(() -> new InetSocketAddress(InetAddress.ofLiteral(address), 0)).headers(headers -> headers.set(header, value)).post().uri(base + "/api/v1/xts").response().blockOptional().orElseThrow().status().code();
+}
 
-  private static HttpResponse<String> get(String path) throws Exception {
-    return client.send(
-        HttpRequest.newBuilder(URI.create(base + path)).build(), BodyHandlers.ofString());
-  }
+private static HttpResponse<String> get(String path) throws Exception { return send("GET", path, "Accept", "*/*"); }
+
+private static HttpResponse<String> send(String method, String path, String... headers) throws Exception {
+var request = HttpRequest.newBuilder(URI.create(base + path)).headers(headers);
+return client.send(request.method(method, BodyPublishers.noBody()).build(), BodyHandlers.ofString());
+}
 }

@@ -55,10 +55,15 @@ public class HttpAutoConfiguration {
     var others = new UrlBasedCorsConfigurationSource();
     if (properties.anyOrigin()) {
       others.registerCorsConfiguration("/api/**", allowing(List.of("*"), "GET", "HEAD"));
+      // The console serves JSON-RPC here. A WebSocket begins with a GET.
+      others.registerCorsConfiguration("/rpc/*", allowing(List.of("*"), "GET", "POST"));
       // A sequencer's JSON-RPC stands at the root; no other service takes a POST there.
       others.registerCorsConfiguration("/", allowing(List.of("*"), "POST"));
     }
     return new CorsWebFilter(exchange -> {
+      // Behind a proxy that ends TLS, only the browser knows that the page is our own.
+      if ("same-origin".equals(exchange.getRequest().getHeaders().getFirst("Sec-Fetch-Site")))
+        return null;
       var origin = exchange.getRequest().getHeaders().getOrigin();
       var open = others.getCorsConfiguration(exchange);
       return open == null || named.checkOrigin(origin) != null ? named : open;
