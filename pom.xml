@@ -59,9 +59,11 @@
 
     <!-- The tests of one module may take this long. -->
     <module.test.seconds>2400</module.test.seconds>
+    <!-- With -Dtest and -am, most modules do not have the named test. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
     <web3j.version>6.0.0</web3j.version>
-    <!-- generate-resources in ./superblock build, which so puts into each service's jar what it is made of. -->
+    <!-- A release sets this to generate-resources, which puts a list of libraries into each service's jar. -->
     <sbom.phase>none</sbom.phase>
     <resilience4j.version>2.4.0</resilience4j.version>
     <spring-cloud-gateway.version>5.0.3</spring-cloud-gateway.version>
@@ -375,7 +377,7 @@
               <rules>
                 <requireJavaVersion>
                   <version>[25,26)</version>
-                  <message>Superblock builds with a JDK 25. Run ./superblock build: it finds one, or says how to get it.</message>
+                  <message>Superblock builds with a JDK 25. Run ./mvnw instead of mvn: it finds one, or says how to get it.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.8.7,)</version>

@@ -102,6 +102,21 @@
             <exclude>**/crash/*Test.java</exclude>
           </excludes>
         </configuration>
+        <executions>
+          <!-- These tests start ./superblock, so they run after the jar is built. -->
+          <execution>
+            <id>packaged</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes combine.self="override">
+                <include>**/*IT.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- target/devnet.jar with its libraries beside it: jars alone, as ./superblock starts it. -->
       <plugin>

@@ -22,3 +22,4 @@ spring:
 springdoc:
   swagger-ui:
     url: /api/v1/openapi.json
+    layout: BaseLayout

@@ -3,9 +3,9 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="FILE" class="ch.qos.logback.core.rolling.RollingFileAppender">
-    <file>${superblock.logs:-.devnet/logs}/${superblock.program:-devnet}.log</file>
+    <file>${superblock.logs:-.devnet/logs}/devnet.log</file>
     <rollingPolicy class="ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy">
-      <fileNamePattern>${superblock.logs:-.devnet/logs}/${superblock.program:-devnet}.%d{yyyy-MM-dd}.%i.log</fileNamePattern>
+      <fileNamePattern>${superblock.logs:-.devnet/logs}/devnet.%d{yyyy-MM-dd}.%i.log</fileNamePattern>
       <maxFileSize>50MB</maxFileSize>
       <maxHistory>7</maxHistory>
       <totalSizeCap>500MB</totalSizeCap>

@@ -14,21 +14,21 @@ import picocli.CommandLine.Parameters;
     description = "Shows one stored block of a chain, or its newest ones.")
 final class BlocksCommand extends Shown implements Callable<Integer> {
 
-  @Parameters(index = "0", paramLabel = "<chain id>", description = "whose blocks")
+  @Parameters(index = "0", paramLabel = "<chain id>", description = "the rollup")
   private long chain;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "<block>",
-      description = "a number, a hash, or 'latest'; none for the newest ones")
+      description = "a number, a hash, or 'latest'; omit it to list the newest")
   private String name = "";
 
   @Option(
       names = "--limit",
       paramLabel = "<number>",
       defaultValue = "20",
-      description = "how many of a list (${DEFAULT-VALUE})")
+      description = "the most items to list (${DEFAULT-VALUE})")
   private int limit = 20;
 
   @Override

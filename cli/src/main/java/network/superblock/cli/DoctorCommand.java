@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "doctor",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Looks at brokers, topics, services, nodes, database and keys.")
+    description = "Checks brokers, topics, services, nodes, database and keys.")
 final class DoctorCommand extends Shown implements Callable<Integer> {
 
   @Mixin private KafkaOption kafka = new KafkaOption();

@@ -14,8 +14,8 @@ import tools.jackson.databind.json.JsonMapper;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Lets no new xT enter and waits until all inside have ended.",
-      "Stopped by Ctrl-C or not, the admission stays closed until 'superblock resume'."
+      "Refuses new xTs and waits until the accepted ones have ended.",
+      "The network refuses new xTs until you run 'superblock resume', even after Ctrl-C."
     })
 final class DrainCommand extends Shown implements Callable<Integer> {
 

@@ -17,7 +17,7 @@ final class KafkaOption {
       names = "--kafka",
       paramLabel = "<host:port>",
       defaultValue = "${env:SUPERBLOCK_KAFKA:-127.0.0.1:19092}",
-      description = "bootstrap servers, or SUPERBLOCK_KAFKA (${DEFAULT-VALUE})")
+      description = "Kafka's bootstrap servers; or set SUPERBLOCK_KAFKA (${DEFAULT-VALUE})")
   private String bootstrapServers = "";
 
   @Option(
@@ -25,8 +25,8 @@ final class KafkaOption {
       paramLabel = "<file>",
       defaultValue = "${env:SUPERBLOCK_KAFKA_CONFIG}",
       description = {
-        "how to log in, as Kafka's own tools take it by --command-config: security.protocol,",
-        "sasl.jaas.config and so on; or SUPERBLOCK_KAFKA_CONFIG"
+        "a file of Kafka client properties, such as security.protocol;",
+        "or set SUPERBLOCK_KAFKA_CONFIG"
       })
   private @Nullable Path config;
 
@@ -45,7 +45,9 @@ final class KafkaOption {
       properties.load(in);
     } catch (IOException | IllegalArgumentException e) {
       throw new RefusedException(
-          "--kafka-config " + file + " cannot be read: it has lines such as security.protocol=SSL");
+          "--kafka-config "
+              + file
+              + " cannot be read. Name a file with lines such as security.protocol=SSL");
     }
     return properties.stringPropertyNames().stream()
         .collect(Collectors.toUnmodifiableMap(name -> name, properties::getProperty));

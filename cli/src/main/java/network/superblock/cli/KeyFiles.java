@@ -21,7 +21,8 @@ final class KeyFiles {
     try {
       Files.createFile(file, owner);
     } catch (FileAlreadyExistsException e) {
-      throw new RefusedException(file + " exists: a key is never overwritten");
+      throw new RefusedException(
+          file + " exists, and a key is never overwritten. Choose another file");
     }
     Files.writeString(file, secret + "\n");
   }

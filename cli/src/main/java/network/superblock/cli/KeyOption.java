@@ -19,7 +19,7 @@ final class KeyOption {
   @Option(
       names = "--api-key-file",
       paramLabel = "<file>",
-      description = "a file that holds the API key; else the variable " + VARIABLE)
+      description = "a file that holds the API key; or set " + VARIABLE)
   private @Nullable Path file;
 
   /**

@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "keys",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "(generate | rotate | api)",
-    description = "Makes and replaces signing keys, makes API keys.",
+    description = "Creates signing keys and API keys, and rotates signing keys.",
     subcommands = RotateCommand.class)
 final class KeysCommand {
 
@@ -34,9 +34,9 @@ final class KeysCommand {
   @Command(
       name = "generate",
       mixinStandardHelpOptions = true,
-      description = "Writes a new signing key into a file that only its owner reads.")
+      description = "Writes a new signing key to a file that only you can read.")
   int generate(
-      @Parameters(paramLabel = "<file>", description = "must not exist yet") Path file,
+      @Parameters(paramLabel = "<file>", description = "the file to create") Path file,
       @Mixin JsonOption json)
       throws IOException {
     var key = SigningKey.generate(new SecureRandom());
@@ -50,23 +50,23 @@ final class KeysCommand {
       name = "api",
       mixinStandardHelpOptions = true,
       description = {
-        "Writes a new API key into a file that only its owner reads.",
-        "Prints the line for the services' file of keys, which holds the key's hash."
+        "Writes a new API key to a file that only you can read.",
+        "Prints a line with the key's hash. Add that line to the services' keys file."
       })
   int api(
-      @Parameters(paramLabel = "<file>", description = "must not exist yet") Path file,
-      @Option(names = "--name", required = true, description = "whose key it is, for logs")
+      @Parameters(paramLabel = "<file>", description = "the file to create") Path file,
+      @Option(names = "--name", required = true, description = "the key's name in logs")
           String name,
       @Option(
               names = "--role",
               required = true,
               split = ",",
-              description = "what it may: submit, publish, operate, admin")
+              description = "the key's roles: submit, publish, operate, admin")
           List<ApiRole> roles,
       @Mixin JsonOption json)
       throws IOException {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}"))
-      throw new RefusedException("a key's name has letters, digits, '.', '_' and '-'");
+      throw new RefusedException("--name takes only letters, digits, '.', '_' and '-'");
     var key = ApiKey.generate(new SecureRandom());
     KeyFiles.writeNew(file, key.value());
     var names =

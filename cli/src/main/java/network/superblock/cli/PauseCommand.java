@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
     name = "pause",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Lets no new xT enter; those inside go on.")
+    description = "Refuses new xTs. The accepted ones continue.")
 final class PauseCommand extends Shown implements Callable<Integer> {
 
   @Override

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
     name = "peers",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Shows the peers that a p2p-gateway is connected with, and their scores.")
+    description = "Shows the p2p-gateway's peers and their scores.")
 final class PeersCommand extends Shown implements Callable<Integer> {
 
   @Override

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "replay",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Folds a network's slot topic again and prints each decision and its state.")
+    description = "Replays the slot topic and prints each decision with the state after it.")
 final class ReplayCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
@@ -36,13 +36,13 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(
         names = "--from",
         paramLabel = "<file>",
-        description = "a topic that was saved, instead of Kafka's")
+        description = "read a file from --save instead of Kafka")
     private @Nullable Path from;
 
     @Option(
         names = "--save",
         paramLabel = "<file>",
-        description = "save the whole topic first, and fold that")
+        description = "save the topic to this file, then replay the file")
     private @Nullable Path save;
   }
 

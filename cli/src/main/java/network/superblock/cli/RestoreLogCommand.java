@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Puts back the last records of the slot topic that Kafka has lost, from the copy in",
-      "block-store-service. The publisher goes on by itself then."
+      "Restores records of the slot topic that Kafka has lost.",
+      "It reads the copy in block-store-service. The publisher then continues by itself."
     })
 final class RestoreLogCommand extends Shown implements Callable<Integer> {
 
@@ -23,8 +23,8 @@ final class RestoreLogCommand extends Shown implements Callable<Integer> {
   @Option(
       names = "--rebuild",
       description = {
-        "make the topic anew from the copy, which reaches back a day; for a topic that was written to",
-        "after it had lost records"
+        "recreate the topic from the copy of the last day;",
+        "use this if a service wrote to the topic after the loss"
       })
   private boolean rebuild;
 
@@ -44,7 +44,7 @@ final class RestoreLogCommand extends Shown implements Callable<Integer> {
   }
 
   private void tell(long next) {
-    out().printf("back up to offset %d%n", next - 1);
+    out().printf("restored up to offset %d%n", next - 1);
     out().flush();
   }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
     name = "resume",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Lets new xTs enter again.")
+    description = "Accepts new xTs again.")
 final class ResumeCommand extends Shown implements Callable<Integer> {
 
   @Override

@@ -33,10 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Replaces the signing key in a file. To be run until it is done:",
-      "first it makes <file>.next and says what the registry's owner must do;",
-      "then it waits for nothing but looks, and when the new key is final on L1 it puts it into",
-      "<file>, where a running service finds it, and keeps the old one as <file>.old."
+      "Replaces the signing key in a file.",
+      "The first run creates <file>.next and prints the call that the registry's owner must make.",
+      "Run it again when that call is final on L1. It then moves the new key to <file>",
+      "and the old key to <file>.old. A running service picks up the new key."
     })
 final class RotateCommand implements Callable<Integer> {
 
@@ -82,10 +82,7 @@ final class RotateCommand implements Callable<Integer> {
     }
     Files.copy(file, beside(".old"), REPLACE_EXISTING);
     Files.move(next, file, ATOMIC_MOVE);
-    tell(
-        true,
-        address,
-        "when nothing is signed by the old key any more, " + without(inUse.address()));
+    tell(true, address, "once no service signs with the old key, " + without(inUse.address()));
     return Exit.OK;
   }
 
@@ -97,19 +94,19 @@ final class RotateCommand implements Callable<Integer> {
 
   private String what(Address key, Address inUse) {
     return whose.chain != null
-        ? "the registry's owner: update(uint256,address,address,address,string) with sequencer "
+        ? "the registry's owner must call update(uint256,address,address,address,string) with sequencer "
             + key
             + " instead of "
             + inUse
-            + "; then run this again until it is final"
-        : "the registry's owner: addPublisherKey(%d, %s); then run this again until it is final"
+            + "; then run this again when the call is final"
+        : "the registry's owner must call addPublisherKey(%d, %s); then run this again when the call is final"
             .formatted(Registry.numberOf(role()), key);
   }
 
   private String without(Address old) {
     return whose.chain != null
         ? "remove its file"
-        : "the registry's owner: removePublisherKey(%d, %s)"
+        : "the registry's owner must call removePublisherKey(%d, %s)"
             .formatted(Registry.numberOf(role()), old);
   }
 
@@ -117,14 +114,16 @@ final class RotateCommand implements Callable<Integer> {
     return Arrays.stream(Role.values())
         .filter(role -> role != Role.SEQUENCER && role.wireName().equals(whose.service))
         .findFirst()
-        .orElseThrow(() -> new RefusedException("there is no service " + whose.service));
+        .orElseThrow(() ->
+            new RefusedException(
+                "there is no service " + whose.service + ". See --help for the names"));
   }
 
   private static Address address(String hex) {
     try {
       return Address.fromHex(hex);
     } catch (IllegalArgumentException e) {
-      throw new RefusedException("not an address: " + hex);
+      throw new RefusedException("--registry takes 0x and 40 hex digits, not " + hex);
     }
   }
 
@@ -134,7 +133,8 @@ final class RotateCommand implements Callable<Integer> {
     } catch (NoSuchFileException e) {
       throw new RefusedException("there is no key file " + key);
     } catch (IllegalArgumentException e) {
-      throw new RefusedException(key + " is no signing key");
+      throw new RefusedException(
+          key + " is not a signing key. 'superblock keys generate' creates one");
     }
   }
 

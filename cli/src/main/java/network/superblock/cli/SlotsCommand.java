@@ -16,14 +16,14 @@ final class SlotsCommand extends Shown implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "<slot>",
-      description = "a slot's number, or 'current'; none for the newest ones")
+      description = "a slot's number, or 'current'; omit it to list the newest")
   private String name = "";
 
   @Option(
       names = "--limit",
       paramLabel = "<number>",
       defaultValue = "20",
-      description = "how many of a list (${DEFAULT-VALUE})")
+      description = "the most items to list (${DEFAULT-VALUE})")
   private int limit = 20;
 
   @Override

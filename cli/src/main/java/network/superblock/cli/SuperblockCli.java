@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.LinkedHashMap;
 import org.apache.kafka.common.KafkaException;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -17,12 +18,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
     name = "superblock",
     mixinStandardHelpOptions = true,
     version = "superblock 0.1.0",
-    description = "Asks a running network, tails its topics, submits cross-chain transactions.",
+    description = "Runs, inspects and controls a network for cross-chain transactions (xTs).",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:all went well",
-      "1:the answer is no: not found, refused, or something is wrong",
-      "2:the command line cannot be understood",
+      "0:the command succeeded",
+      "1:the network refused, found nothing, or has a problem",
+      "2:an option or argument is wrong",
       "3:a broker or a service does not answer"
     },
     subcommands = {
@@ -39,8 +40,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       DrainCommand.class,
       KeysCommand.class,
       DoctorCommand.class,
-      RestoreLogCommand.class,
-      GenerateCompletion.class
+      RestoreLogCommand.class
     })
 public final class SuperblockCli {
 
@@ -49,8 +49,23 @@ public final class SuperblockCli {
     System.exit(commandLine().execute(args));
   }
 
-  static CommandLine commandLine() {
-    return new CommandLine(new SuperblockCli())
+  /** Builds the program, with more commands from modules that this one does not know. */
+  public static CommandLine commandLine(Class<?>... more) {
+    var program = new CommandLine(new SuperblockCli());
+    var own = new LinkedHashMap<>(program.getSubcommands());
+    // The help lists the added commands first, because newcomers need those.
+    own.keySet().forEach(program.getCommandSpec()::removeSubcommand);
+    for (var command : more) program.addSubcommand(command);
+    own.forEach(program::addSubcommand);
+    var completion = new CommandLine(new GenerateCompletion());
+    completion
+        .getCommandSpec()
+        .usageMessage()
+        .description("Prints a completion script for bash and zsh.");
+    return program
+        .addSubcommand(completion)
+        .addSubcommand(new CommandLine.HelpCommand())
+        .setUsageHelpWidth(100)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(URI.class, SuperblockCli::address)
         .setParameterExceptionHandler(SuperblockCli::explain)
@@ -67,15 +82,17 @@ public final class SuperblockCli {
   /** A file system's own message is the file's name alone. */
   private static String words(Exception e) {
     return switch (e) {
-      case NoSuchFileException file -> "there is no file or folder for " + file.getFile();
-      case AccessDeniedException file -> file.getFile() + " may not be read or written";
+      case NoSuchFileException file -> "cannot find the file or folder " + file.getFile();
+      case AccessDeniedException file ->
+          file.getFile() + " is not accessible. Check its permissions";
       default -> String.valueOf(e.getMessage());
     };
   }
 
   private static URI address(String text) {
     if (!text.matches("https?://\\S+"))
-      throw new TypeConversionException("'" + text + "' is no address such as http://host:8080");
+      throw new TypeConversionException(
+          "'" + text + "' is not a URL. Write one such as http://host:8080");
     return URI.create(text);
   }
 
@@ -84,7 +101,8 @@ public final class SuperblockCli {
     var line = e.getCommandLine();
     line.getErr().println("superblock: " + e.getMessage());
     UnmatchedArgumentException.printSuggestions(e, line.getErr());
-    line.getErr().printf("'%s --help' tells more%n", line.getCommandSpec().qualifiedName());
+    line.getErr()
+        .printf("Run '%s --help' to see the usage%n", line.getCommandSpec().qualifiedName());
     return Exit.USAGE;
   }
 }

@@ -16,14 +16,14 @@ final class SuperblocksCommand extends Shown implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "<superblock>",
-      description = "a number, a hash, or 'latest'; none for the newest ones")
+      description = "a number, a hash, or 'latest'; omit it to list the newest")
   private String name = "";
 
   @Option(
       names = "--limit",
       paramLabel = "<number>",
       defaultValue = "20",
-      description = "how many of a list (${DEFAULT-VALUE})")
+      description = "the most items to list (${DEFAULT-VALUE})")
   private int limit = 20;
 
   @Override

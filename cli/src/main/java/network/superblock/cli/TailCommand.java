@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     name = "tail",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Shows a topic's records, decoded, one line each; signatures are not verified.")
+    description = "Prints a Kafka topic's records, one per line. It does not check signatures.")
 final class TailCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
@@ -43,7 +43,7 @@ final class TailCommand implements Callable<Integer> {
 
   @Option(
       names = {"-f", "--follow"},
-      description = "go on with what is written; Ctrl-C ends it")
+      description = "keep printing new records until Ctrl-C")
   private boolean follow;
 
   @Option(names = "--key", paramLabel = "<key>", description = "only records with this key")
@@ -64,7 +64,7 @@ final class TailCommand implements Callable<Integer> {
   @Option(names = "--slot", paramLabel = "<number>", description = "only messages of this slot")
   private @Nullable Long slot;
 
-  @Option(names = "--limit", paramLabel = "<number>", description = "end after so many records")
+  @Option(names = "--limit", paramLabel = "<number>", description = "stop after this many records")
   private long limit = Long.MAX_VALUE;
 
   @Override
@@ -99,7 +99,7 @@ final class TailCommand implements Callable<Integer> {
 
   private MessageType typeNamed(String name) {
     return MessageType.named(name)
-        .orElseThrow(() -> wrong("--type " + name + ": there are " + names()));
+        .orElseThrow(() -> wrong("--type " + name + ": choose one of " + names()));
   }
 
   private static String names() {

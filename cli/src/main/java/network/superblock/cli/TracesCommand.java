@@ -29,9 +29,7 @@ import picocli.CommandLine.Spec;
     name = "traces",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description =
-        "Listens on loopback for the services' spans (OTLP over HTTP) and shows each xT's trace"
-            + " whenever it has been quiet for a while; Ctrl-C ends it.")
+    description = "Collects the services' spans (OTLP over HTTP)" + " and prints each xT's trace.")
 final class TracesCommand implements Callable<Integer> {
 
   private static final int BATCHES_WAITING = 256;
@@ -45,20 +43,17 @@ final class TracesCommand implements Callable<Integer> {
       names = "--port",
       paramLabel = "<port>",
       defaultValue = "4318",
-      description = "where to listen (${DEFAULT-VALUE})")
+      description = "the port to listen on (${DEFAULT-VALUE})")
   private int port;
 
   @Option(
       names = "--quiet",
       paramLabel = "<seconds>",
       defaultValue = "3",
-      description = "how long a trace must be quiet before it is shown (${DEFAULT-VALUE})")
+      description = "print traces after this long without a new span (${DEFAULT-VALUE})")
   private int quietSeconds;
 
-  @Option(
-      names = "--limit",
-      paramLabel = "<number>",
-      description = "end after so many traces were shown")
+  @Option(names = "--limit", paramLabel = "<number>", description = "stop after this many traces")
   private long limit = Long.MAX_VALUE;
 
   private final Map<String, List<TracedSpan>> traces =
@@ -86,7 +81,8 @@ final class TracesCommand implements Callable<Integer> {
       }
       return Exit.OK;
     } catch (IOException e) {
-      throw new RefusedException("cannot listen on port " + port + ": " + e.getMessage());
+      throw new RefusedException(
+          "cannot listen on port " + port + ": " + e.getMessage() + ". Choose another --port");
     }
   }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "xt",
     mixinStandardHelpOptions = true,
-    description = "Submits cross-chain transactions, shows and follows them.",
+    description = "Submits, shows and follows cross-chain transactions.",
     subcommands = {
       XtSubmitCommand.class,
       XtGetCommand.class,

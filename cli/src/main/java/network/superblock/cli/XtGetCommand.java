@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
     name = "get",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Shows everything the queue says about an xT.")
+    description = "Shows an xT's status and history.")
 final class XtGetCommand extends Shown implements Callable<Integer> {
 
   @Parameters(paramLabel = "<xT id>", description = "0x and 64 hex digits")

@@ -16,7 +16,7 @@ final class XtListCommand extends Shown implements Callable<Integer> {
       names = "--limit",
       paramLabel = "<number>",
       defaultValue = "20",
-      description = "how many of a list (${DEFAULT-VALUE})")
+      description = "the most items to list (${DEFAULT-VALUE})")
   private int limit = 20;
 
   @Override

@@ -16,14 +16,14 @@ import tools.jackson.databind.json.JsonMapper;
     name = "submit",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Submits a signed xT, in the JSON that the queue's REST interface takes.")
+    description = "Submits a signed xT from a JSON file.")
 final class XtSubmitCommand extends Shown implements Callable<Integer> {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "<file>",
       defaultValue = "-",
-      description = "where the request is, - for standard input (${DEFAULT-VALUE})")
+      description = "the file with the request, or - for standard input (${DEFAULT-VALUE})")
   private String file = "-";
 
   @Override
@@ -40,7 +40,7 @@ final class XtSubmitCommand extends Shown implements Callable<Integer> {
     } catch (JacksonException e) {
       throw new RefusedException(file + " is not JSON: " + e.getOriginalMessage());
     } catch (NoSuchFileException e) {
-      throw new RefusedException("there is no file " + e.getMessage());
+      throw new RefusedException("there is no file " + e.getMessage() + ". Check the path");
     }
   }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
     name = "watch",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Shows each change of an xT's status until nothing changes any more.")
+    description = "Shows each change of an xT's status until the xT ends.")
 final class XtWatchCommand extends Shown implements Callable<Integer> {
 
   private static final Duration PAUSE = Duration.ofMillis(300);

@@ -63,7 +63,7 @@ class ReplayTest {
     assertThat(said.code()).as(said.err()).isZero();
     assertThat(said.lines())
         .anyMatch(line -> line.startsWith("1 ") && line.endsWith("[Free]"))
-        .contains("3  counts for nobody: term 1 of slot-service/first")
+        .contains("3  is ignored: wrong term 1 of slot-service/first")
         .anyMatch(line -> line.startsWith("5 ") && line.endsWith("[StartingSlot]"))
         .endsWith("6 records, then StartingSlot");
   }
@@ -78,8 +78,8 @@ class ReplayTest {
     var said = replay();
     assertThat(said.code()).as(said.err()).isZero();
     assertThat(said.lines())
-        .contains("70  is passed over: no claim before it")
-        .contains("72  slot 8 seals no xT  [not known before a slot's start]")
+        .contains("70  is skipped: no leader has claimed the log yet")
+        .contains("72  slot 8 seals no xT  [unknown until a slot starts]")
         .endsWith("4 records, then Free");
   }
 
@@ -102,7 +102,7 @@ class ReplayTest {
     var said = replay();
     assertThat(said.code()).as(said.err()).isZero();
     assertThat(said.lines())
-        .contains("1  counts for nobody: term 0 of nobody")
+        .contains("1  is ignored: wrong term 0 of nobody")
         .endsWith("3 records, then Free");
   }
 
@@ -148,12 +148,12 @@ class ReplayTest {
     assertThat(said.err().lines())
         .singleElement()
         .asString()
-        .endsWith("is not what --save writes: not a record of the slot topic: hello");
+        .endsWith("is not a file from 'replay --save': not a record of the slot topic: hello");
     var both = Terminal.run("replay", "--from", "a", "--save", "b");
     assertThat(both.code()).isEqualTo(Exit.USAGE);
     var missing = Terminal.run("replay", "--from", folder.resolve("missing").toString());
     assertThat(missing.code()).isEqualTo(Exit.NO);
-    assertThat(missing.err()).startsWith("superblock: there is no file or folder for ");
+    assertThat(missing.err()).startsWith("superblock: cannot find the file or folder ");
   }
 
   /** A slot starts before the one before is sealed. */

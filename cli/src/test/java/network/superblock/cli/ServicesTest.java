@@ -126,10 +126,8 @@ class ServicesTest {
   void pausesResumesAndDrains() {
     answers.put("/api/v1/admission/pause", "{\"paused\":true}");
     answers.put("/api/v1/admission/resume", "{\"paused\":false}");
-    assertThat(Terminal.run("pause", "--url", url()).out())
-        .contains("paused           true");
-    assertThat(Terminal.run("resume", "--url", url()).out())
-        .contains("paused           false");
+    assertThat(Terminal.run("pause", "--url", url()).out()).contains("paused           true");
+    assertThat(Terminal.run("resume", "--url", url()).out()).contains("paused           false");
     for (var status :
         List.of(
             "QUEUED", "WITHDRAWING", "STARTED", "COMMITTED", "INCLUDED", "SETTLED", "PUBLISHED"))
@@ -227,8 +225,7 @@ class ServicesTest {
     assertThat(missing.code()).isEqualTo(Exit.NO);
     assertThat(missing.err())
         .contains("xt-queue-service answers 404: Not found: there is no such thing");
-    var nobody =
-        Terminal.run("slots", "--url", "http://127.0.0.1:" + Port.findFree().number());
+    var nobody = Terminal.run("slots", "--url", "http://127.0.0.1:" + Port.findFree().number());
     assertThat(nobody.code()).isEqualTo(Exit.UNREACHABLE);
     assertThat(nobody.err()).contains("slot-service does not answer at http://127.0.0.1");
     var file = Files.writeString(directory.resolve("no.json"), "{");
@@ -237,16 +234,18 @@ class ServicesTest {
         .contains("there is no file");
     var nowhere = Terminal.run("keys", "generate", directory + "/none/key");
     assertThat(nowhere.code()).isEqualTo(Exit.NO);
-    assertThat(nowhere.err()).contains("there is no file or folder for").hasLineCount(1);
+    assertThat(nowhere.err()).contains("cannot find the file or folder").hasLineCount(1);
     var unknown = Terminal.run("sloots");
     assertThat(unknown.code()).isEqualTo(Exit.USAGE);
-    assertThat(unknown.err()).contains("sloots").contains("slots").contains("--help' tells more");
+    assertThat(unknown.err())
+        .contains("sloots")
+        .contains("slots")
+        .contains("--help' to see the usage");
     assertThat(Terminal.run("slots", "--url", "127.0.0.1:8081").err())
-        .contains("'127.0.0.1:8081' is no address such as http://host:8080");
+        .contains("'127.0.0.1:8081' is not a URL. Write one such as http://host:8080");
     answers.put("/api/v1/chains/7/blocks?limit=20", "{\"items\":[]}");
     answers.put("/api/v1/rollups", "{\"rollups\":[{\"chainId\":1},{\"chainId\":2}]}");
-    var noChain =
-        Terminal.run("blocks", "7", "--url", url());
+    var noChain = Terminal.run("blocks", "7", "--url", url());
     assertThat(noChain.code()).isEqualTo(Exit.NO);
     assertThat(noChain.err()).contains("no blocks of chain 7; the network's rollups are 1, 2");
   }

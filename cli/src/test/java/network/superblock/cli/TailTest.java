@@ -151,7 +151,7 @@ class TailTest {
     assertThat(time.err()).contains("--from yesterday: write 'beginning'");
     var type = Terminal.run("tail", topic, "--kafka", broker, "--type", "letter");
     assertThat(type.code()).isEqualTo(Exit.USAGE);
-    assertThat(type.err()).contains("there are xt_request, vote");
+    assertThat(type.err()).contains("choose one of xt_request, vote");
   }
 
   @Test

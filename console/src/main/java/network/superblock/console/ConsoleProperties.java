@@ -1,10 +1,9 @@
 package network.superblock.console;
 
-import network.superblock.console.Upstream.Kind;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import network.superblock.console.Upstream.Kind;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -25,7 +24,8 @@ public record ConsoleProperties(
     URI superblockService,
     @DefaultValue({}) List<Rollup> sequencers,
     @DefaultValue({}) List<Gateway> gateways,
-    @Nullable URI demos, @DefaultValue("500") int maxStreams) {
+    @Nullable URI demos,
+    @DefaultValue("500") int maxStreams) {
 
   /** A rollup's sequencer. */
   public record Rollup(long chain, URI url) {
@@ -53,20 +53,22 @@ public record ConsoleProperties(
     requireAddress("console.superblock-service", superblockService);
     if (demos != null) requireAddress("console.demos", demos);
     if (maxStreams < 1) throw new IllegalArgumentException("console.max-streams must be positive");
-sequencers = List.copyOf(sequencers);
+    sequencers = List.copyOf(sequencers);
     gateways = List.copyOf(gateways);
   }
 
   List<Upstream> services() {
-var all = new ArrayList<Upstream>();
-all.add(new Upstream(Kind.SLOTS, "slot-service", null, slotService));
-all.add(new Upstream(Kind.XTS, "xt-queue-service", null, xtQueueService));
-all.add(new Upstream(Kind.BLOCKS, "block-store-service", null, blockStoreService));
-all.add(new Upstream(Kind.SUPERBLOCKS, "superblock-service", null, superblockService));
-for (var each : sequencers) all.add(new Upstream(Kind.SEQUENCER, "sequencer-" + each.chain(), each.chain(), each.url()));
-for (var each : gateways) all.add(new Upstream(Kind.GATEWAY, "p2p-gateway-" + each.name(), null, each.url()));
-return all;
-}
+    var all = new ArrayList<Upstream>();
+    all.add(new Upstream(Kind.SLOTS, "slot-service", null, slotService));
+    all.add(new Upstream(Kind.XTS, "xt-queue-service", null, xtQueueService));
+    all.add(new Upstream(Kind.BLOCKS, "block-store-service", null, blockStoreService));
+    all.add(new Upstream(Kind.SUPERBLOCKS, "superblock-service", null, superblockService));
+    for (var each : sequencers)
+      all.add(new Upstream(Kind.SEQUENCER, "sequencer-" + each.chain(), each.chain(), each.url()));
+    for (var each : gateways)
+      all.add(new Upstream(Kind.GATEWAY, "p2p-gateway-" + each.name(), null, each.url()));
+    return all;
+  }
 
   private static void requireAddress(String setting, @Nullable URI address) {
     if (address == null) throw new IllegalArgumentException(setting + " is missing");
@@ -74,7 +76,8 @@ return all;
         ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
             && address.getHost() != null
             && address.getRawUserInfo() == null
-            && address.getRawPath().length() <= 1 && address.getRawQuery() == null
+            && address.getRawPath().length() <= 1
+            && address.getRawQuery() == null
             && address.getRawFragment() == null;
     if (!fine)
       throw new IllegalArgumentException(

@@ -1,115 +1,132 @@
 package network.superblock.console;
 
-import org.springframework.web.reactive.function.client.WebClientResponseException;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import static java.util.stream.Collectors.joining;
-import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.event.EventListener;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.Operation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import network.superblock.runtime.http.HttpProperties;
 import network.superblock.runtime.http.ProblemType;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.Semaphore;
-import org.springframework.core.ParameterizedTypeReference;
-import org.springframework.http.codec.ServerSentEvent;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
-import java.time.Duration;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.http.MediaType;
+import org.springframework.http.codec.ServerSentEvent;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.reactive.function.client.WebClient;
-import reactor.core.publisher.Sinks;
+import org.springframework.web.reactive.function.client.WebClientResponseException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.List;
-import org.springframework.http.MediaType;
-import io.swagger.v3.oas.annotations.Operation;
-import org.springframework.web.bind.annotation.RequestHeader;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Sinks;
+import tools.jackson.databind.JsonNode;
+
 /** Merges the services' event streams, because a browser opens only six connections to a host. */
 @RestController
 class EventsController {
 
-private static final String LAST_ID = "Last-Event-ID";
-private static final Duration RETRY = Duration.ofSeconds(1);
-private static final ParameterizedTypeReference<ServerSentEvent<JsonNode>> FRAME = new ParameterizedTypeReference<>() {};
+  private static final String LAST_ID = "Last-Event-ID";
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final ParameterizedTypeReference<ServerSentEvent<JsonNode>> FRAME =
+      new ParameterizedTypeReference<>() {};
 
-/** The type is the service's own event name, or {@code connected} or {@code unreachable}. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-record Event(String service, String type, @Nullable String id, @Nullable JsonNode data) {}
+  /** The type is the service's own event name, or {@code connected} or {@code unreachable}. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Event(String service, String type, @Nullable String id, @Nullable JsonNode data) {}
 
-private final List<Upstream> services;
-private final WebClient client;
-private final Duration keepAlive;
-private final Semaphore streams;
-private final Sinks.Empty<Void> closed = Sinks.empty();
+  private final List<Upstream> services;
+  private final WebClient client;
+  private final Duration keepAlive;
+  private final Semaphore streams;
+  private final Sinks.Empty<Void> closed = Sinks.empty();
 
-EventsController(ConsoleProperties properties, HttpProperties http, WebClient client) {
-this.services = properties.services();
-this.client = client;
-this.keepAlive = http.keepAlive();
-this.streams = new Semaphore(properties.maxStreams());
-}
+  EventsController(ConsoleProperties properties, HttpProperties http, WebClient client) {
+    this.services = properties.services();
+    this.client = client;
+    this.keepAlive = http.keepAlive();
+    this.streams = new Semaphore(properties.maxStreams());
+  }
 
-@GetMapping(path = "/api/v1/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-@Operation(summary = "The events of all services, from now on or after Last-Event-ID")
-Flux<ServerSentEvent<Event>> events(@RequestHeader(name = LAST_ID, defaultValue = "") String after) {
-var ids = parse(after);
-var sources = services.stream().map(each -> follow(each, ids.get(each.name()))).toList();
-var comment = ServerSentEvent.<Event>builder().comment("keep-alive").retry(RETRY).build();
-var merged = Flux.merge(sources).map(event -> frame(event, ids))
-.mergeWith(Flux.interval(Duration.ZERO, keepAlive).onBackpressureDrop().map(_ -> comment))
-.takeUntilOther(closed.asMono());
-return Flux.defer(() -> streams.tryAcquire() ? merged.doFinally(_ -> streams.release())
-: Flux.error(ProblemType.RATE_LIMITED.exception("Too many event streams are open")));
-}
+  @GetMapping(path = "/api/v1/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+  @Operation(summary = "The events of all services, from now on or after Last-Event-ID")
+  Flux<ServerSentEvent<Event>> events(
+      @RequestHeader(name = LAST_ID, defaultValue = "") String after) {
+    var ids = parse(after);
+    var sources = services.stream().map(each -> follow(each, ids.get(each.name()))).toList();
+    var comment = ServerSentEvent.<Event>builder().comment("keep-alive").retry(RETRY).build();
+    var merged =
+        Flux.merge(sources)
+            .map(event -> frame(event, ids))
+            .mergeWith(
+                Flux.interval(Duration.ZERO, keepAlive).onBackpressureDrop().map(_ -> comment))
+            .takeUntilOther(closed.asMono());
+    return Flux.defer(() ->
+        streams.tryAcquire()
+            ? merged.doFinally(_ -> streams.release())
+            : Flux.error(ProblemType.RATE_LIMITED.exception("Too many event streams are open")));
+  }
 
-/** Follows one service for ever, and reports each time that it comes or goes. */
-private Flux<Event> follow(Upstream service, @Nullable String after) {
-var last = new AtomicReference<>(after == null ? "" : after);
-var connected = new Event(service.name(), "connected", null, null);
-return Flux.defer(() -> client.get().uri(service.events()).headers(headers -> {
-if (!"".equals(last.get())) headers.set(LAST_ID, last.get());
-}).retrieve().bodyToFlux(FRAME))
-.timeout(keepAlive.multipliedBy(3))
-.index()
-.<Event>handle((indexed, sink) -> {
-var frame = indexed.getT2();
-if (frame.id() != null) last.set(frame.id());
-// Every service begins its stream with a comment.
-if (indexed.getT1() == 0) sink.next(connected);
-else if (frame.event() instanceof String type) sink.next(new Event(service.name(), type, frame.id(), frame.data()));
-})
-.doOnError(WebClientResponseException.Gone.class, _ -> last.set(""))
-.onErrorComplete()
-.concatWithValues(new Event(service.name(), "unreachable", null, null))
-.concatWith(Mono.delay(RETRY).then(Mono.empty()))
-.repeat()
-.distinctUntilChanged();
-}
+  /** Follows one service for ever, and reports each time that it comes or goes. */
+  private Flux<Event> follow(Upstream service, @Nullable String after) {
+    var last = new AtomicReference<>(after == null ? "" : after);
+    var connected = new Event(service.name(), "connected", null, null);
+    return Flux.defer(() ->
+            client
+                .get()
+                .uri(service.events())
+                .headers(headers -> {
+                  if (!"".equals(last.get())) headers.set(LAST_ID, last.get());
+                })
+                .retrieve()
+                .bodyToFlux(FRAME))
+        .timeout(keepAlive.multipliedBy(3))
+        .index()
+        .<Event>handle((indexed, sink) -> {
+          var frame = indexed.getT2();
+          if (frame.id() != null) last.set(frame.id());
+          // Every service begins its stream with a comment.
+          if (indexed.getT1() == 0) sink.next(connected);
+          else if (frame.event() != null)
+            sink.next(new Event(service.name(), frame.event(), frame.id(), frame.data()));
+        })
+        .doOnError(WebClientResponseException.Gone.class, _ -> last.set(""))
+        .onErrorComplete()
+        .concatWithValues(new Event(service.name(), "unreachable", null, null))
+        .concatWith(Mono.delay(RETRY).then(Mono.empty()))
+        .repeat()
+        .distinctUntilChanged();
+  }
 
-/** The id of a frame lists the last event of each service: {@code name=12,other=7}. */
-private static ServerSentEvent<Event> frame(Event event, Map<String, String> ids) {
-if (event.id() != null) ids.put(event.service(), event.id());
-var id = ids.entrySet().stream().map(Object::toString).collect(joining(","));
-return ServerSentEvent.builder(event).id(id).build();
-}
+  /** The id of a frame lists the last event of each service: {@code name=12,other=7}. */
+  private static ServerSentEvent<Event> frame(Event event, Map<String, String> ids) {
+    if (event.id() != null) ids.put(event.service(), event.id());
+    var id = ids.entrySet().stream().map(Object::toString).collect(joining(","));
+    return ServerSentEvent.builder(event).id(id).build();
+  }
 
-private Map<String, String> parse(String header) {
-var ids = new TreeMap<String, String>();
-if (header.isEmpty()) return ids;
-for (var part : header.split(",", -1)) {
-if (!part.matches("[a-z0-9-]+=\\d{1,18}")) throw ProblemType.INVALID_PARAMETER.exception(LAST_ID + " is not an id of this stream");
-var pair = part.split("=", 2);
-ids.put(pair[0], pair[1]);
-}
-ids.keySet().retainAll(services.stream().map(Upstream::name).toList());
-return ids;
-}
+  private Map<String, String> parse(String header) {
+    var ids = new TreeMap<String, String>();
+    if (header.isEmpty()) return ids;
+    for (var part : header.split(",", -1)) {
+      if (!part.matches("[a-z0-9-]+=\\d{1,18}"))
+        throw ProblemType.INVALID_PARAMETER.exception(LAST_ID + " is not an id of this stream");
+      var pair = part.split("=", 2);
+      ids.put(pair[0], pair[1]);
+    }
+    ids.keySet().retainAll(services.stream().map(Upstream::name).toList());
+    return ids;
+  }
 
-/** Ends the streams, so that a graceful shutdown does not wait for them. */
-@EventListener(ContextClosedEvent.class)
-void close() { closed.tryEmitEmpty(); }
+  /** Ends the streams, so that a graceful shutdown does not wait for them. */
+  @EventListener(ContextClosedEvent.class)
+  void close() {
+    closed.tryEmitEmpty();
+  }
 }

@@ -1,54 +1,65 @@
 package network.superblock.console;
 
-import java.time.Duration;
-import org.springframework.web.reactive.function.client.WebClient;
-import org.springframework.http.ResponseEntity;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.List;
-import org.springframework.http.MediaType;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.core.io.Resource;
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.reactive.function.client.WebClient;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 /** Serves the page, and says which services the network has and whether they are ready. */
 @RestController
 class NetworkController {
 
-private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-record Network(String name, List<Upstream> services, boolean demos) {}
+  record Network(String name, List<Upstream> services, boolean demos) {}
 
-private final Network network;
-private final WebClient client;
+  private final Network network;
+  private final WebClient client;
 
-NetworkController(ConsoleProperties properties, WebClient client) {
-this.network = new Network(properties.network(), properties.services(), properties.demos() != null);
-this.client = client;
-}
+  NetworkController(ConsoleProperties properties, WebClient client) {
+    this.network =
+        new Network(properties.network(), properties.services(), properties.demos() != null);
+    this.client = client;
+  }
 
-@Hidden
-@GetMapping(path = "/", produces = MediaType.TEXT_HTML_VALUE)
-Resource page() { return new ClassPathResource("page/index.html"); }
+  @Hidden
+  @GetMapping(path = "/", produces = MediaType.TEXT_HTML_VALUE)
+  Resource page() {
+    return new ClassPathResource("page/index.html");
+  }
 
-@GetMapping("/api/v1/network")
-@Operation(summary = "The network's name and services")
-Network network() { return network; }
+  @GetMapping("/api/v1/network")
+  @Operation(summary = "The network's name and services")
+  Network network() {
+    return network;
+  }
 
-@GetMapping("/api/v1/network/readiness")
-@Operation(summary = "Which services are ready; the status is 503 unless all are")
-Mono<ResponseEntity<Map<String, Boolean>>> readiness() {
-return Flux.fromIterable(network.services())
-.flatMap(service -> isReady(service).map(ready -> Map.entry(service.name(), ready)))
-.collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new)
-.map(all -> ResponseEntity.status(all.containsValue(false) ? 503 : 200).body(all));
-}
+  @GetMapping("/api/v1/network/readiness")
+  @Operation(summary = "Which services are ready; the status is 503 unless all are")
+  Mono<ResponseEntity<Map<String, Boolean>>> readiness() {
+    return Flux.fromIterable(network.services())
+        .flatMap(service -> isReady(service).map(ready -> Map.entry(service.name(), ready)))
+        .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new)
+        .map(all -> ResponseEntity.status(all.containsValue(false) ? 503 : 200).body(all));
+  }
 
-private Mono<Boolean> isReady(Upstream service) {
-return client.get().uri(service.url().resolve("/actuator/health/readiness")).exchangeToMono(answer -> Mono.just(answer.statusCode().is2xxSuccessful())).timeout(TIMEOUT).onErrorReturn(false);
-}
+  private Mono<Boolean> isReady(Upstream service) {
+    return client
+        .get()
+        .uri(service.url().resolve("/actuator/health/readiness"))
+        .exchangeToMono(answer -> Mono.just(answer.statusCode().is2xxSuccessful()))
+        .timeout(TIMEOUT)
+        .onErrorReturn(false);
+  }
 }

@@ -1,8 +1,5 @@
 package network.superblock.console;
 
-import static java.util.stream.Collectors.joining;
-
-import java.util.stream.Stream;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.CacheControl;
@@ -17,9 +14,11 @@ import reactor.core.publisher.Mono;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class PageHeaders implements WebFilter {
 
-  private static final String POLICY = "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none';" + " frame-ancestors 'none'";
+  private static final String POLICY =
+      "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none';"
+          + " frame-ancestors 'none'";
 
-@Override
+  @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     var response = exchange.getResponse();
     // This runs last, because the handler of static files sets its own caching.

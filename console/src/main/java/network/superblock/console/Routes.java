@@ -1,81 +1,97 @@
 package network.superblock.console;
 
-import reactor.core.publisher.Mono;
-import java.util.ArrayList;
-import reactor.netty.channel.AbortedException;
-import org.springframework.cloud.gateway.support.TimeoutException;
 import java.io.IOException;
-import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
-import org.springframework.cloud.gateway.filter.GatewayFilter;
-import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
-import org.springframework.cloud.gateway.route.RouteLocator;
-import org.springframework.http.client.reactive.ReactorClientHttpConnector;
-import reactor.netty.http.client.HttpClient;
-import org.springframework.web.reactive.function.client.WebClient;
+import java.util.ArrayList;
 import network.superblock.runtime.http.ProblemType;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
+import org.springframework.cloud.gateway.filter.GatewayFilter;
+import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
+import org.springframework.cloud.gateway.route.RouteLocator;
+import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
+import org.springframework.cloud.gateway.support.TimeoutException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.client.reactive.ReactorClientHttpConnector;
+import org.springframework.web.reactive.function.client.WebClient;
+import reactor.netty.channel.AbortedException;
+import reactor.netty.http.client.HttpClient;
+
 /** Tells Spring Cloud Gateway which service answers each path. */
 @Configuration(proxyBeanMethods = false)
 class Routes {
 
-private static final String FORWARDED_FOR = "X-Forwarded-For";
-private static final ProblemType UNREACHABLE = new ProblemType("service-unreachable", HttpStatus.SERVICE_UNAVAILABLE, "A service does not answer");
+  private static final String FORWARDED_FOR = "X-Forwarded-For";
+  private static final ProblemType UNREACHABLE =
+      new ProblemType(
+          "service-unreachable", HttpStatus.SERVICE_UNAVAILABLE, "A service does not answer");
 
-/** The first route that matches wins, so the first p2p-gateway answers the shared paths. */
-@Bean
-RouteLocator serviceRoutes(RouteLocatorBuilder builder, ConsoleProperties properties) {
-var routes = builder.routes();
-for (var service : properties.services()) {
-var away = unreachable(service.name());
-var url = service.url();
-var own = service.prefix();
-for (var path : service.paths())
-routes.route(own + path, r -> r.path(path).filters(f -> f.filter(away)).uri(url));
-// `superblock doctor` reads health and metrics.
-routes.route(own, r -> r.path(own + "/api/**", own + "/actuator/health/**", own + "/actuator/metrics/superblock.*").filters(f -> f.stripPrefix(2).filter(away)).uri(url));
-if (service.chainId() == null) continue;
-var rpc = "/rpc/" + service.chainId();
-routes.route(rpc, r -> r.path(rpc).filters(f -> f.setPath("/").filter(away)).uri(url));
-}
-var demos = properties.demos();
-if (demos != null) routes.route("demos", r -> r.path("/api/v1/demos/**").uri(demos));
-return routes.build();
-}
+  /** The first route that matches wins, so the first p2p-gateway answers the shared paths. */
+  @Bean
+  RouteLocator serviceRoutes(RouteLocatorBuilder builder, ConsoleProperties properties) {
+    var routes = builder.routes();
+    for (var service : properties.services()) {
+      var away = unreachable(service.name());
+      var url = service.url();
+      var own = service.prefix();
+      for (var path : service.paths())
+        routes.route(own + path, r -> r.path(path).filters(f -> f.filter(away)).uri(url));
+      // `superblock doctor` reads health and metrics.
+      routes.route(
+          own,
+          r ->
+              r.path(
+                      own + "/api/**",
+                      own + "/actuator/health/**",
+                      own + "/actuator/metrics/superblock.*")
+                  .filters(f -> f.stripPrefix(2).filter(away))
+                  .uri(url));
+      if (service.chainId() == null) continue;
+      var rpc = "/rpc/" + service.chainId();
+      routes.route(rpc, r -> r.path(rpc).filters(f -> f.setPath("/").filter(away)).uri(url));
+    }
+    var demos = properties.demos();
+    if (demos != null) routes.route("demos", r -> r.path("/api/v1/demos/**").uri(demos));
+    return routes.build();
+  }
 
-private static GatewayFilter unreachable(String name) {
-var advice = name + " does not answer. Try again, or run 'superblock doctor'.";
-return (exchange, chain) -> chain.filter(exchange).onErrorResume(Routes::isOutage, _ ->
-// An answer that has begun cannot change its status. Closing tells the caller that it is cut.
-Mono.error(exchange.getResponse().isCommitted() ? new AbortedException(advice) : UNREACHABLE.exception(advice)));
-}
+  private static GatewayFilter unreachable(String name) {
+    var advice = name + " does not answer. Try again, or run 'superblock doctor'.";
+    return (exchange, chain) ->
+        chain
+            .filter(exchange)
+            .onErrorMap(
+                failure -> isOutage(failure) && !exchange.getResponse().isCommitted(),
+                _ -> UNREACHABLE.exception(advice));
+  }
 
-private static boolean isOutage(Throwable failure) {
-return failure instanceof IOException || failure instanceof AbortedException || failure.getCause() instanceof TimeoutException;
-}
+  private static boolean isOutage(Throwable failure) {
+    return failure instanceof IOException
+        || failure instanceof AbortedException
+        || failure.getCause() instanceof TimeoutException;
+  }
 
-/**
- * Adds the caller's address for the services' rate limits. The gateway's own filter does that only
- * for known proxies. Also removes the origin, because the console has applied the CORS rules.
- */
-@Bean
-HttpHeadersFilter callerHeaders() {
-return (input, exchange) -> {
-var request = exchange.getRequest();
-var hops = new ArrayList<>(request.getHeaders().getOrEmpty(FORWARDED_FOR));
-var peer = request.getRemoteAddress();
-hops.add(peer == null ? "unknown" : peer.getAddress().getHostAddress());
-var headers = HttpHeaders.copyOf(input);
-headers.set(FORWARDED_FOR, String.join(",", hops));
-headers.remove(HttpHeaders.ORIGIN);
-return headers;
-};
-}
+  /**
+   * Adds the caller's address for the services' rate limits. The gateway's own filter does that
+   * only for known proxies. Also removes the origin, because the console has applied the CORS
+   * rules.
+   */
+  @Bean
+  HttpHeadersFilter callerHeaders() {
+    return (input, exchange) -> {
+      var request = exchange.getRequest();
+      var hops = new ArrayList<>(request.getHeaders().getOrEmpty(FORWARDED_FOR));
+      var peer = request.getRemoteAddress();
+      hops.add(peer == null ? "unknown" : peer.getAddress().getHostAddress());
+      var headers = HttpHeaders.copyOf(input);
+      headers.set(FORWARDED_FOR, String.join(",", hops));
+      headers.remove(HttpHeaders.ORIGIN);
+      return headers;
+    };
+  }
 
-@Bean
-WebClient serviceClient(WebClient.Builder builder, HttpClient gatewayClient) {
-return builder.clientConnector(new ReactorClientHttpConnector(gatewayClient)).build();
-}
+  @Bean
+  WebClient serviceClient(WebClient.Builder builder, HttpClient gatewayClient) {
+    return builder.clientConnector(new ReactorClientHttpConnector(gatewayClient)).build();
+  }
 }

@@ -1,11 +1,12 @@
 package network.superblock.console;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.List;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.net.URI;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A service behind the console. Callers never see its address.
  *
@@ -14,32 +15,49 @@ import java.net.URI;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record Upstream(Kind kind, String name, @Nullable Long chainId, @JsonIgnore URI url) {
 
-enum Kind { SLOTS, XTS, BLOCKS, SUPERBLOCKS, SEQUENCER, GATEWAY }
+  enum Kind {
+    SLOTS,
+    XTS,
+    BLOCKS,
+    SUPERBLOCKS,
+    SEQUENCER,
+    GATEWAY
+  }
 
-/** Returns the paths that are the same at the console and at the service. */
-List<String> paths() {
-var resources = switch (kind) {
-case SLOTS -> Stream.of("slots", "rollups");
-case XTS -> Stream.of("xts", "admission");
-case BLOCKS -> Stream.of("blocks", "chains/*/blocks", "slot-log");
-case SUPERBLOCKS -> Stream.of("superblocks", "settlement");
-case SEQUENCER -> Stream.<String>empty();
-case GATEWAY -> Stream.of("peers", "chains/*/head", "chains/*/commitments", "chains/*/txlists", "chains/*/preconfirmations");
-};
-return resources.map(resource -> "/api/v1/" + resource + "/**").toList();
-}
+  /** Returns the paths that are the same at the console and at the service. */
+  List<String> paths() {
+    var resources =
+        switch (kind) {
+          case SLOTS -> Stream.of("slots", "rollups");
+          case XTS -> Stream.of("xts", "admission");
+          case BLOCKS -> Stream.of("blocks", "chains/*/blocks", "slot-log");
+          case SUPERBLOCKS -> Stream.of("superblocks", "settlement");
+          case SEQUENCER -> Stream.<String>empty();
+          case GATEWAY ->
+              Stream.of(
+                  "peers",
+                  "chains/*/head",
+                  "chains/*/commitments",
+                  "chains/*/txlists",
+                  "chains/*/preconfirmations");
+        };
+    return resources.map(resource -> "/api/v1/" + resource + "/**").toList();
+  }
 
-/** Returns the path below which the console offers the whole API of this one service. */
-String prefix() { return "/services/" + name; }
+  /** Returns the path below which the console offers the whole API of this one service. */
+  String prefix() {
+    return "/services/" + name;
+  }
 
-URI events() {
-return url.resolve(switch (kind) {
-case SLOTS -> "/api/v1/slots/events";
-case XTS -> "/api/v1/xts/events";
-case BLOCKS -> "/api/v1/blocks/events";
-case SUPERBLOCKS -> "/api/v1/superblocks/events?from=now";
-case SEQUENCER -> "/api/v1/sequencer/events";
-case GATEWAY -> "/api/v1/events";
-});
-}
+  URI events() {
+    return url.resolve(
+        switch (kind) {
+          case SLOTS -> "/api/v1/slots/events";
+          case XTS -> "/api/v1/xts/events";
+          case BLOCKS -> "/api/v1/blocks/events";
+          case SUPERBLOCKS -> "/api/v1/superblocks/events?from=now";
+          case SEQUENCER -> "/api/v1/sequencer/events";
+          case GATEWAY -> "/api/v1/events";
+        });
+  }
 }

@@ -1,30 +1,21 @@
 package network.superblock.console;
 
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.security.MessageDigest;
-import java.util.HexFormat;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.http.codec.ServerSentEvent;
-import reactor.core.publisher.Flux;
-import org.springframework.web.reactive.function.BodyInserters;
-import org.springframework.web.reactive.function.server.ServerResponse;
-import org.springframework.web.reactive.function.server.RouterFunctions;
-import org.springframework.web.reactive.function.server.RouterFunction;
-import org.springframework.context.annotation.Bean;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,35 +24,77 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.context.annotation.Bean;
+import org.springframework.http.codec.ServerSentEvent;
+import org.springframework.web.reactive.function.BodyInserters;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerResponse;
+import reactor.core.publisher.Flux;
 
 /** Runs the console in front of a service with the real security. All other services are away. */
 @Timeout(60)
 class ConsoleTest {
 
   private static final String AWAY = "http://127.0.0.1:1";
-private static final String KEY = "sbk_key";
-private static final String DAPP = "https://dapp.example";
-private static final Map<String, String> SETTINGS = Map.of("server.port", "0", "console.slot-service", AWAY, "console.xt-queue-service", AWAY, "console.block-store-service", AWAY, "console.superblock-service", "http://no-such-host.invalid", "console.sequencers[0].chain", "77777", "console.sequencers[0].url", AWAY, "console.gateways[0].name", "west", "console.gateways[0].url", AWAY, "console.max-streams", "1");
+  private static final String KEY = "sbk_key";
+  private static final String DAPP = "https://dapp.example";
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "server.port",
+          "0",
+          "console.slot-service",
+          AWAY,
+          "console.xt-queue-service",
+          AWAY,
+          "console.block-store-service",
+          AWAY,
+          "console.superblock-service",
+          "http://no-such-host.invalid",
+          "console.sequencers[0].chain",
+          "77777",
+          "console.sequencers[0].url",
+          AWAY,
+          "console.gateways[0].name",
+          "west",
+          "console.gateways[0].url",
+          AWAY,
+          "console.max-streams",
+          "1");
 
-/** This has no component annotation, so that the console's scan does not find it. */
-@EnableAutoConfiguration
-static class Guarded {
-@Bean
-RouterFunction<ServerResponse> endpoints() {
-return RouterFunctions.route().POST("/**", request -> ServerResponse.ok().bodyValue(request.path()))
-.GET("/api/v1/xts/events", request -> request.headers().firstHeader("Last-Event-ID") != null ? ServerResponse.status(410).build()
-: ServerResponse.ok().body(BodyInserters.fromServerSentEvents(Flux.<ServerSentEvent<Object>>never().startWith(List.of(ServerSentEvent.builder().comment("connected").build()))))).build();
-}
-}
+  /** This has no component annotation, so that the console's scan does not find it. */
+  @EnableAutoConfiguration
+  static class Guarded {
+    @Bean
+    RouterFunction<ServerResponse> endpoints() {
+      return RouterFunctions.route()
+          .POST("/**", request -> ServerResponse.ok().bodyValue(request.path()))
+          .GET(
+              "/api/v1/xts/events",
+              request ->
+                  request.headers().firstHeader("Last-Event-ID") != null
+                      ? ServerResponse.status(410).build()
+                      : ServerResponse.ok()
+                          .body(
+                              BodyInserters.fromServerSentEvents(
+                                  Flux.<ServerSentEvent<Object>>never()
+                                      .startWith(
+                                          List.of(
+                                              ServerSentEvent.builder()
+                                                  .comment("connected")
+                                                  .build())))))
+          .build();
+    }
+  }
 
-private static ConfigurableApplicationContext service;
+  private static ConfigurableApplicationContext service;
 
   private static final HttpClient client = HttpClient.newHttpClient();
   private static ConfigurableApplicationContext context;
@@ -69,23 +102,43 @@ private static ConfigurableApplicationContext service;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-var hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(KEY.getBytes(UTF_8)));
-var keys = Files.writeString(directory.resolve("keys"), "ops admin sha256:" + hash);
-service = ServiceApplication.start(Guarded.class, "guarded", Map.of("server.port", 0, "server.shutdown", "immediate", "superblock.security.keys-file", keys, "superblock.security.limit.per-address", 2, "superblock.security.limit.period", "1h", "superblock.security.limit.trusted-proxies", 1));
-var settings = new TreeMap<>(SETTINGS);
-settings.put("console.xt-queue-service", address(service));
-settings.put("console.sequencers[0].url", address(service));
-context = ServiceApplication.start(ConsoleApplication.class, ConsoleApplication.NAME, settings);
-base = URI.create(address(context));
-}
+    var hash =
+        HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(KEY.getBytes(UTF_8)));
+    var keys = Files.writeString(directory.resolve("keys"), "ops admin sha256:" + hash);
+    service =
+        ServiceApplication.start(
+            Guarded.class,
+            "guarded",
+            Map.of(
+                "server.port",
+                0,
+                "server.shutdown",
+                "immediate",
+                "superblock.security.keys-file",
+                keys,
+                "superblock.security.limit.per-address",
+                2,
+                "superblock.security.limit.period",
+                "1h",
+                "superblock.security.limit.trusted-proxies",
+                1));
+    var settings = new TreeMap<>(SETTINGS);
+    settings.put("console.xt-queue-service", address(service));
+    settings.put("console.sequencers[0].url", address(service));
+    context = ServiceApplication.start(ConsoleApplication.class, ConsoleApplication.NAME, settings);
+    base = URI.create(address(context));
+  }
 
-@AfterAll
+  @AfterAll
   static void stop() {
-    context.close(); service.close();
+    context.close();
+    service.close();
     client.close();
   }
 
-  private static String address(ConfigurableApplicationContext of) { return "http://127.0.0.1:" + of.getEnvironment().getProperty("local.server.port"); }
+  private static String address(ConfigurableApplicationContext of) {
+    return "http://127.0.0.1:" + of.getEnvironment().getProperty("local.server.port");
+  }
 
   @Test
   void servesThePageAndAllThatItIsMadeOf() throws Exception {
@@ -107,7 +160,10 @@ base = URI.create(address(context));
       var headers = get(path).headers();
       assertThat(headers.allValues("content-security-policy"))
           .as(path)
-          .singleElement().asString().startsWith("default-src 'self';").doesNotContain("unsafe", "http");
+          .singleElement()
+          .asString()
+          .startsWith("default-src 'self';")
+          .doesNotContain("unsafe", "http");
       assertThat(headers.firstValue("x-content-type-options")).contains("nosniff");
       assertThat(headers.firstValue("referrer-policy")).contains("no-referrer");
       assertThat(headers.firstValue("cache-control").orElse("")).contains("no-cache");
@@ -116,55 +172,63 @@ base = URI.create(address(context));
 
   @Test
   void namesTheServicesButNotTheirAddresses() throws Exception {
-assertThat(get("/api/v1/network").body()).contains("sequencer-77777", "p2p-gateway-west", "\"demos\":false").doesNotContain("http");
-assertThat(get("/api/v1/demos").statusCode()).isEqualTo(404);
-assertThat(get("/services/xt-queue-service/actuator/prometheus").statusCode()).isEqualTo(404);
-}
+    assertThat(get("/api/v1/network").body())
+        .contains("sequencer-77777", "p2p-gateway-west", "\"demos\":false")
+        .doesNotContain("http");
+    assertThat(get("/api/v1/demos").statusCode()).isEqualTo(404);
+    assertThat(get("/services/xt-queue-service/actuator/prometheus").statusCode()).isEqualTo(404);
+  }
 
-@Test
-void answers503ForAServiceThatIsAwayAndStaysReady() throws Exception {
-for (var path : List.of("slots", "superblocks", "chains/1/blocks", "network/readiness"))
-assertThat(get("/api/v1/" + path).statusCode()).as(path).isEqualTo(503);
-assertThat(get("/api/v1/slots").body()).contains("slot-service does not answer");
-assertThat(get("/api/v1/network/readiness").body()).contains("\"slot-service\":false", "\"xt-queue-service\":true");
-assertThat(get("/api/v1/openapi.json").body()).contains("/api/v1/events");
-assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(200);
-}
+  @Test
+  void answers503ForAServiceThatIsAwayAndStaysReady() throws Exception {
+    for (var path : List.of("slots", "superblocks", "chains/1/blocks", "network/readiness"))
+      assertThat(get("/api/v1/" + path).statusCode()).as(path).isEqualTo(503);
+    assertThat(get("/api/v1/slots").body()).contains("slot-service does not answer");
+    assertThat(get("/api/v1/network/readiness").body())
+        .contains("\"slot-service\":false", "\"xt-queue-service\":true");
+    assertThat(get("/api/v1/openapi.json").body()).contains("/api/v1/events");
+    assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(200);
+  }
 
-@Test
-void theServiceChecksKeysAndLimitsEachCallerWhateverAddressItClaims() {
-assertThat(postFrom("127.0.0.2", "X-Forwarded-For", "10.0.0.1")).isEqualTo(401);
-assertThat(postFrom("127.0.0.2", "Authorization", "Bearer wrong")).isEqualTo(401);
-assertThat(postFrom("127.0.0.2", "X-Forwarded-For", "10.0.0.2")).isEqualTo(429);
-assertThat(postFrom("127.0.0.3", "X-Forwarded-For", "127.0.0.2")).isEqualTo(401);
-assertThat(postFrom("127.0.0.2", "Authorization", "Bearer " + KEY)).isEqualTo(200);
-}
+  @Test
+  void theServiceChecksKeysAndLimitsEachCallerWhateverAddressItClaims() {
+    assertThat(postFrom("127.0.0.2", "X-Forwarded-For", "10.0.0.1")).isEqualTo(401);
+    assertThat(postFrom("127.0.0.2", "Authorization", "Bearer wrong")).isEqualTo(401);
+    assertThat(postFrom("127.0.0.2", "X-Forwarded-For", "10.0.0.2")).isEqualTo(429);
+    assertThat(postFrom("127.0.0.3", "X-Forwarded-For", "127.0.0.2")).isEqualTo(401);
+    assertThat(postFrom("127.0.0.2", "Authorization", "Bearer " + KEY)).isEqualTo(200);
+  }
 
-@Test
-void otherPagesMayReadAndUseJsonRpcButNotWrite() throws Exception {
-var bearer = "Bearer " + KEY;
-var rpc = send("POST", "/rpc/77777", "Origin", DAPP, "Authorization", bearer);
-assertThat(rpc.body()).isEqualTo("/");
-var preflight = send("OPTIONS", "/rpc/77777", "Origin", DAPP, "Access-Control-Request-Method", "POST");
-for (var answer : List.of(rpc, preflight, send("GET", "/api/v1/slots", "Origin", DAPP)))
-assertThat(answer.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
-for (var site : Map.of("cross-site", 403, "same-origin", 200).entrySet()) {
-var headers = new String[] {"Origin", DAPP, "Authorization", bearer, "Sec-Fetch-Site", site.getKey()};
-assertThat(send("POST", "/api/v1/xts", headers).statusCode()).isEqualTo(site.getValue());
-}
-}
+  @Test
+  void otherPagesMayReadAndUseJsonRpcButNotWrite() throws Exception {
+    var bearer = "Bearer " + KEY;
+    var rpc = send("POST", "/rpc/77777", "Origin", DAPP, "Authorization", bearer);
+    assertThat(rpc.body()).isEqualTo("/");
+    var preflight =
+        send("OPTIONS", "/rpc/77777", "Origin", DAPP, "Access-Control-Request-Method", "POST");
+    for (var answer : List.of(rpc, preflight, send("GET", "/api/v1/slots", "Origin", DAPP)))
+      assertThat(answer.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
+    for (var site : Map.of("cross-site", 403, "same-origin", 200).entrySet()) {
+      var headers =
+          new String[] {"Origin", DAPP, "Authorization", bearer, "Sec-Fetch-Site", site.getKey()};
+      assertThat(send("POST", "/api/v1/xts", headers).statusCode()).isEqualTo(site.getValue());
+    }
+  }
 
-@Test
-void theEventStreamSkipsForgottenEventsAndIsBounded() throws Exception {
-assertThat(send("GET", "/api/v1/events", "Last-Event-ID", "7").statusCode()).isEqualTo(400);
-var request = HttpRequest.newBuilder(base.resolve("/api/v1/events")).header("Last-Event-ID", "xt-queue-service=7");
-try (var lines = client.send(request.build(), BodyHandlers.ofLines()).body()) {
-assertThat(lines.filter(line -> line.contains("\"connected")).findFirst().orElseThrow()).contains("xt-queue-service");
-assertThat(get("/api/v1/events").statusCode()).isEqualTo(429);
-}
-}
+  @Test
+  void theEventStreamSkipsForgottenEventsAndIsBounded() throws Exception {
+    assertThat(send("GET", "/api/v1/events", "Last-Event-ID", "7").statusCode()).isEqualTo(400);
+    var request =
+        HttpRequest.newBuilder(base.resolve("/api/v1/events"))
+            .header("Last-Event-ID", "xt-queue-service=7");
+    try (var lines = client.send(request.build(), BodyHandlers.ofLines()).body()) {
+      assertThat(lines.filter(line -> line.contains("\"connected")).findFirst().orElseThrow())
+          .contains("xt-queue-service");
+      assertThat(get("/api/v1/events").statusCode()).isEqualTo(429);
+    }
+  }
 
-@ParameterizedTest
+  @ParameterizedTest
   @CsvSource({
     "console.slot-service, javascript:alert(1), console.slot-service",
     "console.slot-service, http://a/path, slot-service",
@@ -196,13 +260,26 @@ assertThat(get("/api/v1/events").statusCode()).isEqualTo(429);
   }
 
   private static int postFrom(String address, String header, String value) {
-return reactor.netty.http.client.HttpClient.newConnection().bindAddress(() -> new InetSocketAddress(InetAddress.ofLiteral(address), 0)).headers(headers -> headers.set(header, value)).post().uri(base + "/api/v1/xts").response().blockOptional().orElseThrow().status().code();
-}
+    return reactor.netty.http.client.HttpClient.newConnection()
+        .bindAddress(() -> new InetSocketAddress(InetAddress.ofLiteral(address), 0))
+        .headers(headers -> headers.set(header, value))
+        .post()
+        .uri(base + "/api/v1/xts")
+        .response()
+        .blockOptional()
+        .orElseThrow()
+        .status()
+        .code();
+  }
 
-private static HttpResponse<String> get(String path) throws Exception { return send("GET", path, "Accept", "*/*"); }
+  private static HttpResponse<String> get(String path) throws Exception {
+    return send("GET", path, "Accept", "*/*");
+  }
 
-private static HttpResponse<String> send(String method, String path, String... headers) throws Exception {
-var request = HttpRequest.newBuilder(URI.create(base + path)).headers(headers);
-return client.send(request.method(method, BodyPublishers.noBody()).build(), BodyHandlers.ofString());
-}
+  private static HttpResponse<String> send(String method, String path, String... headers)
+      throws Exception {
+    var request = HttpRequest.newBuilder(URI.create(base + path)).headers(headers);
+    return client.send(
+        request.method(method, BodyPublishers.noBody()).build(), BodyHandlers.ofString());
+  }
 }

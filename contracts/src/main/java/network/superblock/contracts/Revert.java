@@ -55,7 +55,12 @@ public sealed interface Revert {
   }
 
   /** {@code require(condition, "reason")}. */
-  record Reason(String text) implements Revert {}
+  record Reason(String text) implements Revert {
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
 
   /** A failure of the code itself: 0x11 is an overflow, 0x12 a division by zero, and so on. */
   record Panic(BigInteger code) implements Revert {

@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import network.superblock.devnet.desk.DemoDesk;
+import network.superblock.devnet.demo.DemoSigner;
 import network.superblock.devnet.ground.Chains;
 import network.superblock.devnet.ground.Chains.RollupNode;
 import network.superblock.devnet.ground.Closing;
 import network.superblock.devnet.ground.Ground;
 import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.network.NetworkFile;
-import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.service.ConsolePlan;
 import network.superblock.devnet.service.GatewayPlan;
@@ -91,11 +90,7 @@ public final class Devnet implements AutoCloseable {
 
   private static Devnet start(
       DevnetOptions options, NetworkFacts facts, Closing closing, Consumer<String> progress) {
-    var ports =
-        switch (options.listening()) {
-          case FIXED -> Ports.fixed(facts.chains());
-          case FREE -> Ports.free(facts.chains());
-        };
+    var ports = options.listening().ports(facts.chains());
     Leftovers.end(options.data());
     ports.requireFreeForServices();
     progress.accept("starting Kafka, Postgres, L1 and " + facts.chains() + " rollups");
@@ -106,10 +101,17 @@ public final class Devnet implements AutoCloseable {
     ground.kafkaFailed().thenAccept(services::fail);
     var gateways = new GatewayPlan(facts, ports, options.data());
     var plan =
-        new ServicePlan(facts, ports, ground, gateways, options.blockTime(), options.traces());
+        new ServicePlan(
+            facts,
+            ports,
+            ground,
+            gateways,
+            new ConsolePlan(facts, ports, options.listening().host()),
+            options.blockTime(),
+            options.traces());
     var devnet = new Devnet(facts, plan, Endpoints.of(ground, ports), ground, services, closing);
+    closing.add("demo signer", DemoSigner.start(ports.demoSigner(), devnet.endpoints.sequencers()));
     devnet.startServices();
-    closing.add("demo desk", devnet.openDesk(ports));
     return devnet;
   }
 
@@ -117,11 +119,6 @@ public final class Devnet implements AutoCloseable {
     var all = plan.services();
     services.start(all);
     services.awaitReady(all);
-  }
-
-  private DemoDesk openDesk(Ports ports) {
-    var origins = new ConsolePlan(facts, ports).origins();
-    return DemoDesk.start(ports.demoDesk(), endpoints.sequencers(), origins);
   }
 
   private static ServiceHost host(DevnetOptions options, Consumer<String> progress) {

@@ -4,7 +4,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.RollupClient;
+import network.superblock.embedded.Port;
 
 /**
  * How to start a devnet.
@@ -32,10 +34,21 @@ public record DevnetOptions(
     Hosting hosting,
     Optional<URI> traces) {
 
-  /** Whether ports are the same everywhere. */
-  public enum Listening {
-    FIXED,
-    FREE
+  /**
+   * Says where the network listens.
+   *
+   * @param host the console's interface; all other parts stay on loopback
+   * @param port the console's port
+   * @param freePorts whether the other parts take free ports instead of their usual ones
+   */
+  public record Listening(String host, Port port, boolean freePorts) {
+    public static final Listening FIXED = new Listening("127.0.0.1", Port.fixed(8080), false);
+    public static final Listening FREE = new Listening("127.0.0.1", Port.FREE, true);
+
+    Ports ports(int chains) {
+      var console = port.equals(Port.FREE) ? Port.findFree() : port;
+      return freePorts ? Ports.free(chains, console) : Ports.fixed(chains, console);
+    }
   }
 
   /** Whether the services share this JVM. */

@@ -13,8 +13,7 @@ import network.superblock.protocol.ChainId;
  *
  * @param l1 L1's node, JSON-RPC
  * @param nodes the rollups' execution nodes, JSON-RPC; to look at, not to send to
- * @param console the web page that shows all of it
- * @param demoDesk signs demo xTs for that page
+ * @param console the network's one address
  * @param sequencers the rollups' JSON-RPC for users
  * @param gateways the p2p-gateways, each named after the rollup whose sequencer it publishes for
  */
@@ -27,7 +26,6 @@ public record Endpoints(
     URI blockStoreService,
     URI superblockService,
     URI console,
-    URI demoDesk,
     SortedMap<ChainId, URI> sequencers,
     SortedMap<ChainId, URI> gateways) {
 
@@ -56,7 +54,6 @@ public record Endpoints(
         ports.blockStoreService().http(),
         ports.superblockService().http(),
         ports.console().http(),
-        ports.demoDesk().http(),
         sequencers,
         gateways);
   }

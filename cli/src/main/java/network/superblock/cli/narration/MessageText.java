@@ -52,7 +52,7 @@ public final class MessageText {
       case VoteReleased m ->
           "slot %s   %s may vote again on instance %s".formatted(m.slot(), m.chain(), m.instance());
       case AdoptCandidate m ->
-          "chain %s stays away: its candidate block %s counts"
+          "chain %s does not answer, so the publisher adopts its candidate block %s"
               .formatted(m.chain(), brief(m.candidate()));
       case Decided m ->
           "slot %s   xT %s %s".formatted(m.slot(), brief(m.xt()), decision(m.decision()));
@@ -79,11 +79,12 @@ public final class MessageText {
                   m.block().number(),
                   brief(m.block().hash()),
                   m.instance());
-      case BlockRequest m -> "block %s #%s is asked for".formatted(m.chain(), m.block().number());
+      case BlockRequest m ->
+          "a sequencer requests block %s #%s".formatted(m.chain(), m.block().number());
       case XtOffer m ->
           "slot %s   xT %s offered on %s".formatted(m.slot(), brief(m.id()), list(m.xt().chains()));
       case XtWithdrawal m -> "slot %s   xT %s withdrawn".formatted(m.slot(), brief(m.xt()));
-      case XtRequest m -> "xT %s asked for on %s".formatted(brief(m.id()), list(m.chains()));
+      case XtRequest m -> "xT %s requested on %s".formatted(brief(m.id()), list(m.chains()));
       case Preconfirmation.Commitment m -> "commitment of " + m.chain();
       case Preconfirmation.TxList m ->
           "transaction list %s of %s".formatted(brief(m.hash()), m.chain());
@@ -173,7 +174,7 @@ public final class MessageText {
       case SuperblockStatus.Finalized s ->
           "superblock %s FINAL on L1 (block %s)".formatted(s.number(), s.l1Block().number());
       case SuperblockStatus.Reorged s ->
-          "superblock %s lost its L1 block, is sent again".formatted(s.number());
+          "superblock %s lost its L1 block and will be sent again".formatted(s.number());
     };
   }
 

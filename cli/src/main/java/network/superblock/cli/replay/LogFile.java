@@ -38,7 +38,7 @@ public final class LogFile {
       for (var text = lines.readLine(); text != null; text = lines.readLine())
         reader.take(parse(text, file));
     } catch (CharacterCodingException e) {
-      throw new RefusedException(file + " is not what --save writes: it is no text");
+      throw new RefusedException(file + " is not a file from 'replay --save': it is not text");
     }
   }
 
@@ -60,7 +60,7 @@ public final class LogFile {
     try {
       return LogLine.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new RefusedException(file + " is not what --save writes: " + e.getMessage());
+      throw new RefusedException(file + " is not a file from 'replay --save': " + e.getMessage());
     }
   }
 }

@@ -57,7 +57,7 @@ public record LostRecords(long from, long next) {
                   "has lost its last %d records, from offset %d on"
                       .formatted(lost.next() - lost.from(), lost.from()),
                   "look at the brokers' logs, disks and replicas, then run superblock restore-log;"
-                      + " no xT starts before"))
+                      + " no xT starts until then"))
           .orElseGet(() -> Finding.good(place, "has lost nothing"));
     } catch (RefusedException | UnreachableException | KafkaException e) {
       return Finding.bad(place, "cannot be compared with its copy", String.valueOf(e.getMessage()));
@@ -74,8 +74,8 @@ public record LostRecords(long from, long next) {
   public void putBack(Broker broker, Service blockStore, LongConsumer progress) throws IOException {
     if (from > 0 && !endsLikeTheCopy(broker, blockStore))
       throw new RefusedException(
-          "sbcp.slot was written to after it had lost records, so they no longer fit: run superblock"
-              + " restore-log --rebuild, which makes the topic anew from the copy");
+          "a service wrote to sbcp.slot after the loss, so the lost records no longer fit. Run superblock"
+              + " restore-log --rebuild, which recreates the topic from the copy");
     try (var producer = producer(broker)) {
       append(producer, blockStore, progress);
     }
@@ -168,7 +168,7 @@ public record LostRecords(long from, long next) {
       return sent.get();
     } catch (ExecutionException e) {
       var cause = Optional.ofNullable(e.getCause()).orElse(e);
-      throw new IOException("Kafka does not take the records: " + cause.getMessage(), e);
+      throw new IOException("Kafka refuses the records: " + cause.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
@@ -178,7 +178,7 @@ public record LostRecords(long from, long next) {
   private static void requireOffset(long expected, long found) {
     if (found != expected)
       throw new RefusedException(
-          "the record of offset %d would stand at %d: does somebody else write to sbcp.slot?"
+          "the record of offset %d would get offset %d. Stop all other writers of sbcp.slot"
               .formatted(found, expected));
   }
 }

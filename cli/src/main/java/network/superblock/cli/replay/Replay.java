@@ -83,7 +83,7 @@ public final class Replay {
   public String state() {
     return state
         .map(known -> known.getClass().getSimpleName())
-        .orElse("not known before a slot's start");
+        .orElse("unknown until a slot starts");
   }
 
   /** How many were folded, those that do not count included. */

@@ -45,7 +45,7 @@ public final class SlotTopic {
         for (var record : consumer.poll(PATIENCE)) reader.take(lineOf(record));
         if (consumer.position(PARTITION) == before)
           throw new UnreachableException(
-              "%s sends no more after offset %d".formatted(broker.bootstrapServers(), before));
+              "%s stopped sending after offset %d".formatted(broker.bootstrapServers(), before));
       }
     }
   }

@@ -9,20 +9,23 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * What a record of the slot topic means.
  *
- * @param record empty if it counts for nobody
+ * @param record empty if it is ignored
  * @param state the publisher's after it, if it counts
  */
 public record Told(long offset, String words, Optional<SlotRecord> record, Optional<String> state) {
 
   static Told ignored(LogLine line) {
-    var words = "counts for nobody: term %d of %s".formatted(line.term(), line.sender());
+    var words = "is ignored: wrong term %d of %s".formatted(line.term(), line.sender());
     return new Told(line.offset(), words, Optional.empty(), Optional.empty());
   }
 
   /** Where retention has cut off the log, the claim of who wrote its first records is gone. */
   static Told beforeAnyClaim(LogLine line) {
     return new Told(
-        line.offset(), "is passed over: no claim before it", Optional.empty(), Optional.empty());
+        line.offset(),
+        "is skipped: no leader has claimed the log yet",
+        Optional.empty(),
+        Optional.empty());
   }
 
   public String line() {

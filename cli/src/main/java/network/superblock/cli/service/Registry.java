@@ -66,7 +66,7 @@ public record Registry(Service l1, Address at) {
           "there is no registry at "
               + at
               + " on L1's last final block: "
-              + answer.path("error").path("message").asString("it answers nothing"));
+              + answer.path("error").path("message").asString("the answer is empty"));
     return result.substring(2);
   }
 

@@ -69,10 +69,10 @@ public record Service(String name, URI at, Optional<ApiKey> key) {
           "%s answers %d: %s".formatted(name, response.statusCode(), problem(body)));
     } catch (JacksonException e) {
       throw new UnreachableException(
-          "%s at %s does not answer in JSON: is this its address?".formatted(name, at));
+          "%s at %s does not answer in JSON. Check the address".formatted(name, at));
     } catch (IOException e) {
       throw new UnreachableException(
-          "%s does not answer at %s: is it up? An option names another address"
+          "%s does not answer at %s. Start the network, or correct the address (--url, --l1)"
               .formatted(name, at));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -84,7 +84,7 @@ public record Service(String name, URI at, Optional<ApiKey> key) {
     var title = body.path("title").asString("");
     var detail = body.path("detail").asString("");
     if (title.isEmpty())
-      return body.isEmpty() ? "without a reason: is this its address?" : body.toString();
+      return body.isEmpty() ? "it gave no reason. Check the address" : body.toString();
     return detail.isEmpty() ? title : title + ": " + detail;
   }
 }

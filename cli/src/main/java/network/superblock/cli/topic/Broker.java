@@ -69,9 +69,9 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     // A certificate or a password is not repaired by another address.
     return new UnreachableException(
         isAboutLogin(cause)
-            ? "Kafka at %s lets nobody in (%s): check --kafka-config, and that its certificates are valid"
+            ? "Kafka at %s refuses the login (%s): check --kafka-config, and that its certificates are valid"
                 .formatted(bootstrapServers, inner.getMessage())
-            : "no Kafka broker answers at %s (%s): is the network up? --kafka names another one"
+            : "no Kafka broker answers at %s (%s). Start the network, or correct --kafka"
                 .formatted(bootstrapServers, inner.getMessage()));
   }
 

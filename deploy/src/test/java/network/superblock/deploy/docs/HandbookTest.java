@@ -120,16 +120,16 @@ private static String names(Set<Role> roles) { return roles.stream().sorted().ma
         .forEach(path -> assertThat(services).contains(path));
   }
 
-  /** The command line's own parser is in another module: the first word must be one of its. */
+  /** The program is in other modules, so this looks for the command in their sources. */
   @ParameterizedTest
   @MethodSource("pages")
-  void everyCommandIsOneOfTheScript(Path page) {
-    var script = YamlFile.text(ROOT.resolve("superblock"));
-    Pattern.compile("\\./superblock ([a-z-]+)")
+  void everyCommandExists(Path page) throws IOException {
+var program = sources("cli/src/main", "Command.java") + sources("devnet/src/main", "Command.java");
+    Pattern.compile("\\./superblock (?!generate-completion)([a-z][a-z-]*)")
         .matcher(YamlFile.text(page))
         .results()
         .map(found -> found.group(1))
-        .forEach(command -> assertThat(script).containsPattern("[ |]" + command + "[ )]"));
+        .forEach(command -> assertThat(program.contains("name = \"" + command + "\"")).as(command).isTrue());
   }
 
   private static Set<String> restPaths() throws IOException {

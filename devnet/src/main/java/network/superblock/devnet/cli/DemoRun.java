@@ -1,9 +1,14 @@
 package network.superblock.devnet.cli;
 
+import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.cli.RefusedException;
+import network.superblock.cli.service.Service;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
@@ -13,7 +18,17 @@ import network.superblock.protocol.message.XtRequest;
 import tools.jackson.databind.JsonNode;
 
 /** Sends a demo xT from one user to the network's first two rollups and follows it to its end. */
-record DemoRun(Reach reach, Terminal terminal) {
+record DemoRun(URI url, SortedMap<ChainId, URI> rollups, Terminal terminal) {
+
+  /** Asks the network at this address for its rollups. */
+  static DemoRun at(URI url, Terminal terminal) {
+    var rollups = new TreeMap<ChainId, URI>();
+    for (var id : new Service("console", url).get("/api/v1/network").findValues("chainId"))
+      rollups.put(new ChainId(id.asLong()), url.resolve("/rpc/" + id));
+    if (rollups.size() < 2)
+      throw new RefusedException("a demo needs two rollups. Check console.sequencers at " + url);
+    return new DemoRun(url, rollups, terminal);
+  }
 
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final List<String> FACTS =
@@ -25,27 +40,28 @@ record DemoRun(Reach reach, Terminal terminal) {
     var asItShould = status.equals(demo.end());
     say(
         asItShould
-            ? "the xT ended %s, as it should".formatted(status)
-            : "the xT is %s, and should have ended %s".formatted(status, demo.end()));
+            ? "the xT ended %s, as expected. See it at %s".formatted(status, url)
+            : "the xT is %s, but should have ended %s. Run 'superblock doctor'"
+                .formatted(status, demo.end()));
     return asItShould ? 0 : 1;
   }
 
   /** The last report on the xT. */
   JsonNode report(Demo demo, DevKey user) {
-    try (var demos = new Demos(reach.sequencers(), new SecureRandom());
-        var api = new XtApi(reach.xtQueueService())) {
+    try (var demos = new Demos(rollups, new SecureRandom());
+        var api = new XtApi(url)) {
       var xt = api.submit(sign(demo, user, demos));
       say(
-          "%s submitted, A is %s, B is %s: %s"
+          "sent %s to rollups %s (A) and %s (B): %s"
               .formatted(demo.commandName(), chain(0), chain(1), demo.description()));
-      say("see %s/api/v1/xts/%s".formatted(reach.xtQueueService(), xt));
+      say("see %s/api/v1/xts/%s".formatted(url, xt));
       return api.follow(xt, LIMIT, this::tell);
     }
   }
 
   /** Prints a request to post by other means; nothing is sent. */
   void print(Demo demo, DevKey user) {
-    try (var demos = new Demos(reach.sequencers(), new SecureRandom())) {
+    try (var demos = new Demos(rollups, new SecureRandom())) {
       terminal.line(XtApi.body(sign(demo, user, demos)).toString());
     }
   }
@@ -55,7 +71,7 @@ record DemoRun(Reach reach, Terminal terminal) {
   }
 
   private ChainId chain(int index) {
-    return List.copyOf(reach.sequencers().keySet()).get(index);
+    return List.copyOf(rollups.keySet()).get(index);
   }
 
   private void tell(JsonNode change) {

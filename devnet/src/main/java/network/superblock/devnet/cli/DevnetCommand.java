@@ -6,23 +6,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
+import network.superblock.devnet.DevnetOptions.Listening;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.narration.Narrator;
 import network.superblock.devnet.network.DataLock;
 import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.runtime.clock.WallClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Runs a devnet until Ctrl-C, and tells what happens in it. */
 @Command(
@@ -35,25 +40,35 @@ final class DevnetCommand implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 
   @Option(
+      names = "--listen",
+      paramLabel = "<host:port>",
+      converter = ListenAddress.class,
+      description = "the network's address; use host 0.0.0.0 in a container (127.0.0.1:8080)")
+  private Listening listen = Listening.FIXED;
+
+  @Option(
+      names = "--free-ports",
+      description = "give the inner parts free ports, so that two devnets can run side by side")
+  private boolean freePorts;
+
+  @Option(
       names = "--slot",
       paramLabel = "<seconds>",
       converter = WholeSeconds.class,
-      description = "a slot's length, such as 6s; 12s for a new network")
+      description = "the length of a slot (12s)")
   private @Nullable Duration slot;
 
   @Option(
       names = "--chains",
       paramLabel = "<number>",
       converter = ChainCount.class,
-      description = "how many rollups, 2 to 8; 2 for a new network")
+      description = "the number of rollups, 2 to 8 (2)")
   private @Nullable Integer chains;
 
   @Option(
       names = "--client",
       paramLabel = "<client>",
-      description =
-          "what the rollups run on: ${COMPLETION-CANDIDATES}; anvil for a new network. With geth each"
-              + " rollup has a second one that checks its blocks")
+      description = "the rollups' execution client: anvil or geth (anvil)")
   private @Nullable RollupClient client;
 
   @Option(
@@ -67,21 +82,20 @@ final class DevnetCommand implements Callable<Integer> {
       names = "--data",
       paramLabel = "<directory>",
       defaultValue = ".devnet",
-      description = "keeps the network; a later start continues it (${DEFAULT-VALUE})")
+      description =
+          "the folder for data and logs; the next start continues from it (${DEFAULT-VALUE})")
   private Path data = Path.of(".devnet");
 
-  @Option(names = "--clean", description = "forget the kept network and start a new one")
+  @Option(names = "--clean", description = "delete the saved network and start a new one")
   private boolean clean;
 
-  @Option(names = "--processes", description = "run each service as a process of its own")
+  @Option(names = "--processes", description = "run each service as a separate process")
   private boolean processes;
 
   @Option(
       names = "--traces",
       paramLabel = "<collector>",
-      description =
-          "send each xT's trace there, such as http://127.0.0.1:4318/v1/traces, where"
-              + " ./superblock traces listens")
+      description = "send traces to this collector, such as http://127.0.0.1:4318/v1/traces")
   private @Nullable URI traces;
 
   @Option(
@@ -94,13 +108,13 @@ final class DevnetCommand implements Callable<Integer> {
 
   @Option(
       names = "--exit-after-submit",
-      description = "stop after the demo's end; the exit code says whether it ended as it should")
+      description = "stop after the demo, with exit code 0 if it ended as expected")
   private boolean exitAfterSubmit;
 
   @Override
   public Integer call() {
     if (spec != null && slot != null && slot.compareTo(NetworkFacts.SHORTEST_SLOT) < 0)
-      throw new ParameterException(spec.commandLine(), "a slot lasts whole seconds, two or more");
+      throw new ParameterException(spec.commandLine(), "--slot takes whole seconds, two or more");
     var terminal = new Terminal(out(), new WallClock());
     try {
       return run(terminal);
@@ -113,10 +127,11 @@ final class DevnetCommand implements Callable<Integer> {
   private int run(Terminal terminal) {
     var devnet = start(terminal);
     if (submit != null) {
-      var code = new DemoRun(Reach.of(devnet), terminal).run(submit, Accounts.user(0));
+      var code = DemoRun.at(devnet.endpoints().console(), terminal).run(submit, Accounts.user(0));
       if (exitAfterSubmit) return code;
     }
     terminal.say("The network has failed: " + devnet.failed().toCompletableFuture().join());
+    terminal.say("Read the logs in " + data.resolve("logs") + ", then start it again.");
     return 1;
   }
 
@@ -124,7 +139,8 @@ final class DevnetCommand implements Callable<Integer> {
     var begin = terminal.now();
     var lock = DataLock.take(data);
     if (clean) lock.clear();
-    Logs.in(data, "devnet");
+    // The terminal shows the narration, so the log goes to a file.
+    System.setProperty("superblock.logs", data.resolve("logs").toString());
     var stop = OrderlyStop.atExit(terminal);
     try {
       stop.closing().add("data directory", lock);
@@ -151,11 +167,22 @@ final class DevnetCommand implements Callable<Integer> {
     if (client != null) options = options.client(client);
     if (blockTime != null) options = options.blockTime(blockTime);
     if (traces != null) options = options.traces(traces);
-    return options;
+    return options.on(new Listening(listen.host(), listen.port(), freePorts));
   }
 
   private PrintWriter out() {
     if (spec == null) throw new IllegalStateException("not run by its command line");
     return spec.commandLine().getOut();
+  }
+
+  /** The devnet calls its own console on loopback, so the host must include that interface. */
+  static final class ListenAddress implements ITypeConverter<Listening> {
+    @Override
+    public Listening convert(String text) {
+      var match = Pattern.compile("(127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d{1,5})").matcher(text);
+      if (!match.matches() || Integer.parseInt(match.group(2)) > 65_535)
+        throw new TypeConversionException("write 127.0.0.1:<port> or 0.0.0.0:<port>");
+      return new Listening(match.group(1), new Port(Integer.parseInt(match.group(2))), false);
+    }
   }
 }

@@ -36,7 +36,7 @@ final class OrderlyStop {
 
   private void run() {
     if (closing.isEmpty()) return;
-    terminal.say("stopping: the services first, then what they stand on");
+    terminal.say("stopping the services, then Kafka, Postgres and the chains");
     closing.close();
     try {
       // A part that was starting right now must be let go before the process is gone, or it stays.
@@ -44,6 +44,6 @@ final class OrderlyStop {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    terminal.say("stopped; everything is kept for the next start");
+    terminal.say("stopped; the next start continues this network");
   }
 }

@@ -22,8 +22,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description =
-        "Puts the contracts on anvil nodes that run elsewhere, funds the devnet's accounts there"
-            + " and registers the rollups. What is there already stays, but for endpoints.")
+        "Sets up external anvil nodes for a trial:" + " contracts, accounts and registry.")
 final class PrepareCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
@@ -46,7 +45,7 @@ final class PrepareCommand implements Callable<Integer> {
       names = "--endpoint",
       paramLabel = "<url>",
       required = true,
-      description = "the JSON-RPC of its sequencer, which the registry tells; one for each rollup")
+      description = "the sequencer's JSON-RPC to register; give one for each rollup")
   private List<URI> endpoints = new ArrayList<>();
 
   @Option(

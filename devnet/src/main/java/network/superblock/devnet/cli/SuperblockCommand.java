@@ -1,24 +1,24 @@
 package network.superblock.devnet.cli;
 
+import network.superblock.cli.SuperblockCli;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
 
-/** The commands that talk to a network on this machine. */
-@Command(
-    name = "superblock",
-    description = "Runs a network on this machine, and sends it cross-chain transactions.",
-    subcommands = {
-      DevnetCommand.class,
-      SubmitCommand.class,
-      PrepareCommand.class
-    })
+/** Starts the superblock program with the devnet's commands added. */
 public final class SuperblockCommand {
 
-  /** Runs a command and ends the process: 0 if all went well, 1 if not, 2 for a wrong option. */
+  private SuperblockCommand() {}
+
   public static void main(String[] args) {
-    System.exit(
-        new CommandLine(new SuperblockCommand())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .execute(args));
+    // Only the devnet writes a log. Other commands must not leave files behind.
+    if (args.length == 0 || !args[0].equals("devnet")) {
+      System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+      System.setProperty("slf4j.internal.verbosity", "WARN");
+    }
+    System.exit(commandLine().execute(args.length == 0 ? new String[] {"--help"} : args));
+  }
+
+  static CommandLine commandLine() {
+    return SuperblockCli.commandLine(
+        DevnetCommand.class, SubmitCommand.class, PrepareCommand.class);
   }
 }

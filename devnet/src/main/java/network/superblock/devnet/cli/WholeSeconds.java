@@ -15,7 +15,7 @@ final class WholeSeconds implements ITypeConverter<Duration> {
     var match = SECONDS.matcher(text.strip());
     if (!match.matches())
       throw new TypeConversionException(
-          "'%s' is no duration: write whole seconds, such as 6s".formatted(text));
+          "'%s' is not a duration: write whole seconds, such as 6s".formatted(text));
     return Duration.ofSeconds(Long.parseLong(match.group(1)));
   }
 }

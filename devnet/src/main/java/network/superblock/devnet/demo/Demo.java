@@ -19,7 +19,7 @@ import network.superblock.protocol.Hash32;
 /** The demo xTs between two rollups, A and B, by their names on the command line. */
 public enum Demo {
   /** Each side needs the other's message: a true cycle. */
-  PINGPONG("a true cycle: PING from A, PONG from B, each needs the other") {
+  PINGPONG("A sends PING and B answers PONG") {
     @Override
     List<Leg> legs(Scene s) {
       var contract = CONTRACTS.pingPong();
@@ -28,19 +28,19 @@ public enum Demo {
           s.onB(contract, PingPongContract.pong(s.a(), contract, s.session(), text("ho")).input()));
     }
   },
-  BRIDGE("5 tokens burnt on A, minted on B, acknowledged on A") {
+  BRIDGE("A burns 5 tokens, B mints them and confirms it to A") {
     @Override
     List<Leg> legs(Scene s) {
       return bridging(s, BRIDGED);
     }
   },
-  BRIDGE_NO_FUNDS("more tokens than the user has: aborts on both chains") {
+  BRIDGE_NO_FUNDS("the user bridges too many tokens, so the xT aborts") {
     @Override
     List<Leg> legs(Scene s) {
       return bridging(s, TOKEN.multiply(BigInteger.TEN.pow(9)));
     }
   },
-  RELAY("four hops A, B, A, B, each made of the one before") {
+  RELAY("A and B pass a message back and forth in four hops") {
     @Override
     List<Leg> legs(Scene s) {
       var contract = CONTRACTS.relay();
@@ -49,25 +49,26 @@ public enum Demo {
           s.onB(contract, RelayContract.follow(s.a(), contract, s.session(), HOPS)));
     }
   },
-  RECEIVE_WITHOUT_SEND("B waits for a message that A never writes: tried again, then given up") {
+  RECEIVE_WITHOUT_SEND(
+      "B waits for a message that A never writes, so the network retries and gives up") {
     @Override
     List<Leg> legs(Scene s) {
       return List.of(s.onA(CONTRACTS.token(), payment()), receiving(s, "one"));
     }
   },
-  UNREAD_WRITE("A writes a message that B does not read: aborts at the vote") {
+  UNREAD_WRITE("A writes a message that B does not read, so the xT aborts") {
     @Override
     List<Leg> legs(Scene s) {
       return List.of(sending(s, s.b(), "one"), s.onB(CONTRACTS.token(), payment()));
     }
   },
-  OUT_OF_ORDER("B reads A's messages in another order: aborts at the vote") {
+  OUT_OF_ORDER("B reads A's messages in another order, so the xT aborts") {
     @Override
     List<Leg> legs(Scene s) {
       return List.of(sending(s, s.b(), "one", "two"), receiving(s, "two", "one"));
     }
   },
-  NON_PARTICIPANT("A writes to a chain that takes no part: aborts at the vote") {
+  NON_PARTICIPANT("A writes to a chain outside the xT, so the xT aborts") {
     @Override
     List<Leg> legs(Scene s) {
       return List.of(sending(s, STRANGER, "one"), s.onB(CONTRACTS.token(), payment()));
@@ -116,7 +117,7 @@ public enum Demo {
   public static Demo named(String name) {
     var names = Stream.of(values()).map(Demo::commandName).toList();
     if (!names.contains(name))
-      throw new IllegalArgumentException("no demo '" + name + "'; there are " + names);
+      throw new IllegalArgumentException("no demo '" + name + "'; choose one of " + names);
     return values()[names.indexOf(name)];
   }
 

@@ -52,7 +52,7 @@ public final class Closing implements AutoCloseable {
     try {
       part.resource().close();
     } catch (Exception e) {
-      log.warn("{} did not close in good order", part.name(), e);
+      log.warn("{} did not close cleanly", part.name(), e);
     }
   }
 }

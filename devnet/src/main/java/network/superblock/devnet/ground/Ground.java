@@ -72,7 +72,7 @@ public final class Ground {
       closing.add("way to Kafka", LongWay.open(detour.entrance(), detour.port(), distance));
       return detour;
     } catch (IOException e) {
-      throw new StartFailedException("no way to Kafka: " + e.getMessage(), e);
+      throw new StartFailedException("cannot open the delayed link to Kafka: " + e.getMessage(), e);
     }
   }
 

@@ -41,7 +41,7 @@ public final class DataLock implements AutoCloseable {
           "a devnet is running in %s: stop it first, or send it an xT with ./superblock submit"
               .formatted(directory));
     } catch (IOException e) {
-      throw new StartFailedException("cannot keep a network in " + directory, e);
+      throw new StartFailedException("cannot save a network in " + directory, e);
     }
   }
 
@@ -64,7 +64,7 @@ public final class DataLock implements AutoCloseable {
       var kept = entries.filter(entry -> !entry.endsWith(NAME) && !file.isAt(entry)).toList();
       if (!kept.isEmpty() && file.isMissing())
         throw new StartFailedException(
-            "%s holds no network, but %s: it is not deleted"
+            "%s is not a devnet's folder: it holds %s. Choose another --data"
                 .formatted(directory, kept.getFirst().getFileName()));
       kept.forEach(DataDirectory::delete);
       // Last: without it the rest would be nobody's.

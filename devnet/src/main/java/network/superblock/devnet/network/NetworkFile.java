@@ -74,7 +74,7 @@ public final class NetworkFile {
       var json = JsonMapper.shared().readTree(Files.readString(path()));
       if (json.path("protocol").asInt(1) != SlotOpening.VERSION)
         throw new StartFailedException(
-            "the network in %s is of another version: start with --clean for a new one"
+            "the network in %s comes from another version: start with --clean for a new one"
                 .formatted(directory));
       return Optional.of(JsonMapper.shared().treeToValue(json, Content.class).facts());
     } catch (StartFailedException e) {

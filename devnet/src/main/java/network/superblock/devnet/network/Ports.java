@@ -14,7 +14,7 @@ import network.superblock.embedded.StartFailedException;
  *
  * @param rollups the execution clients of each
  * @param console the web page
- * @param demoDesk signs demo xTs for that page
+ * @param demoSigner signs demo xTs for that page
  * @param gateways the p2p-gateways' HTTP, one for each sequencer
  * @param gossip where those gateways listen to their peers
  */
@@ -28,7 +28,7 @@ public record Ports(
     Port blockStoreService,
     Port superblockService,
     Port console,
-    Port demoDesk,
+    Port demoSigner,
     List<Port> sequencers,
     List<Port> gateways,
     List<Port> gossip) {
@@ -66,12 +66,12 @@ public record Ports(
   private static final int FIRST_SEQUENCER = 8085;
   private static final int P2P_GATEWAY = 8090;
   // Behind the last of eight sequencers.
-  private static final int CONSOLE = 8094;
+  private static final int DEMO_SIGNER = 8094;
   private static final int FIRST_GATEWAY = 8100;
   private static final int FIRST_GOSSIP = 19_000;
 
   /** The same on every machine, so that they can be remembered. */
-  public static Ports fixed(int chains) {
+  public static Ports fixed(int chains, Port console) {
     return new Ports(
         Port.fixed(KAFKA),
         Port.fixed(POSTGRES),
@@ -81,15 +81,15 @@ public record Ports(
         Port.fixed(FIRST_SERVICE + 1),
         Port.fixed(FIRST_SERVICE + 2),
         Port.fixed(FIRST_SERVICE + 3),
-        Port.fixed(CONSOLE),
-        Port.fixed(CONSOLE + 1),
+        console,
+        Port.fixed(DEMO_SIGNER),
         each(chains, i -> Port.fixed(sequencer(i))),
         each(chains, i -> Port.fixed(FIRST_GATEWAY + i)),
         each(chains, i -> Port.fixed(FIRST_GOSSIP + i)));
   }
 
   /** Ones that nobody uses, so that networks run side by side. */
-  public static Ports free(int chains) {
+  public static Ports free(int chains, Port console) {
     return new Ports(
         Port.findFree(),
         Port.findFree(),
@@ -99,7 +99,7 @@ public record Ports(
         Port.findFree(),
         Port.findFree(),
         Port.findFree(),
-        Port.findFree(),
+        console,
         Port.findFree(),
         each(chains, _ -> Port.findFree()),
         each(chains, _ -> Port.findFree()),
@@ -119,7 +119,7 @@ public record Ports(
         });
     if (!taken.isEmpty())
       throw new StartFailedException(
-          "in use by something else: port %s; stop what listens there"
+          "another program uses port %s. Stop it, or choose other ports with --listen and --free-ports"
               .formatted(String.join(", ", taken)));
   }
 
@@ -130,7 +130,7 @@ public record Ports(
     services.put("block-store-service", blockStoreService);
     services.put("superblock-service", superblockService);
     services.put("console", console);
-    services.put("demo desk", demoDesk);
+    services.put("demo signer", demoSigner);
     for (var i = 0; i < sequencers.size(); i++) {
       services.put("sequencer " + (i + 1), sequencers.get(i));
       services.put("p2p-gateway " + (i + 1), gateways.get(i));

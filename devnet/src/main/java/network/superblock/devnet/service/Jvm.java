@@ -91,6 +91,6 @@ final class Jvm {
 
   private static void awaitEnd(Process process) throws IOException, InterruptedException {
     if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS))
-      throw new IOException("not over after %s: %s".formatted(LIMIT, process.info()));
+      throw new IOException("the process still runs after %s: %s".formatted(LIMIT, process.info()));
   }
 }

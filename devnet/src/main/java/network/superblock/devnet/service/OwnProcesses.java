@@ -61,7 +61,8 @@ public record OwnProcesses(
     var unpacked = UnpackedJar.of(service.program());
     var cache = new StartUpCache(unpacked);
     if (preparation == Preparation.QUICK_STARTS && !cache.isThere()) {
-      notice.accept("learning how " + service.program().programName() + " starts, once a build");
+      notice.accept(
+          "recording how " + service.program().programName() + " starts, to speed up later starts");
       cache.create(service, withSettings(service, new ProcessBuilder()));
     }
     var command = new ArrayList<String>();

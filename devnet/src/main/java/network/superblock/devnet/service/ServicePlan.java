@@ -42,6 +42,7 @@ public final class ServicePlan {
       Ports ports,
       Ground ground,
       GatewayPlan gateways,
+      ConsolePlan console,
       Duration blockTime,
       Optional<URI> traces) {
     this.facts = facts;
@@ -50,7 +51,7 @@ public final class ServicePlan {
     this.gateways = gateways;
     this.blockTime = blockTime;
     this.traces = traces;
-    this.console = new ConsolePlan(facts, ports);
+    this.console = console;
   }
 
   /** All services, in the order to start them in. */
@@ -177,7 +178,7 @@ public final class ServicePlan {
     settings.put("superblock.identity.key", key.privateKey());
     settings.put("spring.kafka.bootstrap-servers", ground.kafka());
     traces.ifPresent(to -> settings.put("superblock.tracing.endpoint", to.toString()));
-    settings.put("superblock.cors.allowed-origins", String.join(",", console.origins()));
+    settings.put("superblock.security.limit.trusted-proxies", "1");
     network(settings);
     l1(settings);
     return settings;

@@ -61,7 +61,7 @@ final class ServiceProcess implements ServiceHost.Running {
     // Longer each time: what it stumbles over may need time to go away.
     var pause = 1L << restarts;
     restarts++;
-    notice.accept(what + "; it is started again in " + pause + " s");
+    notice.accept(what + "; the devnet restarts it in " + pause + " s");
     var later = CompletableFuture.delayedExecutor(pause, SECONDS);
     var _ = CompletableFuture.runAsync(this::launchAgain, later);
   }

@@ -38,7 +38,9 @@ public final class Services {
    */
   public void start(List<Service> services) {
     for (var service : services) {
-      progress.accept("starting " + service);
+      progress.accept(
+          "starting %s (%d of %d)"
+              .formatted(service.label(), services.indexOf(service) + 1, services.size()));
       running.put(
           service.label(), closing.add(service.label(), host.start(service, failed::complete)));
     }
@@ -56,6 +58,7 @@ public final class Services {
    * @throws StartFailedException if that does not happen in time, or one of them ends
    */
   public void awaitReady(List<Service> services) {
+    progress.accept("waiting until the services are ready");
     try (var readiness = new Readiness()) {
       for (var service : services) readiness.await(service, failed);
     }

@@ -22,7 +22,8 @@ public record SharedJvm() implements ServiceHost {
     try {
       return ServiceApplication.start(program.main(), program.programName(), service.settings());
     } catch (RuntimeException e) {
-      throw new StartFailedException(service.label() + " did not start; its log says why", e);
+      throw new StartFailedException(
+          service.label() + " did not start. See logs/devnet.log in the data folder", e);
     }
   }
 
@@ -32,7 +33,8 @@ public record SharedJvm() implements ServiceHost {
     var closing = new AtomicBoolean();
     ApplicationListener<ContextClosedEvent> listener =
         _ -> {
-          if (!closing.get()) ended.accept(service.label() + " has stopped; its log says why");
+          if (!closing.get())
+            ended.accept(service.label() + " has stopped. See logs/devnet.log in the data folder");
         };
     context.addApplicationListener(listener);
     return () -> {

@@ -44,7 +44,8 @@ record StartUpCache(UnpackedJar program) {
       Jvm.runUntil(() -> readiness.isReady(service), environment.command(command), log);
     }
     if (!Files.exists(cache))
-      throw new IOException("%s kept nothing: %s".formatted(service, Files.readString(log)));
+      throw new IOException(
+          "%s wrote no start-up cache: %s".formatted(service, Files.readString(log)));
     Files.move(cache, file(), ATOMIC_MOVE);
     DataDirectory.delete(draft);
   }

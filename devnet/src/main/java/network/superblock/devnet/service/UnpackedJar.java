@@ -80,6 +80,6 @@ record UnpackedJar(Path directory) {
       }
     }
     throw new StartFailedException(
-        program.programName() + " has no executable jar: run ./superblock build");
+        program.programName() + " has no executable jar: run ./mvnw package -DskipTests");
   }
 }

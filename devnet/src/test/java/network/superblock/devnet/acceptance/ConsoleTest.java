@@ -81,10 +81,16 @@ class ConsoleTest {
     network.devnet().stop("xt-queue-service");
     awaitText(page, "#connection-text", "xt-queue-service unreachable");
     awaitText(page, "#announcer", "xt-queue-service is unreachable");
-    assertThat(page.count("#service-xts[data-status=lost]")).isEqualTo(1);
-    assertThat(page.text("#service-xts .service-status")).startsWith("unreachable");
+    assertThat(page.count("#service-xt-queue-service[data-status=lost]")).isEqualTo(1);
+    assertThat(page.text("#service-xt-queue-service .service-status")).startsWith("unreachable");
     assertThat(page.count("[data-status=lost]")).as("it alone").isEqualTo(1);
     page.screenshot(PICTURES.resolve("unreachable.png"));
+    try (var rest = new RestClient(console())) {
+      assertThat(rest.get("/api/v1/xts").status()).isEqualTo(503);
+      assertThat(rest.get("/api/v1/superblocks").status()).isEqualTo(200);
+    }
+    var slot = page.text("#slot-number");
+    await().atMost(LIMIT).until(() -> !page.text("#slot-number").equals(slot));
 
     network.devnet().restart("xt-queue-service");
     awaitText(page, "#connection-text", "all 8 services live");
@@ -129,6 +135,15 @@ class ConsoleTest {
     await().atMost(SOON).until(() -> !page.text("#banner").isEmpty());
     assertThat(page.text("#banner")).contains("EventSource", "./superblock tail slot");
     assertThat(page.text("#connection-text")).isEqualTo("not running");
+  }
+
+  @Test
+  void onePageDescribesTheApisOfAllServices() {
+    var page = browser.open();
+    page.visit(console().resolve("/swagger-ui.html"));
+    await().atMost(LIMIT).until(() -> page.count(".opblock-tag") == 7);
+    assertThat(page.count("[data-path='/api/v1/xts']")).isPositive();
+    assertThat(page.complaints()).isEmpty();
   }
 
   /** Though all of them share a class path here. */

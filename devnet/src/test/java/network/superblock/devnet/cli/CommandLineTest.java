@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 class CommandLineTest {
 
@@ -22,7 +21,7 @@ class CommandLineTest {
   private final StringWriter err = new StringWriter();
 
   private int run(String... args) {
-    return new CommandLine(new SuperblockCommand())
+    return SuperblockCommand.commandLine()
         .setOut(new PrintWriter(out))
         .setErr(new PrintWriter(err))
         .execute(args);
@@ -37,6 +36,8 @@ class CommandLineTest {
     "--chains, 9, a devnet has 2 to 8 rollups",
     "--chains, many, a devnet has 2 to 8 rollups",
     "--submit, pong, no demo 'pong'",
+    "--listen, 8080, 0.0.0.0:<port>",
+    "--listen, 0.0.0.0:99999, 0.0.0.0:<port>",
     "--wrong, x, Unknown option"
   })
   void refusesAWrongOptionWithTheReason(String option, String value, String reason) {
@@ -47,8 +48,8 @@ class CommandLineTest {
 
   @Test
   void refusesToSubmitWhereNoNetworkWasStarted() {
-    assertThat(run("submit", "pingpong", "--data", data.toString())).isEqualTo(1);
-    assertThat(err.toString()).contains("There is no network in " + data);
+    assertThat(run("submit", "pingpong", "--url", "http://127.0.0.1:1")).isEqualTo(3);
+    assertThat(err.toString()).contains("does not answer at http://127.0.0.1:1", "--url");
   }
 
   @Test
@@ -71,7 +72,7 @@ class CommandLineTest {
   void refusesToCleanWhatIsNoNetwork() throws IOException {
     var letter = Files.writeString(data.resolve("letter.txt"), "to keep");
     assertThat(run("devnet", "--clean", "--data", data.toString())).isEqualTo(1);
-    assertThat(out.toString()).contains("holds no network, but letter.txt");
+    assertThat(out.toString()).contains("is not a devnet's folder: it holds letter.txt");
     assertThat(letter).exists();
   }
 }

@@ -60,7 +60,7 @@ record DemoNetwork(Devnet devnet, Path data, List<String> notices) implements Au
   /** Sends a demo xT and waits for its end. */
   JsonNode run(Demo demo, DevKey user) {
     var terminal = new Terminal(new PrintWriter(System.out, true, UTF_8), new WallClock());
-    return new DemoRun(Reach.of(devnet), terminal).report(demo, user);
+    return DemoRun.at(devnet.endpoints().console(), terminal).report(demo, user);
   }
 
   String statusOf(XtId xt) {

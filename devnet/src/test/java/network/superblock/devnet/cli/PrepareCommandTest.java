@@ -15,7 +15,6 @@ import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 class PrepareCommandTest {
 
@@ -75,7 +74,7 @@ class PrepareCommandTest {
   }
 
   private int run(String... args) {
-    return new CommandLine(new SuperblockCommand())
+    return SuperblockCommand.commandLine()
         .setOut(new PrintWriter(out))
         .setErr(new PrintWriter(err))
         .execute(args);

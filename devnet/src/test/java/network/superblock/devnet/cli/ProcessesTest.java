@@ -1,12 +1,15 @@
 package network.superblock.devnet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import network.superblock.devnet.DevnetOptions.Hosting;
+import network.superblock.devnet.browser.Chromium;
+import network.superblock.devnet.browser.Page;
 import network.superblock.embedded.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,13 +31,32 @@ class ProcessesTest {
       var superblock = network.superblock(report.get("superblock").asString());
       assertThat(superblock.toString()).contains(report.get("xtId").asString());
 
-      network.kill("processes/block-store-service.pid");
-      assertThat(Patience.until(NOTICE, () -> isRestarted(network))).isTrue();
+      var chromium = Chromium.find();
+      if (chromium.isEmpty()) kill(network);
+      else
+        try (var browser = Chromium.start(chromium.get())) {
+          watchTheKill(network, browser.open());
+        }
       network.awaitReady(network.devnet().endpoints().blockStoreService());
       network.finalizePingPong();
       assertThat(children()).isGreaterThan(SERVICES);
     }
     assertThat(children()).isZero();
+  }
+
+  private static void kill(DemoNetwork network) throws IOException {
+    network.kill("processes/block-store-service.pid");
+    assertThat(Patience.until(NOTICE, () -> isRestarted(network))).isTrue();
+  }
+
+  private static void watchTheKill(DemoNetwork network, Page page) throws IOException {
+    var patiently = await().atMost(Duration.ofMinutes(4));
+    page.visit(network.devnet().endpoints().console());
+    patiently.until(() -> page.text("#connection-text").equals("all 8 services live"));
+    kill(network);
+    patiently.until(() -> page.text("#log").contains("block-store-service is unreachable"));
+    patiently.until(() -> page.text("#log").contains("block-store-service is back"));
+    assertThat(page.complaints()).isEmpty();
   }
 
   private static boolean isRestarted(DemoNetwork network) {

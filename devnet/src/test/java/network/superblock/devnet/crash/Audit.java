@@ -75,7 +75,7 @@ final class Audit {
     }
   }
 
-  /** Who does not lead any more counts for nobody. */
+  /** This ignores the records of a former leader. */
   private void read(LogLine line) {
     var record = replay.fold(line);
     if (record.isEmpty()) {

@@ -6,9 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/**
- * One of the rows that take too long for every build: {@code ./superblock crash-test} plays all.
- */
+/** One of the rows that take too long for every build: {@code -Drows=all} plays all. */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @EnabledIfSystemProperty(named = "rows", matches = "all")

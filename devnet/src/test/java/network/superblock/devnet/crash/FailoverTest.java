@@ -108,7 +108,7 @@ class FailoverTest {
     network.awaitReady(at(leader));
   }
 
-  /** It stands before its append: what it writes when it wakes up is late and counts for nobody. */
+  /** It stands before its append: what it writes when it wakes up is late and is ignored. */
   private void stopBefore(Class<? extends SlotRecord> record) {
     var leader = leader();
     var term = awaitNewSlot(leader);

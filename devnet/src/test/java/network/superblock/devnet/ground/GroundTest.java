@@ -15,6 +15,7 @@ import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.embedded.Port;
 import network.superblock.protocol.message.BlockRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,12 +33,16 @@ class GroundTest {
         NetworkFacts.create(Duration.ofSeconds(4), 2, RollupClient.ANVIL, NOW, new Random(1));
     BlockRef genesis;
     try (var closing = new Closing()) {
-      var ground = Ground.start(data, facts, Ports.free(2), L1_INTERVAL, Duration.ZERO, closing);
+      var ground =
+          Ground.start(
+              data, facts, Ports.free(2, Port.findFree()), L1_INTERVAL, Duration.ZERO, closing);
       genesis = genesisOf(ground);
       assertIsSetUp(ground, facts);
     }
     try (var closing = new Closing()) {
-      var ground = Ground.start(data, facts, Ports.free(2), L1_INTERVAL, Duration.ZERO, closing);
+      var ground =
+          Ground.start(
+              data, facts, Ports.free(2, Port.findFree()), L1_INTERVAL, Duration.ZERO, closing);
       assertThat(genesisOf(ground)).isEqualTo(genesis);
       assertIsSetUp(ground, facts);
     }

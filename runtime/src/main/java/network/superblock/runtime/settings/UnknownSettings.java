@@ -43,8 +43,7 @@ final class UnknownSettings
           "superblock.postgres.pool",
           "superblock.postgres.schema",
           "superblock.postgres.url",
-          "superblock.postgres.username",
-          "superblock.program");
+          "superblock.postgres.username");
 
   private final Set<String> roots = ConcurrentHashMap.newKeySet();
   private final Set<ConfigurationPropertyName> maps = ConcurrentHashMap.newKeySet();

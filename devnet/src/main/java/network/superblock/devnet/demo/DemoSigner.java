@@ -1,4 +1,4 @@
-package network.superblock.devnet.desk;
+package network.superblock.devnet.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,8 +16,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.Port;
@@ -27,13 +25,10 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Signs demo xTs with the devnet's well-known keys, for the console's own page, which sends them to
- * the queue itself. It is a part of the devnet's process and on loopback: no service has it.
- */
-public final class DemoDesk implements AutoCloseable {
+/** Signs demo xTs for the console's page with the devnet's public test keys. It sends nothing. */
+public final class DemoSigner implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(DemoDesk.class);
+  private static final Logger log = LoggerFactory.getLogger(DemoSigner.class);
   private static final String DEMOS = "/api/v1/demos";
   // Two xTs that are under way need two users; the first ones are left to the command line.
   private static final int FIRST_USER = 8;
@@ -42,33 +37,30 @@ public final class DemoDesk implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Demos demos;
   private final List<ChainId> chains;
-  private final List<String> origins;
+
   private final AtomicInteger signed = new AtomicInteger();
 
-  private DemoDesk(HttpServer server, SortedMap<ChainId, URI> sequencers, List<String> origins) {
+  private DemoSigner(HttpServer server, SortedMap<ChainId, URI> sequencers) {
     this.server = server;
     this.demos = new Demos(sequencers, new SecureRandom());
     this.chains = List.copyOf(sequencers.keySet());
-    this.origins = List.copyOf(origins);
   }
 
   /**
    * Listens on loopback.
    *
    * @param sequencers know the users' nonces; the demos run on the first two
-   * @param origins of the page; a browser's other pages are refused
    */
-  public static DemoDesk start(
-      Port port, SortedMap<ChainId, URI> sequencers, List<String> origins) {
+  public static DemoSigner start(Port port, SortedMap<ChainId, URI> sequencers) {
     try {
       var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port.number());
-      var desk = new DemoDesk(HttpServer.create(address, 0), sequencers, origins);
-      desk.server.setExecutor(desk.threads);
-      desk.server.createContext("/", desk::handle);
-      desk.server.start();
-      return desk;
+      var signer = new DemoSigner(HttpServer.create(address, 0), sequencers);
+      signer.server.setExecutor(signer.threads);
+      signer.server.createContext("/", signer::handle);
+      signer.server.start();
+      return signer;
     } catch (IOException e) {
-      throw new UncheckedIOException("the demo desk cannot listen on " + port, e);
+      throw new UncheckedIOException("the demo signer cannot listen on " + port, e);
     }
   }
 
@@ -76,30 +68,18 @@ public final class DemoDesk implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      var origin = exchange.getRequestHeaders().getFirst("Origin");
-      if (origin != null && origins.contains(origin)) allow(exchange, origin);
-      send(exchange, answer(exchange, origin));
+      send(exchange, answer(exchange));
     }
   }
 
-  private static void allow(HttpExchange exchange, String origin) {
-    var headers = exchange.getResponseHeaders();
-    headers.set("Access-Control-Allow-Origin", origin);
-    headers.set("Access-Control-Allow-Methods", "GET, POST");
-    headers.set("Access-Control-Allow-Headers", "Content-Type");
-    headers.set("Vary", "Origin");
-  }
-
-  private Answer answer(HttpExchange exchange, String origin) {
+  private Answer answer(HttpExchange exchange) {
     var method = exchange.getRequestMethod();
     var path = exchange.getRequestURI().getPath();
-    if (origin != null && !origins.contains(origin))
-      return problem(403, "This desk is the console's");
-    if (method.equals("OPTIONS")) return new Answer(204, JsonMapper.shared().nullNode());
+
     if (method.equals("GET") && path.equals(DEMOS)) return new Answer(200, list());
     if (method.equals("POST") && path.startsWith(DEMOS + "/"))
       return sign(path.substring(DEMOS.length() + 1));
-    return problem(404, "There is GET " + DEMOS + " and POST " + DEMOS + "/<name>");
+    return problem(404, "Use GET " + DEMOS + " or POST " + DEMOS + "/<name>");
   }
 
   private static JsonNode list() {
@@ -124,7 +104,7 @@ public final class DemoDesk implements AutoCloseable {
       return new Answer(200, XtApi.body(request));
     } catch (UncheckedIOException | IllegalStateException e) {
       log.warn("{} was not signed: {}", name, e.getMessage());
-      return problem(503, "The sequencers do not tell the user's nonces now");
+      return problem(503, "A sequencer does not answer. Try again in a moment.");
     }
   }
 
@@ -139,10 +119,7 @@ public final class DemoDesk implements AutoCloseable {
   }
 
   private static void send(HttpExchange exchange, Answer answer) throws IOException {
-    if (answer.status() == 204) {
-      exchange.sendResponseHeaders(204, -1);
-      return;
-    }
+
     var bytes = answer.body().toString().getBytes(UTF_8);
     exchange.getResponseHeaders().set("Content-Type", "application/json");
     exchange.sendResponseHeaders(answer.status(), bytes.length);

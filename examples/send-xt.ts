@@ -1,0 +1,87 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import {
+  createWalletClient, defineChain, encodeFunctionData, formatEther, getContractAddress, http, keccak256, parseEther,
+  parseEventLogs, publicActions, toHex,
+} from 'viem';
+import { privateKeyToAccount } from 'viem/accounts';
+import { compiled } from './compile.js';
+
+const url = process.env.SUPERBLOCK_URL ?? 'http://127.0.0.1:8080';
+// The mailbox and this funded test account are the same on every devnet.
+const mailbox = '0xb16ae1b7334660a2af32aaf214a4dab1105d1c0a';
+const account = privateKeyToAccount(keccak256(toHex('superblock devnet user 2')));
+
+await fetch(url).catch(() => {
+  console.error(`No network answers at ${url}. Start one with ./superblock devnet, or set SUPERBLOCK_URL.`);
+  process.exit(1);
+});
+
+// 1. Connect to a rollup, and work out which address the contract will get there.
+async function connect(id: number, name: string) {
+  const chain = defineChain({
+    id,
+    name: `rollup ${id}`,
+    nativeCurrency: { name: 'Ether', symbol: 'ETH', decimals: 18 },
+    rpcUrls: { default: { http: [`${url}/rpc/${id}`] } },
+  });
+  const client = createWalletClient({ account, chain, transport: http(), pollingInterval: 250 }).extend(publicActions);
+  const nonce = await client.getTransactionCount({ address: account.address, blockTag: 'pending' });
+  const address = getContractAddress({ from: account.address, nonce: BigInt(nonce) });
+  return { id, name, client, address, ...compiled(name) };
+}
+type Contract = Awaited<ReturnType<typeof connect>>;
+
+// 2. Deploy a contract with an ordinary transaction, and tell it which peer to trust.
+async function deploy({ client, abi, bytecode, name, id }: Contract, peer: Contract) {
+  const hash = await client.deployContract({ abi, bytecode, args: [mailbox, peer.id, peer.address] });
+  await client.waitForTransactionReceipt({ hash });
+  console.log(`Deployed ${name} on rollup ${id}`);
+}
+
+// 3. Sign a leg without sending it. Set the gas yourself: a leg reverts alone, so estimating it fails.
+async function sign(contract: Contract, functionName: string, args: unknown[], value = 0n) {
+  const { client, abi, address } = contract;
+  const data = encodeFunctionData({ abi, functionName, args });
+  const request = await client.prepareTransactionRequest({ to: address, data, value, gas: 1_000_000n });
+  return { ...contract, raw: await client.signTransaction(request) };
+}
+
+async function api(path: string, request?: RequestInit) {
+  const response = await fetch(`${url}/api/v1/${path}`, request);
+  if (!response.ok) throw new Error(await response.text());
+  return response.json();
+}
+
+async function buy(seat: number) {
+  console.log(`Buying seat ${seat}`);
+  const session = Date.now();
+  const legs = [await sign(shop, 'buy', [session, seat], parseEther('1')), await sign(theatre, 'reserve', [session])];
+
+  // 4. Send both legs as one xT.
+  let xt = await api('xts', {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ transactions: legs.map((leg) => ({ chainId: leg.id, rawTransactions: [leg.raw] })) }),
+  });
+
+  // 5. Wait for the decision, then for the receipts.
+  do {
+    await pause(250);
+    xt = await api(`xts/${xt.xtId}`);
+  } while (['QUEUED', 'STARTED'].includes(xt.status));
+  if (xt.final && xt.status !== 'FINALIZED') return console.log(`  ${xt.status}: ${xt.reason?.detail}`);
+  console.log('  COMMITTED');
+  for (const { client, abi, raw, id } of legs) {
+    const { status, logs } = await client.waitForTransactionReceipt({ hash: keccak256(raw) });
+    const events = parseEventLogs({ abi, logs }).map((log) => log.eventName);
+    console.log(`  Receipt on rollup ${id}: ${status}, event ${events}`);
+  }
+}
+
+const shop = await connect(77777, 'Shop');
+const theatre = await connect(88888, 'Theatre');
+await deploy(shop, theatre);
+await deploy(theatre, shop);
+await buy(7);
+await buy(7);
+console.log(`The shop has earned ${formatEther(await shop.client.getBalance({ address: shop.address }))} ETH`);
