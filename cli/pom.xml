@@ -20,6 +20,10 @@
       <artifactId>wire</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>contracts</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

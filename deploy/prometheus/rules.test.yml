@@ -430,3 +430,48 @@ tests:
               summary: A chain's schedule has ended, and no promise of it can be judged.
               action: Look at the address in the gateway's setting schedule; its log says what it answers.
               runbook: docs/operators/alerts.md#scheduleends
+  - name: the queue dies
+    interval: 1m
+    input_series:
+      - { series: 'superblock_queue_leads', values: '1x2 stale' }
+      - { series: 'superblock_blocks_leads', values: '1x5' }
+      - { series: 'superblock_known_number', values: '1x5' }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: ServiceDown, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: ServiceDown
+        exp_alerts:
+          - exp_labels: { severity: page, service: xt-queue-service }
+            exp_annotations:
+              summary: No replica of a service answers Prometheus.
+              action: Look at the pods and the log of the service.
+              runbook: docs/operators/alerts.md#servicedown
+  - name: an L1 endpoint fails for a moment, then for good
+    interval: 1m
+    input_series:
+      - { series: 'superblock_l1_endpoint_usable{endpoint="2"}', values: '1 0 0 1 0x6' }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: L1EndpointLeftOut, exp_alerts: [] }
+      - eval_time: 10m
+        alertname: L1EndpointLeftOut
+        exp_alerts:
+          - exp_labels: { severity: warn, endpoint: "2" }
+            exp_annotations:
+              summary: One of the L1 endpoints lags or fails.
+              action: The log of each service has the reason.
+              runbook: docs/operators/alerts.md#l1endpointleftout
+  - name: an account spends 4,320 in three days
+    interval: 1m
+    input_series:
+      - { series: 'superblock_account_spent_eth_total{account="publisher"}', values: '0+1x60' }
+      - { series: 'superblock_account_balance_eth{account="publisher"}', values: '4400x55 4100x5' }
+    alert_rule_test:
+      - { eval_time: 55m, alertname: BalanceLow, exp_alerts: [] }
+      - eval_time: 60m
+        alertname: BalanceLow
+        exp_alerts:
+          - exp_labels: { severity: warn, account: publisher }
+            exp_annotations:
+              summary: An account has money for less than three days.
+              action: Send ether to the address in the label.
+              runbook: docs/operators/alerts.md#balancelow

@@ -1,4 +1,5 @@
 # Alerts of a Superblock network. Every metric named here is exported by a service; a test compares.
+# A counter may rise before its first scrape. So rules on single events also count a new series that is above 0.
 groups:
   - name: superblock-slots
     rules:
@@ -10,6 +11,17 @@ groups:
           summary: No slot-service replica leads.
           action: Look at the replicas' readiness and at Kafka; without a leader no xT starts.
           runbook: docs/operators/alerts.md#noleader
+      - alert: ServiceDown
+        expr: >-
+          label_replace(absent(superblock_queue_leads), "service", "xt-queue-service", "", "")
+          or label_replace(absent(superblock_blocks_leads), "service", "block-store-service", "", "")
+          or label_replace(absent(superblock_known_number), "service", "superblock-service", "", "")
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: No replica of a service answers Prometheus.
+          action: Look at the pods and the log of the service.
+          runbook: docs/operators/alerts.md#servicedown
       - alert: TwoLeaders
         expr: sum(superblock_leader_leading) > 1
         for: 30s
@@ -86,8 +98,10 @@ groups:
           action: Decisions come too late for its blocks. Look at the time that verdicts take, and at Kafka.
           runbook: docs/operators/alerts.md#voteswithdrawn
       - alert: SequencerAlarm
-        # An increase would not see the first one, which makes the series.
-        expr: sum by (kind) (superblock_sequencer_alarms_total) - (sum by (kind) (superblock_sequencer_alarms_total offset 5m) or sum by (kind) (superblock_sequencer_alarms_total) * 0) > 0
+        expr: >-
+          sum by (replica, kind) (
+            (superblock_sequencer_alarms_total unless last_over_time(superblock_sequencer_alarms_total[1h] offset 5m))
+            or increase(superblock_sequencer_alarms_total[5m])) > 0
         labels: { severity: page }
         annotations:
           summary: A sequencer reports what a person must look at.
@@ -134,10 +148,9 @@ groups:
           action: More xTs come than the chains they touch can take; or none starts (see NoLeader).
           runbook: docs/operators/alerts.md#queuegrowsold
       - alert: DeadLetters
-        # The first dead letter of a kind creates its series, which is no increase.
         expr: >-
           sum by (topic, reason) (
-            (superblock_dead_letters_total unless superblock_dead_letters_total offset 5m)
+            (superblock_dead_letters_total unless last_over_time(superblock_dead_letters_total[1h] offset 5m))
             or increase(superblock_dead_letters_total[5m])) > 0
         labels: { severity: warn }
         annotations:
@@ -170,6 +183,24 @@ groups:
           summary: A service cannot use L1.
           action: Look at the L1 node; /actuator/health/dependencies of the service has the reason.
           runbook: docs/operators/alerts.md#l1away
+      - alert: L1EndpointLeftOut
+        expr: min by (endpoint) (superblock_l1_endpoint_usable) == 0
+        for: 5m
+        labels: { severity: warn }
+        annotations:
+          summary: One of the L1 endpoints lags or fails.
+          action: The log of each service has the reason.
+          runbook: docs/operators/alerts.md#l1endpointleftout
+      - alert: BalanceLow
+        expr: >-
+          min by (account, address, replica) (superblock_account_balance_eth) <= 3 * 86400 *
+          avg_over_time(sum by (account, address, replica) (rate(superblock_account_spent_eth_total[5m]))[1d:1m])
+        for: 1m
+        labels: { severity: warn }
+        annotations:
+          summary: An account has money for less than three days.
+          action: Send ether to the address in the label.
+          runbook: docs/operators/alerts.md#balancelow
       - alert: PublishingHalted
         expr: max(superblock_publishing_halted) > 0
         labels: { severity: page }
@@ -194,7 +225,10 @@ groups:
           action: Look whether L1 itself finalizes.
           runbook: docs/operators/alerts.md#finalitylags
       - alert: L1Reorged
-        expr: sum(increase(superblock_l1_reorged_total[10m])) > 0
+        expr: >-
+          sum(
+            (superblock_l1_reorged_total unless last_over_time(superblock_l1_reorged_total[1h] offset 10m))
+            or increase(superblock_l1_reorged_total[10m])) > 0
         labels: { severity: warn }
         annotations:
           summary: A superblock lost its L1 block.

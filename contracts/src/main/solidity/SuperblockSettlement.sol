@@ -77,8 +77,13 @@ contract SuperblockSettlement {
         _superblocks[0].hash = genesisHash;
     }
 
+    /// @notice Appends several superblocks in order, all or none.
+    function publishAll(Header[] calldata headers) external {
+        for (uint256 i = 0; i < headers.length; i++) publish(headers[i]);
+    }
+
     /// @notice Appends a superblock to the head.
-    function publish(Header calldata header) external {
+    function publish(Header calldata header) public {
         require(msg.sender == publisher, NotPublisher(msg.sender));
         uint64 next = _headNumber + 1;
         require(header.number == next, NumberNotNext(next, header.number));

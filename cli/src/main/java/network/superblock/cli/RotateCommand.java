@@ -119,7 +119,7 @@ final class RotateCommand implements Callable<Integer> {
                 "there is no service " + whose.service + ". See --help for the names"));
   }
 
-  private static Address address(String hex) {
+  static Address address(String hex) {
     try {
       return Address.fromHex(hex);
     } catch (IllegalArgumentException e) {
@@ -127,7 +127,7 @@ final class RotateCommand implements Callable<Integer> {
     }
   }
 
-  private static SigningKey read(Path key) throws IOException {
+  static SigningKey read(Path key) throws IOException {
     try {
       return SigningKey.read(key);
     } catch (NoSuchFileException e) {

@@ -18,6 +18,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
+import org.web3j.abi.datatypes.DynamicArray;
 import org.web3j.abi.datatypes.StaticStruct;
 
 /**
@@ -50,6 +51,13 @@ public final class SettlementContract {
   /** Appends a superblock. Only the publisher may. */
   public static Bytes publish(SuperblockHeader header) {
     return call("publish", tuple(header));
+  }
+
+  /** Appends superblocks in order, all or none. A single one takes the cheaper call. */
+  public static Bytes publish(List<SuperblockHeader> headers) {
+    if (headers.size() == 1) return publish(headers.getFirst());
+    var tuples = headers.stream().map(SettlementContract::tuple).toList();
+    return call("publishAll", new DynamicArray<>(StaticStruct.class, tuples));
   }
 
   /** Makes {@code lastValid} the head again. Only the settlement authority may. */

@@ -2,8 +2,13 @@ package network.superblock.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
@@ -16,6 +21,7 @@ import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.ethereum.ContractLog;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.superblock.Superblock;
+import network.superblock.protocol.superblock.SuperblockHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +75,62 @@ class SettlementTest {
         .isEqualTo(new SettlementContract.Stored(first.hash(), first.blocksRoot(), first.slot()));
     assertThat(SettlementLog.of(logs.getFirst()))
         .contains(new SettlementLog.Published(first.header(), first.hash()));
+  }
+
+  @Test
+  void publishesSeveralInOneTransactionOrNone() {
+    var headers = chain(3);
+    var withGap = SettlementContract.publish(List.of(headers.getFirst(), headers.getLast()));
+
+    assertThat(l1.refusal(publisher, settlement, withGap).text()).startsWith("NumberNotNext");
+    assertThat(l1.refusal(authority, settlement, SettlementContract.publish(headers)).text())
+        .startsWith("NotPublisher");
+    assertThat(l1.send(publisher, settlement, SettlementContract.publish(headers))).hasSize(3);
+    assertThat(head()).isEqualTo(head(3, headers.getLast().hash(), 3));
+  }
+
+  @Test
+  void costsWhatTheHandbookSays() throws IOException {
+    var headers = chain(12);
+    // The very first one also pays for the contract's counters.
+    var _ = gasOf(headers.subList(0, 1));
+    var alone = gasOf(headers.subList(1, 2));
+    var inBatch = gasOf(headers.subList(2, 12));
+
+    var page = Files.readString(Path.of("../docs/operators/l1.md"));
+    assertThat(page)
+        .contains(
+            String.format(
+                Locale.ROOT, "%,d gas alone and %,d gas in a batch of ten", alone, inBatch));
+    for (var daily : List.of(144, 1_440, 7_200)) {
+      var ether = daily * alone / 1e9;
+      assertThat(page)
+          .contains(
+              String.format(
+                  Locale.ROOT,
+                  "| %,d | %.3f | %.2f | %.1f |",
+                  daily,
+                  ether,
+                  10 * ether,
+                  100 * ether));
+    }
+  }
+
+  /** Returns the gas for each superblock, rounded up to thousands. */
+  private long gasOf(List<SuperblockHeader> headers) {
+    var sending = new TestChain.Sending(publisher, settlement, SettlementContract.publish(headers));
+    var outcome = l1.block(List.of(sending)).getFirst();
+    assertThat(outcome.refusal()).isEmpty();
+    return Math.ceilDiv(outcome.gasUsed(), 1000L * headers.size()) * 1000;
+  }
+
+  private static List<SuperblockHeader> chain(int length) {
+    return Stream.iterate(
+            superblock(1, 1, GENESIS),
+            last -> superblock(last.number().value() + 1, last.slot().value() + 1, last.hash()))
+        .limit(length)
+        .map(Superblock::header)
+        .toList();
   }
 
   @Test

@@ -1,12 +1,13 @@
 package network.superblock.sequencer;
 
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.sequencer.BlockClock;
-import network.superblock.wire.signature.SigningKey;
+import network.superblock.runtime.settings.AccountKey;
+import network.superblock.runtime.settings.SignerProperties;
+import network.superblock.wire.signature.Signer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -22,6 +23,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param coordinatorKey the private key of the mailbox's coordinator in hex, from the environment
  *     alone; else {@code coordinatorKeyFile}
  * @param coordinatorKeyFile a file that holds it
+ * @param coordinatorSigner an outside signer that holds it
  * @param blockTime how often the rollup makes a block, in whole seconds
  * @param feeRecipient who gets the tips; the coordinator if nobody is named
  * @param nodeTimeout how long the client may take for an answer
@@ -34,6 +36,7 @@ public record SequencerProperties(
     String mailbox,
     @Nullable String coordinatorKey,
     @Nullable Path coordinatorKeyFile,
+    @Nullable SignerProperties coordinatorSigner,
     @DefaultValue("1s") Duration blockTime,
     @Nullable String feeRecipient,
     @DefaultValue("5s") Duration nodeTimeout) {
@@ -49,9 +52,7 @@ public record SequencerProperties(
     if (feeRecipient != null) {
       var _ = Address.fromHex(feeRecipient);
     }
-    if ((coordinatorKey == null) == (coordinatorKeyFile == null))
-      throw new IllegalArgumentException(
-          "superblock.sequencer needs either coordinator-key or coordinator-key-file, not both");
+
     if (!nodeTimeout.isPositive())
       throw new IllegalArgumentException("node-timeout must be positive");
     var _ = new BlockClock(blockTime, Address.fromHex(mailbox));
@@ -71,14 +72,9 @@ public record SequencerProperties(
    *
    * @throws IllegalArgumentException if it is not a private key or cannot be read
    */
-  SigningKey coordinator() {
-    if (coordinatorKey != null) return SigningKey.fromHex(coordinatorKey);
-    if (coordinatorKeyFile == null) throw new IllegalStateException("neither key nor file");
-    try {
-      return SigningKey.read(coordinatorKeyFile);
-    } catch (IOException e) {
-      throw new IllegalArgumentException("the key file cannot be read: " + coordinatorKeyFile, e);
-    }
+  Signer coordinator() {
+    return AccountKey.of(
+        "superblock.sequencer.coordinator-", coordinatorKey, coordinatorKeyFile, coordinatorSigner);
   }
 
   /** Without keys and URLs. */

@@ -17,6 +17,7 @@ import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.metrics.AccountMeters;
 import network.superblock.sequencer.board.SequencerBoard;
 import network.superblock.sequencer.building.ClientDependency;
 import network.superblock.sequencer.building.Coordinator;
@@ -70,8 +71,10 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  DependencyWatch l2HealthIndicator(ExecutionClient client) {
-    return DependencyWatch.of(new ClientDependency(client));
+  DependencyWatch l2HealthIndicator(
+      ExecutionClient client, Coordinator coordinator, MeterRegistry meters) {
+    var account = new AccountMeters(meters, "coordinator", coordinator.address());
+    return DependencyWatch.of(new ClientDependency(client, coordinator.address(), account));
   }
 
   /** For what users send and what the rollup promises: neither waits long for Kafka. */

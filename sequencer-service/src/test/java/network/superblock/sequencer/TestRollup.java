@@ -45,7 +45,7 @@ final class TestRollup implements AutoCloseable {
   // The first keys of the test mnemonic, which the genesis funds.
   private static final SigningKey DEPLOYER =
       key("ac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80");
-  private static final SigningKey COORDINATOR =
+  static final SigningKey COORDINATOR =
       key("59c6995e998f97a5a0044966f0945389dc9e86dae88c7a8412f4603b6b78690d");
   static final SigningKey ALICE =
       key("5de4111afa1a4b94908f83103eb1f1706367c2e68ca870fc3fb9a804cdab365a");

@@ -107,6 +107,11 @@ final class TestNetwork implements AutoCloseable {
     return start(Publisher.class, slots(name), Map.of());
   }
 
+  /** Starts a replica of the publisher with some settings of its own. */
+  ConfigurableApplicationContext publisher(String name, Map<String, ?> settings) {
+    return start(Publisher.class, slots(name), settings);
+  }
+
   /** Starts a replica of the publisher whose clock is wrong. */
   ConfigurableApplicationContext publisher(String name, Duration ahead) {
     return start(Publisher.class, slots(name), Map.of(WrongClock.AHEAD, ahead));

@@ -3,7 +3,7 @@ package network.superblock.superblock;
 /**
  * How much gas a publication may take.
  *
- * @param max no transaction is sent with more
+ * @param max for each superblock of a transaction
  * @param bufferPercent how much more than estimated is allowed, since the state may change before
  *     the transaction is mined
  */
@@ -14,7 +14,7 @@ record GasRules(long max, int bufferPercent) {
     if (bufferPercent < 0) throw new IllegalArgumentException("a buffer is not negative");
   }
 
-  long limitFor(long estimate) {
-    return Math.min(max, estimate + Math.ceilDiv(estimate * bufferPercent, 100));
+  long limitFor(long estimate, int superblocks) {
+    return Math.min(max * superblocks, estimate + Math.ceilDiv(estimate * bufferPercent, 100));
   }
 }

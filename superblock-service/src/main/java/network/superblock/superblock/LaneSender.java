@@ -1,9 +1,10 @@
 package network.superblock.superblock;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import network.superblock.protocol.Hash32;
-import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.superblock.PublishingStatus.Stuck;
@@ -40,29 +41,32 @@ final class LaneSender {
   }
 
   /**
-   * Carries the actions out in order, up to the first that L1 does not take: what comes after it
-   * would wait for it in vain.
+   * Carries out the action.
    *
-   * @param stored the last transaction of each nonce
-   * @return why it stopped, if it did
+   * @param stored the last transaction with the account's next nonce
+   * @return why L1 does not take it, if so
    */
   Optional<PublishingStatus> carryOut(
-      List<LaneAction> actions, List<StoredAttempt> stored, L1View view) {
-    for (var action : actions) {
-      Optional<PublishingStatus> stuck =
-          switch (action) {
-            case Publish publish -> publish(publish, view);
-            case Resend(var attempt) ->
-                stored.stream()
-                    .filter(each -> each.transaction().hash().equals(attempt.transaction()))
-                    .findFirst()
-                    .flatMap(each -> send(each, Sending.REPEATED, view));
-            case WaitForFees(var next, var market) ->
-                Optional.of(new Stuck(next, "L1 asks more for gas than may be paid: " + market));
-          };
-      if (stuck.isPresent()) return stuck;
-    }
-    return Optional.empty();
+      LaneAction action, Optional<StoredAttempt> stored, L1View view) {
+    return switch (action) {
+      case Publish publish -> publish(publish, publish.headers(), view);
+      case Resend _ -> send(stored.orElseThrow(), Sending.REPEATED, view);
+      case WaitForFees(var next, var market) ->
+          Optional.of(
+              new Stuck(
+                  next,
+                  "L1's base fee is %s, and the fee caps allow no higher offer for nonce %s."
+                          .formatted(gwei(market.baseFee()), view.nonce())
+                      + " The operator can wait, or raise max-fee-gwei and max-priority-fee-gwei"));
+    };
+  }
+
+  /** Says who must act when the account has a transaction that this service did not send. */
+  String keyIsShared() {
+    return "Somebody else uses the key of "
+        + l1.publisher()
+        + ". The operator must stop that sender; if the key has leaked, the settlement"
+        + " authority must call setPublisher";
   }
 
   /** What a transaction came to; empty while it is in no block. */
@@ -70,53 +74,36 @@ final class LaneSender {
     return l1.receipt(transaction);
   }
 
-  private Optional<PublishingStatus> publish(Publish publish, L1View view) {
-    var header = publish.header();
-    var limit =
-        // What stands behind another in the lane cannot be tried before that one is mined.
-        publish.nonce().equals(view.nonce()) ? tried(header) : Limit.of(gas.max());
-    return switch (limit) {
-      case Limit.Known(var gasLimit) -> {
-        var attempt =
-            new StoredAttempt(
-                publish.nonce(),
-                publish.ordinal(),
-                publish.superblock(),
-                l1.sign(header, publish.nonce(), publish.fee(), gasLimit),
-                publish.fee(),
-                gasLimit,
-                view.latest().number(),
-                false);
-        store.prepare(attempt).block();
-        Failpoints.reach("superblock.publication-stored");
-        yield send(attempt, publish.ordinal() == 1 ? Sending.FIRST : Sending.REPLACEMENT, view);
-      }
-      case Limit.Refused(var reason) -> {
-        observer.sending(Sending.REVERTING);
-        yield Optional.of(new Stuck(header.number(), reason));
-      }
-    };
-  }
-
-  private sealed interface Limit {
-
-    record Known(long gas) implements Limit {}
-
-    record Refused(String reason) implements Limit {}
-
-    static Limit of(long gas) {
-      return new Known(gas);
+  private Optional<PublishingStatus> publish(
+      Publish publish, List<SuperblockHeader> headers, L1View view) {
+    var estimate = l1.estimate(headers, view.latest());
+    if (estimate instanceof GasAnswer.Takes(var needed) && needed <= gas.max() * headers.size()) {
+      var gasLimit = gas.limitFor(needed, headers.size());
+      var attempt =
+          new StoredAttempt(
+              publish.nonce(),
+              publish.ordinal(),
+              headers.getLast().hash(),
+              l1.sign(headers, publish.nonce(), publish.fee(), gasLimit),
+              publish.fee(),
+              gasLimit,
+              view.latest().number(),
+              false);
+      store.prepare(attempt).block();
+      Failpoints.reach("superblock.publication-stored");
+      return send(attempt, publish.ordinal() == 1 ? Sending.FIRST : Sending.REPLACEMENT, view);
     }
-  }
+    // One bad superblock must not hold up those before it. Older contracts also lack publishAll.
+    if (headers.size() > 1) return publish(publish, headers.subList(0, 1), view);
 
-  private Limit tried(SuperblockHeader header) {
-    return switch (l1.estimate(header)) {
-      case GasAnswer.Takes(var needed) when needed > gas.max() ->
-          new Limit.Refused("it takes %s gas, %s are allowed".formatted(needed, gas.max()));
-      case GasAnswer.Takes(var needed) -> Limit.of(gas.limitFor(needed));
-      case GasAnswer.Reverts(var reason) ->
-          new Limit.Refused("the contract refuses it: " + reason.text());
-    };
+    observer.sending(Sending.REVERTING);
+    var reason =
+        switch (estimate) {
+          case GasAnswer.Takes(var needed) ->
+              "it takes %s gas, %s are allowed".formatted(needed, gas.max());
+          case GasAnswer.Reverts(var revert) -> "the contract refuses it: " + revert.text();
+        };
+    return Optional.of(new Stuck(headers.getFirst().number(), reason));
   }
 
   private Optional<PublishingStatus> send(StoredAttempt attempt, Sending kind, L1View view) {
@@ -126,7 +113,7 @@ final class LaneSender {
         store.sent(attempt).block();
         observer.sending(kind);
         log.info(
-            "L1: sent {} for superblock {} with nonce {}, {}",
+            "L1: sent {} for the superblocks up to {} with nonce {}, {}",
             attempt.transaction().hash(),
             attempt.superblock(),
             attempt.nonce(),
@@ -136,8 +123,26 @@ final class LaneSender {
       case SendAnswer.Refused(var reason) -> {
         observer.sending(Sending.REFUSED);
         var next = view.head().number().next();
-        yield Optional.of(new Stuck(new SuperblockNumber(next.value()), "L1's node: " + reason));
+        yield Optional.of(new Stuck(next, refusal(attempt, reason)));
       }
     };
+  }
+
+  private String refusal(StoredAttempt attempt, String nodeMessage) {
+    var facts =
+        "L1 refuses nonce %s at %s with a tip of %s: %s"
+            .formatted(
+                attempt.nonce(),
+                gwei(attempt.fee().max()),
+                gwei(attempt.fee().priority()),
+                nodeMessage);
+    var words = nodeMessage.toLowerCase(Locale.ROOT);
+    // Our replacements always outbid our own transactions, so the one in the way is not ours.
+    if (words.contains("replace")) return facts + ". " + keyIsShared();
+    return words.contains("funds") ? facts + ". The operator must fund " + l1.publisher() : facts;
+  }
+
+  private static String gwei(long wei) {
+    return BigDecimal.valueOf(wei, 9).stripTrailingZeros().toPlainString() + " gwei";
   }
 }

@@ -1,16 +1,15 @@
 package network.superblock.superblock;
 
-import java.io.IOException;
-import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import network.superblock.runtime.settings.AccountKey;
+import network.superblock.runtime.settings.SignerProperties;
 import network.superblock.superblock.publishing.FeeRules;
 import network.superblock.superblock.publishing.LaneRules;
+import network.superblock.wire.signature.Signer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.web3j.crypto.Credentials;
 
 /**
  * How superblocks are published to L1.
@@ -18,8 +17,9 @@ import org.web3j.crypto.Credentials;
  * @param key the private key in hex of the L1 account that may publish, from the environment alone;
  *     else {@code keyFile}. No other process may send from that account
  * @param keyFile a file that holds it
+ * @param signer an outside signer that holds it
  * @param poll how often L1 is looked at
- * @param maxInFlight how many transactions may wait for L1 at a time
+ * @param maxBatch how many waiting superblocks go into one transaction
  * @param replaceAfter after how many L1 blocks a transaction gets a higher fee
  * @param bumpPercent how much higher; nodes refuse less than 10
  * @param maxFeeGwei never more for a unit of gas, in gwei
@@ -33,8 +33,9 @@ import org.web3j.crypto.Credentials;
 public record PublishingProperties(
     @Nullable String key,
     @Nullable Path keyFile,
+    @Nullable SignerProperties signer,
     @DefaultValue("1s") Duration poll,
-    @DefaultValue("16") int maxInFlight,
+    @DefaultValue("32") int maxBatch,
     @DefaultValue("3") int replaceAfter,
     @DefaultValue("20") int bumpPercent,
     @DefaultValue("200") long maxFeeGwei,
@@ -44,20 +45,17 @@ public record PublishingProperties(
     @DefaultValue("7d") Duration retention) {
 
   private static final long GWEI = 1_000_000_000;
-  private static final String HEX_KEY = "(0x)?[0-9a-fA-F]{64}";
 
   public PublishingProperties {
-    if ((key == null) == (keyFile == null))
-      throw new IllegalArgumentException(
-          "superblock.publishing needs either key or key-file, and not both");
+
     if (!poll.isPositive() || !retention.isPositive())
       throw new IllegalArgumentException("poll and retention must be positive");
-    var _ = lane(maxInFlight, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
+    var _ = lane(maxBatch, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
     var _ = new GasRules(maxGas, gasBufferPercent);
   }
 
   LaneRules lane() {
-    return lane(maxInFlight, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
+    return lane(maxBatch, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
   }
 
   GasRules gas() {
@@ -69,11 +67,8 @@ public record PublishingProperties(
    *
    * @throws IllegalArgumentException if the key is none or cannot be read
    */
-  Credentials publisher() {
-    var hex = key != null ? key : read();
-    if (!hex.matches(HEX_KEY) || new BigInteger(hex.replaceFirst("0x", ""), 16).signum() == 0)
-      throw new IllegalArgumentException("superblock.publishing: a private key is 64 hex digits");
-    return Credentials.create(hex);
+  Signer publisher() {
+    return AccountKey.of("superblock.publishing.", key, keyFile, signer);
   }
 
   /** Without the key. */
@@ -82,22 +77,13 @@ public record PublishingProperties(
     return "PublishingProperties[" + lane() + ", " + gas() + "]";
   }
 
-  private String read() {
-    if (keyFile == null) throw new IllegalStateException("neither key nor file");
-    try {
-      return Files.readString(keyFile).strip();
-    } catch (IOException e) {
-      throw new IllegalArgumentException("the key file cannot be read: " + keyFile, e);
-    }
-  }
-
   private static LaneRules lane(
-      int maxInFlight, int replaceAfter, int bumpPercent, long maxFee, long maxPriorityFee) {
+      int maxBatch, int replaceAfter, int bumpPercent, long maxFee, long maxPriorityFee) {
     var fees =
         new FeeRules(
             Math.multiplyExact(maxFee, GWEI),
             Math.multiplyExact(maxPriorityFee, GWEI),
             bumpPercent);
-    return new LaneRules(maxInFlight, replaceAfter, fees);
+    return new LaneRules(maxBatch, replaceAfter, fees);
   }
 }

@@ -1,15 +1,19 @@
 package network.superblock.superblock;
 
+import java.util.HashSet;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.runtime.lifecycle.OutageLog;
+import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.PublishingStatus.Behind;
 import network.superblock.superblock.PublishingStatus.Halted;
 import network.superblock.superblock.PublishingStatus.Held;
 import network.superblock.superblock.PublishingStatus.Working;
 import network.superblock.superblock.SettlementStore.StoredAttempt;
 import network.superblock.superblock.l1.SettlementReader;
-import network.superblock.superblock.publishing.Attempt;
 import network.superblock.superblock.publishing.Change;
 import network.superblock.superblock.publishing.Change.RolledBack;
 import network.superblock.superblock.publishing.L1View;
@@ -28,7 +32,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Brings L1 and the stored superblocks together, one look at a time: first what L1 did, then what
- * to send. It remembers nothing between two looks but for the log. Confined to one thread.
+ * to send. All that it acts on is stored. Confined to one thread.
  */
 final class SettlementDriver {
 
@@ -41,7 +45,9 @@ final class SettlementDriver {
   private final Audit audit;
   private final SuperblockObserver observer;
   private PublishingStatus status = new PublishingStatus.Starting();
-  private List<StoredAttempt> inFlight = List.of();
+  private final OutageLog stuck = new OutageLog(log, "publishing works again");
+  private Optional<L1View> previous = Optional.empty();
+  private long seen = -1;
 
   /** Whom the driver works with. */
   record Outside(
@@ -72,7 +78,12 @@ final class SettlementDriver {
 
   private void compare() {
     var standing = await(store.standing());
-    var view = l1.look(standing.followed());
+    var view = view(standing);
+    if (view.latest().number() > seen) {
+      observer.balance(l1.balance(view.latest()));
+      store.saw(view.latest().number()).block();
+      seen = view.latest().number();
+    }
     observer.looked(standing, view);
     switch (SettlementReview.of(standing, view)) {
       case Agreed(var changes) -> agree(standing, view, changes);
@@ -87,6 +98,18 @@ final class SettlementDriver {
   /** L1 or the database is away. */
   void away(String reason) {
     report(new PublishingStatus.Away(reason));
+  }
+
+  /** A single incomplete answer is no outage: the next one may come from another node. */
+  private L1View view(Standing standing) {
+    var known = seen < 0 ? await(store.seen()) : seen;
+    return Stream.generate(() -> l1.look(standing.followed(), known))
+        .limit(3)
+        .filter(view -> !view.lacksEventsAfter(standing))
+        .findFirst()
+        .orElseThrow(() ->
+            new UnavailableException(
+                "events are missing: L1's node is behind, or superblock.l1.deployed-at is too high"));
   }
 
   private void agree(Standing standing, L1View view, List<Change> changes) {
@@ -113,22 +136,25 @@ final class SettlementDriver {
   }
 
   private void apply(List<Change> changes) {
+    var transactions = new HashSet<Hash32>();
     for (var applied : await(store.apply(changes))) {
       if (!(applied.change() instanceof Change.Followed)) log.info("L1: {}", applied.change());
       observer.applied(applied);
-      if (applied.change() instanceof Change.Included included)
+      if (applied.change() instanceof Change.Included included
+          && transactions.add(included.where().transaction()))
         sender.receipt(included.where().transaction()).ifPresent(observer::mined);
     }
   }
 
   private void publish(Standing standing, L1View view) {
-    reportSpent(view);
-    var stored = await(store.attempts(view.nonce()));
-    inFlight = stored;
-    var known = l1.known(stored.stream().map(each -> each.transaction().hash()).toList());
-    var attempts = new TreeMap<Nonce, Attempt>();
-    for (var each : stored) attempts.put(each.nonce(), each.seenBy(known));
-    var outcome = sender.carryOut(lane.next(standing, view, attempts), stored, view);
+    previous.ifPresent(before -> reportSpent(before, view));
+    previous = Optional.of(view);
+    var stored = attempt(view.nonce());
+    var attempt = stored.map(each -> each.seenBy(l1.knows(each.transaction().hash())));
+    var outcome =
+        lane.next(standing, view, attempt)
+            .filter(_ -> !l1.hasPublishedSince(view))
+            .flatMap(action -> sender.carryOut(action, stored, view));
     if (standing.gate() instanceof SettlementGate.Held(var rollBack)) report(new Held(rollBack));
     else
       report(
@@ -137,20 +163,23 @@ final class SettlementDriver {
               .orElseGet(() -> outcome.orElseGet(() -> working(standing, view))));
   }
 
-  /** Transactions whose nonce was spent and that published nothing. */
-  private void reportSpent(L1View view) {
-    for (var attempt : inFlight)
-      if (attempt.nonce().compareTo(view.nonce()) < 0)
-        sender
-            .receipt(attempt.transaction().hash())
-            .filter(receipt -> !receipt.succeeded())
-            .ifPresent(receipt -> {
-              log.warn(
-                  "L1 transaction {} of superblock {} was reverted; the contract says what is next",
-                  attempt.transaction().hash(),
-                  attempt.superblock());
-              observer.mined(receipt);
-            });
+  private Optional<StoredAttempt> attempt(Nonce nonce) {
+    return await(store.attempts(nonce)).stream()
+        .filter(each -> each.nonce().equals(nonce))
+        .findFirst();
+  }
+
+  /** Reports a nonce that was spent by a transaction that published nothing. */
+  private void reportSpent(L1View before, L1View now) {
+    var nonce = before.nonce();
+    if (now.nonce().compareTo(nonce) <= 0
+        || now.head().number().compareTo(before.head().number()) > 0) return;
+    var receipt = attempt(nonce).flatMap(ours -> sender.receipt(ours.transaction().hash()));
+    if (receipt.isPresent() && !receipt.get().succeeded()) {
+      log.warn("our L1 transaction with nonce {} was reverted", nonce);
+      observer.mined(receipt.get());
+    } else if (receipt.isEmpty() && now.rollBacks() == before.rollBacks())
+      log.warn("an unknown transaction has spent nonce {}. {}", nonce, sender.keyIsShared());
   }
 
   private static Working working(Standing standing, L1View view) {
@@ -173,15 +202,15 @@ final class SettlementDriver {
     var high = Math.min(standing.highest().value(), view.head().number().value());
     while (low < high) {
       var middle = low + (high - low + 1) / 2;
-      if (isAgreed(new SuperblockNumber(middle))) low = middle;
+      if (isAgreed(new SuperblockNumber(middle), view)) low = middle;
       else high = middle - 1;
     }
     return new SuperblockNumber(low);
   }
 
-  private boolean isAgreed(SuperblockNumber number) {
+  private boolean isAgreed(SuperblockNumber number, L1View view) {
     var ours = await(store.hashOf(number));
-    return ours.isPresent() && ours.equals(l1.hashOf(number));
+    return ours.isPresent() && ours.get().equals(l1.superblock(number, view.latest()).hash());
   }
 
   private void report(PublishingStatus now) {
@@ -194,11 +223,13 @@ final class SettlementDriver {
                 reason,
                 lastValid);
         case PublishingStatus.Stuck(var next, var reason) ->
-            log.warn("superblock {} cannot be published now: {}", next, reason);
+            stuck.failed("superblock %s cannot be published now: %s".formatted(next, reason));
         case Held(var rollBack) ->
             log.warn("rollback {} is not final: nothing is published", rollBack);
-        case Behind(var unknown) -> log.warn("L1 is ahead: superblock {} is unknown", unknown);
-        case PublishingStatus.Starting _, PublishingStatus.Away _, Working _ ->
+        case Behind(var unknown) ->
+            stuck.failed("L1 is ahead: superblock " + unknown + " is unknown");
+        case Working _ -> stuck.worked();
+        case PublishingStatus.Starting _, PublishingStatus.Away _ ->
             log.debug("publishing: {}", now);
       }
       status = now;

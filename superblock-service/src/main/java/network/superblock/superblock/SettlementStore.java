@@ -3,7 +3,6 @@ package network.superblock.superblock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.superblock.l1.SignedTransaction;
@@ -22,7 +21,7 @@ public interface SettlementStore {
   /**
    * A stored transaction.
    *
-   * @param superblock the one that it publishes
+   * @param superblock the last one that it publishes
    * @param gasLimit in gas
    * @param preparedAt the newest L1 block at that time
    * @param sent whether a node's taking it was recorded
@@ -37,9 +36,8 @@ public interface SettlementStore {
       long preparedAt,
       boolean sent) {
 
-    /** The attempt, given the transactions that L1's node knows. */
-    public Attempt seenBy(Set<Hash32> known) {
-      var pooled = known.contains(transaction.hash());
+    /** The attempt, given whether L1's node knows its transaction. */
+    public Attempt seenBy(boolean pooled) {
       var delivery = !sent ? Delivery.PREPARED : pooled ? Delivery.POOLED : Delivery.DROPPED;
       return new Attempt(nonce, ordinal, superblock, transaction.hash(), fee, preparedAt, delivery);
     }
@@ -56,6 +54,12 @@ public interface SettlementStore {
   record Refusal(SuperblockNumber number, String reason) {}
 
   Mono<Standing> standing();
+
+  /** The number of the highest L1 block that was seen. */
+  Mono<Long> seen();
+
+  /** Records a higher L1 block, before anything is concluded from it. */
+  Mono<Void> saw(long block);
 
   /** The first superblock that is not believed, unless a rollback has made it void. */
   Mono<Optional<Refusal>> refusal();

@@ -1,5 +1,6 @@
 package network.superblock.superblock;
 
+import java.math.BigInteger;
 import java.util.Optional;
 import network.superblock.superblock.SettlementStore.Applied;
 import network.superblock.superblock.SlotStore.Kept;
@@ -30,6 +31,9 @@ public interface SuperblockObserver {
 
   /** A look at L1 has begun with this. */
   default void looked(Standing standing, L1View view) {}
+
+  /** The publisher's balance at a new L1 block. */
+  default void balance(BigInteger wei) {}
 
   /** L1 changed something. */
   default void applied(Applied applied) {}

@@ -1,5 +1,6 @@
 package network.superblock.superblock;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.superblock.SettlementStore.Applied;
@@ -27,6 +28,11 @@ final class SuperblockObservers implements SuperblockObserver {
   @Override
   public void looked(Standing standing, L1View view) {
     all.forEach(observer -> observer.looked(standing, view));
+  }
+
+  @Override
+  public void balance(BigInteger wei) {
+    all.forEach(observer -> observer.balance(wei));
   }
 
   @Override

@@ -81,8 +81,9 @@ class SuperblockServiceConfiguration {
       SuperblockWork.Outside outside,
       PublishingHealth health,
       MeterRegistry meters) {
+    var metrics = new SuperblockMetrics(meters, settings.publishing().publisher().address());
     // The health changes last, so that the meters already explain it when somebody looks.
-    var observer = new SuperblockObservers(List.of(new SuperblockMetrics(meters), health));
+    var observer = new SuperblockObservers(List.of(metrics, health));
     return new SuperblockWork(settings, stores, outside, observer);
   }
 }

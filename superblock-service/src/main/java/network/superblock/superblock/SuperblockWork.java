@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.runtime.http.News;
@@ -114,11 +113,7 @@ final class SuperblockWork implements Activity {
     var contract = settings.l1().settlementAddress();
     var chain = outside.l1().call(Web3j::ethChainId).blockOptional().orElseThrow();
     var reader =
-        new SettlementReader(
-            outside.l1(),
-            contract,
-            settings.l1().logRange(),
-            Address.fromHex(publisher.getAddress()));
+        new SettlementReader(outside.l1(), contract, settings.l1().logRange(), publisher.address());
     var writer =
         new SettlementWriter(
             outside.l1(),

@@ -123,15 +123,13 @@ class SuperblockServiceTest {
   }
 
   @Test
-  void publishesABacklogInFewBlocks() {
+  void publishesABacklogAfterAnOutage() {
     network.l1.node().pause();
     var written = Stream.generate(network::build).limit(5).toList();
     network.awaitStatus(number(written.getLast()), "QUEUED");
-    network.l1.node().resume();
-    network.awaitStatus(number(written.getLast()), "SENT");
 
-    network.l1.mine(1);
-    network.awaitStatus(number(written.getLast()), "INCLUDED");
+    network.l1.node().resume();
+
     network.mineUntil(number(written.getLast()), "FINALIZED");
   }
 

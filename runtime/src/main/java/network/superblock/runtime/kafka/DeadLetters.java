@@ -2,6 +2,7 @@ package network.superblock.runtime.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Arrays;
 import java.util.Locale;
@@ -42,6 +43,9 @@ final class DeadLetters implements AutoCloseable {
     this.template = new KafkaTemplate<>(producers);
     this.meters = meters;
     template.setProducerListener(new ProducerListener<>() {});
+    // They start at 0, so that Prometheus sees the first dead letter as an increase.
+    for (var topic : Topic.values())
+      for (var reason : Verification.Reason.values()) counter(topic, reason);
   }
 
   /** Completes when the dead letter is acknowledged, or cannot be. */
@@ -49,14 +53,7 @@ final class DeadLetters implements AutoCloseable {
       Topic topic, ConsumerRecord<byte[], byte[]> refused, Verification.Refused why) {
     var origin = refused.topic() + "-" + refused.partition() + "-" + refused.offset();
     log.warn("refused {}: {}, {}", origin, why.reason(), why.detail());
-    meters
-        .counter(
-            "superblock.dead.letters",
-            "topic",
-            topic.topicName(),
-            "reason",
-            why.reason().name().toLowerCase(Locale.ROOT))
-        .increment();
+    counter(topic, why.reason()).increment();
     return send(letter(topic, refused, why, origin))
         .exceptionally(failure -> {
           log.error("no dead letter of {}: {}", origin, Reason.of(failure));
@@ -104,5 +101,14 @@ final class DeadLetters implements AutoCloseable {
   private static String text(Verification.Refused why) {
     var text = why.reason() + ": " + why.detail();
     return text.length() <= LONGEST_DETAIL ? text : text.substring(0, LONGEST_DETAIL);
+  }
+
+  private Counter counter(Topic topic, Verification.Reason reason) {
+    return meters.counter(
+        "superblock.dead.letters",
+        "topic",
+        topic.topicName(),
+        "reason",
+        reason.name().toLowerCase(Locale.ROOT));
   }
 }

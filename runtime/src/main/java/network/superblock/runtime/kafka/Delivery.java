@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import network.superblock.runtime.inbox.InboxStoppedException;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Outage;
+import network.superblock.runtime.lifecycle.OutageLog;
 import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,14 @@ final class Delivery {
   private final String name;
   private final Receiver receiver;
   private final ServiceStop serviceStop;
+  private final OutageLog outage;
   private boolean closed;
   private boolean hasInterrupted;
   private @Nullable Thread receiving;
 
   Delivery(String name, Receiver receiver, ServiceStop serviceStop) {
     this.name = name;
+    this.outage = new OutageLog(log, name + " goes on");
     this.receiver = receiver;
     this.serviceStop = serviceStop;
   }
@@ -55,6 +58,11 @@ final class Delivery {
     if (receiving == null) return;
     hasInterrupted = true;
     receiving.interrupt();
+  }
+
+  /** Logs why the reader waits, once for each outage. */
+  void waits(String reason) {
+    outage.failed(name + " waits, to try again: " + reason);
   }
 
   /** The reader cannot go on. */
@@ -98,11 +106,11 @@ final class Delivery {
     for (var failures = 1; ; failures++) {
       try {
         var result = call.call();
-        if (failures > 1) log.info("{} goes on", name);
+        outage.worked();
         return result;
       } catch (Exception e) {
         if (!Outage.is(e) || isClosed()) throw e;
-        if (failures == 1) log.warn("{} waits, to try again: {}", name, Reason.of(e));
+        waits(Reason.of(e));
       }
       Thread.sleep(BackOff.DEFAULT.after(failures));
     }

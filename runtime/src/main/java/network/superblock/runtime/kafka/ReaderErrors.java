@@ -6,21 +6,15 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
 /** What becomes of a consumer's own errors: a receiver's are dealt with before. */
 final class ReaderErrors implements CommonErrorHandler {
 
-  private static final Logger log = LoggerFactory.getLogger(ReaderErrors.class);
-
   private static final Duration PAUSE = Duration.ofMillis(500);
-  private static final int BETWEEN_WARNINGS = 60;
 
   private final Delivery delivery;
-  private int waits;
 
   ReaderErrors(Delivery delivery) {
     this.delivery = delivery;
@@ -36,7 +30,7 @@ final class ReaderErrors implements CommonErrorHandler {
       case OffsetOutOfRangeException e when endsBefore(e, consumer) -> waitForRecords(e, consumer);
       // The records that come next are gone: whoever must read all of them cannot go on.
       case InvalidOffsetException _ -> delivery.fail(thrown);
-      default -> log.warn("a consumer met an error and goes on: {}", Reason.of(thrown));
+      default -> delivery.waits("a consumer met an error and goes on: " + Reason.of(thrown));
     }
   }
 
@@ -50,8 +44,8 @@ final class ReaderErrors implements CommonErrorHandler {
 
   /** An operator puts them back. Until then it is as if Kafka were away. */
   private void waitForRecords(OffsetOutOfRangeException thrown, Consumer<?, ?> consumer) {
-    if (waits++ % BETWEEN_WARNINGS == 0)
-      log.warn("a topic has lost its last records, and is read on when they are back: {}", thrown);
+    delivery.waits(
+        "a topic has lost its last records, and is read on when they are back: " + thrown);
     // Without the leader epoch, by which the client would refuse the place for ever.
     thrown.offsetOutOfRangePartitions().forEach(consumer::seek);
     try {

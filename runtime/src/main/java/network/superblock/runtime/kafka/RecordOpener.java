@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,7 @@ import java.util.function.Consumer;
 import network.superblock.protocol.Bytes;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.runtime.tracing.XtTracer;
+import network.superblock.wire.MessageType;
 import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.EnvelopeHeader;
 import network.superblock.wire.envelope.EnvelopeVerifier;
@@ -31,6 +33,7 @@ final class RecordOpener {
   private final DeadLetters deadLetters;
   private final XtTracer tracer;
   private final Consumer<Received> verified;
+  private volatile boolean refusedASlotStart;
 
   /**
    * Opens records.
@@ -82,9 +85,21 @@ final class RecordOpener {
       }
       case Refused refused -> {
         letters.add(deadLetters.put(topic, read, refused));
+        if (isSlotStart(read)) refusedASlotStart = true;
         yield Optional.empty();
       }
     };
+  }
+
+  /** Whether a record that calls itself a StartSlot was refused. */
+  boolean hasRefusedASlotStart() {
+    return refusedASlotStart;
+  }
+
+  private static boolean isSlotStart(ConsumerRecord<byte[], byte[]> read) {
+    var type = read.headers().lastHeader(EnvelopeHeader.MESSAGE_TYPE.key());
+    return type != null
+        && Arrays.equals(type.value(), MessageType.START_SLOT.wireName().getBytes(UTF_8));
   }
 
   private Verification verify(Topic topic, ConsumerRecord<byte[], byte[]> read) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
@@ -31,6 +32,7 @@ public final class SlotTopicReader implements AutoCloseable {
     private LeaderFilter filter;
     private long l1Block;
     private long next;
+    private boolean hasSlotStart;
 
     Fold(SlotPlace from, KeyRing ring, KeysInForce sharedKeys) {
       this.ownKeys = KeysInForce.since(ring, from.l1Block());
@@ -56,6 +58,7 @@ public final class SlotTopicReader implements AutoCloseable {
     private SlotEntry accept(Received received, Leader writer, SlotRecord record) {
       if (record instanceof SlotRecord.Opens opens) {
         l1Block = opens.opening().l1Block().number();
+        hasSlotStart = true;
         ownKeys.opened(opens.opening());
         sharedKeys.opened(opens.opening());
       }
@@ -82,8 +85,13 @@ public final class SlotTopicReader implements AutoCloseable {
     }
   }
 
-  /** Called by the topic reader with what was verified before. */
-  Receiver entries() {
+  /**
+   * Called by the topic reader with what was verified before.
+   *
+   * @param needsSlotStart whether it is an error to reach the end without a verified start of a
+   *     slot
+   */
+  Receiver entries(BooleanSupplier needsSlotStart) {
     return new Receiver() {
       @Override
       public void receive(List<Received> records) throws Exception {
@@ -94,6 +102,10 @@ public final class SlotTopicReader implements AutoCloseable {
 
       @Override
       public void caughtUp() throws Exception {
+        if (!fold.hasSlotStart && needsSlotStart.getAsBoolean())
+          throw new IllegalStateException(
+              "sbcp.slot holds slots, but this service can verify none of them:"
+                  + " check superblock.l1.registry, superblock.l1.url and superblock.network.id");
         receiver.caughtUp();
       }
     };

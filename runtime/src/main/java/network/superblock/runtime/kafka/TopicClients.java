@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.runtime.lifecycle.Reason;
@@ -137,10 +138,27 @@ public final class TopicClients implements AutoCloseable {
    * @throws IllegalArgumentException if the topic does not reach back to {@code from} any more
    */
   public SlotTopicReader readSlots(String purpose, SlotPlace from, SlotReceiver receiver) {
+    return slotReader(purpose, from, receiver, _ -> false);
+  }
+
+  /**
+   * Works like {@link #readSlots}, but stops the service if the topic holds slots and none of them
+   * can be verified. A publisher would take such a log for empty or lost.
+   */
+  public SlotTopicReader readOwnSlots(String purpose, SlotPlace from, SlotReceiver receiver) {
+    return slotReader(purpose, from, receiver, RecordOpener::hasRefusedASlotStart);
+  }
+
+  private SlotTopicReader slotReader(
+      String purpose,
+      SlotPlace from,
+      SlotReceiver receiver,
+      Predicate<RecordOpener> needsSlotStart) {
     var slots = new SlotTopicReader(from, identity.ring(), keys, receiver);
     var span = slotSpan(from);
     var opener = opener(slots.verifier(identity.network()), slots::verified);
-    slots.start(reader(purpose, span, opener, slots.entries(), "none"));
+    slots.start(
+        reader(purpose, span, opener, slots.entries(() -> needsSlotStart.test(opener)), "none"));
     return slots;
   }
 

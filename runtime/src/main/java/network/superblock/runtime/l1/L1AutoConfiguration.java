@@ -14,7 +14,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.util.unit.DataSize;
 import org.web3j.protocol.Web3j;
-import org.web3j.protocol.http.HttpService;
 
 /** web3j, guarded, and the registry on L1. Stands in for web3j's own starter. */
 @AutoConfiguration(
@@ -26,14 +25,19 @@ public class L1AutoConfiguration {
 
   private static final DataSize LARGEST_RESPONSE = DataSize.ofMegabytes(32);
 
-  @Bean(destroyMethod = "shutdown")
-  Web3j web3j(L1Properties properties) {
+  @Bean
+  L1Endpoints l1Endpoints(L1Properties properties, CallGuard.Registries registries) {
     var http =
         new OkHttpClient.Builder()
             .callTimeout(properties.timeout())
             .addInterceptor(new BoundedResponses(LARGEST_RESPONSE))
             .build();
-    return Web3j.build(new HttpService(properties.url().toString(), http));
+    return new L1Endpoints(properties, http, registries.meters());
+  }
+
+  @Bean(destroyMethod = "shutdown")
+  Web3j web3j(L1Endpoints endpoints) {
+    return Web3j.build(endpoints.service());
   }
 
   @Bean
@@ -47,7 +51,8 @@ public class L1AutoConfiguration {
   }
 
   @Bean
-  DependencyWatch l1HealthIndicator(RegistryReader registry, L1Properties properties) {
-    return new DependencyWatch(registry, BackOff.DEFAULT, properties.poll());
+  DependencyWatch l1HealthIndicator(
+      L1Endpoints endpoints, RegistryReader registry, L1Properties properties) {
+    return new DependencyWatch(endpoints.before(registry), BackOff.DEFAULT, properties.poll());
   }
 }

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.superblock.contracts.ContractCall;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
@@ -15,7 +17,9 @@ import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.runtime.jsonrpc.CallGuard;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import org.jspecify.annotations.Nullable;
+import org.web3j.protocol.ObjectMapperFactory;
 import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.BatchResponse;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Request;
@@ -27,6 +31,7 @@ import org.web3j.protocol.core.methods.response.Log;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.retry.Retry;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -35,6 +40,14 @@ import tools.jackson.databind.json.JsonMapper;
  * with an {@link network.superblock.runtime.lifecycle.UnavailableException}.
  */
 public final class L1Client {
+
+  /** Asks again at once after a node's error: the next node behind that address may not lag. */
+  public static final Retry ANOTHER_NODE =
+      Retry.max(5)
+          .filter(JsonRpcException.class::isInstance)
+          .onRetryExhaustedThrow((_, last) -> last.failure());
+
+  private static final int RESOURCE_UNAVAILABLE = -32002;
 
   private final Web3j web3j;
   private final CallGuard guard;
@@ -85,17 +98,42 @@ public final class L1Client {
     return read(contract, function, DefaultBlockParameter.valueOf(BigInteger.valueOf(at.number())));
   }
 
+  /** The error for an answer that is older than what is known. */
+  public static JsonRpcException behind(String method, long head, long known) {
+    return new JsonRpcException(
+        method,
+        RESOURCE_UNAVAILABLE,
+        "the node is behind: it is at block %d, and block %d exists".formatted(head, known),
+        null);
+  }
+
   /** The events of a contract from one block to another, both included, in order. */
-  @SuppressWarnings("rawtypes")
   public Mono<List<PlacedLog>> logs(Address contract, long from, long to) {
     var filter =
         new EthFilter(
             DefaultBlockParameter.valueOf(BigInteger.valueOf(from)),
             DefaultBlockParameter.valueOf(BigInteger.valueOf(to)),
             contract.toString());
-    return call(web3 -> web3.ethGetLogs(filter))
-        .map(found -> found.stream().map(each -> placed((Log) each.get())).toList());
+    return guard
+        .repeatable(exchange("eth_getLogs", () -> logsUpTo(to, filter)))
+        .retryWhen(ANOTHER_NODE)
+        .map(found -> Stream.of(found).map(L1Client::placed).toList());
   }
+
+  /**
+   * A lagging node may cut the range short in silence. One batch asks the same node for its head.
+   */
+  private Optional<Log[]> logsUpTo(long to, EthFilter filter) throws IOException {
+    var head = new Request<>("eth_blockNumber", List.of(), null, AnyResponse.class);
+    var logs = new Request<>("eth_getLogs", List.of(filter), null, AnyResponse.class);
+    var answers = web3j.newBatch().add(head).add(logs).send();
+    var reached = Long.decode(result(head, answers, String.class).orElseThrow());
+    if (reached < to) throw behind(logs.getMethod(), reached, to);
+    return result(logs, answers, Log[].class);
+  }
+
+  /** web3j types a batch's answers by their order, which a node may change. */
+  static final class AnyResponse extends Response<Object> {}
 
   private <R> Mono<R> read(Address contract, ContractCall<R> function, DefaultBlockParameter at) {
     var call =
@@ -114,20 +152,34 @@ public final class L1Client {
   private <T, R extends Response<T>> Mono<T> exchange(Function<Web3j, Request<?, R>> request) {
     return Mono.defer(() -> {
       var made = request.apply(web3j);
-      var answer = Mono.<T>create(sink -> answer(made, sink));
-      return guard.timed(made.getMethod(), answer.subscribeOn(Schedulers.boundedElastic()));
+      return exchange(made.getMethod(), () -> result(made.getMethod(), made.send()));
     });
   }
 
+  private <T> Mono<T> exchange(String method, Callable<Optional<T>> send) {
+    return guard.timed(
+        method,
+        Mono.<T>create(sink -> answer(send, sink)).subscribeOn(Schedulers.boundedElastic()));
+  }
+
   /** Once the caller has given up waiting, nobody is left to be told of a failure. */
-  private static <T, R extends Response<T>> void answer(Request<?, R> made, MonoSink<T> caller) {
+  private static <T> void answer(Callable<Optional<T>> send, MonoSink<T> caller) {
     var isAlone = new AtomicBoolean();
     caller.onCancel(() -> isAlone.set(true));
     try {
-      result(made.getMethod(), made.send()).ifPresentOrElse(caller::success, caller::success);
-    } catch (IOException | RuntimeException e) {
+      send.call().ifPresentOrElse(caller::success, caller::success);
+    } catch (Exception e) {
       if (!isAlone.get()) caller.error(e);
     }
+  }
+
+  private static <T> Optional<T> result(Request<?, ?> request, BatchResponse answers, Class<T> type)
+      throws IOException {
+    for (var answer : answers.getResponses())
+      if (answer.getId() == request.getId())
+        return result(request.getMethod(), answer)
+            .map(json -> ObjectMapperFactory.getObjectMapper().convertValue(json, type));
+    throw new IOException("the node does not answer batches of JSON-RPC calls");
   }
 
   private static <T> Optional<T> result(String method, Response<T> response) {

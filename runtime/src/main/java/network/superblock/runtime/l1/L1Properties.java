@@ -2,6 +2,7 @@ package network.superblock.runtime.l1;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import network.superblock.protocol.Address;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -10,7 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Where L1 is, and the network's contracts on it.
  *
- * @param url the node's JSON-RPC over HTTP; may hold a secret and is never logged
+ * @param url the JSON-RPC endpoints over HTTP, separated by commas, the preferred one first; they
+ *     may hold secrets and are never logged
  * @param chainId L1's chain id; if it is set, a service does not work with a node of another chain
  * @param registry the address of RollupRegistry
  * @param settlement the address of SuperblockSettlement; for the services that use it
@@ -21,7 +23,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("superblock.l1")
 public record L1Properties(
-    URI url,
+    List<URI> url,
     @Nullable Long chainId,
     String registry,
     @Nullable String settlement,
@@ -31,7 +33,11 @@ public record L1Properties(
     @DefaultValue("10000") long logRange) {
 
   public L1Properties {
-    if (url == null) throw new IllegalArgumentException("superblock.l1.url is missing");
+    if (url == null || url.isEmpty())
+      throw new IllegalArgumentException("superblock.l1.url is missing");
+    url = List.copyOf(url);
+    if (url.size() > 1 && chainId == null)
+      throw new IllegalArgumentException("superblock.l1.chain-id is needed with several endpoints");
     if (registry == null) throw new IllegalArgumentException("superblock.l1.registry is missing");
     var _ = Address.fromHex(registry);
     if (settlement != null) {
@@ -60,6 +66,10 @@ public record L1Properties(
   /** Without the URL's secrets. */
   @Override
   public String toString() {
-    return "L1Properties[" + url.getHost() + ", registry " + registry + "]";
+    return "L1Properties["
+        + url.stream().map(URI::getHost).toList()
+        + ", registry "
+        + registry
+        + "]";
   }
 }

@@ -89,12 +89,15 @@ public final class Activities implements SmartLifecycle, HealthIndicator {
   }
 
   private void start(Activity activity) throws Exception {
+    var name = activity.getClass().getSimpleName();
+    var outage = new OutageLog(log, name + " has started");
     for (var failures = 1; ; failures++) {
       try {
         activity.start();
+        outage.worked();
         return;
       } catch (UnavailableException e) {
-        log.warn("{} cannot start yet: {}", activity.getClass().getSimpleName(), Reason.of(e));
+        outage.failed(name + " cannot start yet: " + Reason.of(e));
       }
       Thread.sleep(backOff.after(failures));
     }

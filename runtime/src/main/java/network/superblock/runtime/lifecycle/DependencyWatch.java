@@ -6,7 +6,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import network.superblock.runtime.lifecycle.Availability.Available;
 import network.superblock.runtime.lifecycle.Availability.Lost;
 import network.superblock.runtime.lifecycle.Availability.Waiting;
@@ -25,10 +24,9 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
 
   private static final Logger log = LoggerFactory.getLogger(DependencyWatch.class);
 
-  private static final Pattern DIGITS = Pattern.compile("\\d+");
-
   private final Dependency dependency;
   private final BackOff backOff;
+  private final OutageLog outage;
   private final Duration interval;
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
   private volatile Availability availability = new Waiting("not tried yet");
@@ -43,6 +41,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
   public DependencyWatch(Dependency dependency, BackOff backOff, Duration interval) {
     this.dependency = dependency;
     this.backOff = backOff;
+    this.outage = new OutageLog(log, dependency.name() + " is back");
     this.interval = interval;
   }
 
@@ -122,16 +121,15 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
       try {
         dependency.open();
         availability = new Available();
-        log.info("{} is there", name());
+        if (failures == 1) log.info("{} is there", name());
+        outage.worked();
         opened.complete(null);
         return;
       } catch (InterruptedException e) {
         throw e;
       } catch (Exception e) {
         var reason = Reason.of(e);
-        // The reason may differ from try to try; what the operator must know is said once.
-        if (failures == 1)
-          log.warn("{} cannot be used yet; trying until it can: {}", name(), reason);
+        outage.failed(name() + " cannot be used yet; trying until it can: " + reason);
         availability = new Waiting(reason);
       }
       Thread.sleep(backOff.after(failures));
@@ -141,7 +139,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
   private void probe() throws InterruptedException {
     try {
       dependency.probe();
-      if (!(availability instanceof Available)) log.info("{} is back", name());
+      outage.worked();
       availability = new Available();
     } catch (InterruptedException e) {
       throw e;
@@ -149,14 +147,8 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
       // A probe that was cut off by the stop tells nothing.
       if (!isRunning()) return;
       var reason = Reason.of(e);
-      if (isNews(reason)) log.warn("{} is of no use now: {}", name(), reason);
+      outage.failed(name() + " cannot be used: " + reason);
       availability = new Lost(reason);
     }
-  }
-
-  /** A server may come back, but as a standby. Another time or port in the same words is none. */
-  private boolean isNews(String reason) {
-    return !(availability instanceof Lost(var before))
-        || !DIGITS.matcher(before).replaceAll("").equals(DIGITS.matcher(reason).replaceAll(""));
   }
 }

@@ -92,7 +92,10 @@ final class RemoteSigner implements Signer {
   private UnavailableException unavailable(
       String what, @org.jspecify.annotations.Nullable Exception e) {
     var words = "the signer at " + properties.url() + " " + what;
-    return new UnavailableException(words, e == null ? new IllegalStateException(words) : e);
+    // Logs show the innermost cause, which would not name the signer.
+    var failure = new UnavailableException(words);
+    if (e != null) failure.addSuppressed(e);
+    return failure;
   }
 
   @Override

@@ -14,13 +14,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record SignerProperties(URI url, String publicKey, @DefaultValue("2s") Duration timeout) {
 
   public SignerProperties {
-    if (url == null)
-      throw new IllegalArgumentException("superblock.identity.signer.url is missing");
+    if (url == null) throw new IllegalArgumentException("a signer's url is missing");
     if (publicKey == null || !publicKey.matches("(0x)?(04)?[0-9a-fA-F]{128}"))
       throw new IllegalArgumentException(
-          "superblock.identity.signer.public-key is 64 bytes in hex, as the signer lists it");
+          "a signer's public-key is 64 bytes in hex, as the signer lists it");
     publicKey = publicKey.substring(publicKey.length() - 128);
     if (!timeout.isPositive())
-      throw new IllegalArgumentException("superblock.identity.signer.timeout must be positive");
+      throw new IllegalArgumentException("a signer's timeout must be positive");
   }
 }

@@ -67,7 +67,12 @@ class RefusedRecordsTest extends TopicReading {
     assertThat(network.dump("sbcp.xt.dlt")).allMatch(letter -> letter.value() != null);
     for (var reason : List.of("unknown_key", "bad_header", "malformed"))
       assertThat(
-              network.meters.get("superblock.dead.letters").tag("reason", reason).counter().count())
+              network
+                  .meters
+                  .get("superblock.dead.letters")
+                  .tags("topic", "sbcp.xt", "reason", reason)
+                  .counter()
+                  .count())
           .isEqualTo(1);
   }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.embedded.junit.LaggingBalancer;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
@@ -95,6 +97,27 @@ class RegistryReaderTest {
     reader.probe();
     assertThat(reader.finalized().at().number()).isGreaterThan(2);
     assertThat(reader.finalized().rollups()).isEmpty();
+  }
+
+  @Test
+  void missesNoEventWhenALaggingNodeIsAskedForLogs() throws Exception {
+    chain.mine(3);
+    try (var balancer = new LaggingBalancer(node.rpc(), 1)) {
+      l1 =
+          new L1Client(
+              Web3j.build(new HttpService(balancer.url().toString())),
+              TestNodes.guard(Duration.ofSeconds(5)));
+      var reader = reader(10_000);
+      chain.own(RegistryContract.register(rollup(1, address(1), true)));
+      chain.mine(2);
+
+      balancer.lagFor(request -> request.contains("eth_getLogs"));
+      assertThatThrownBy(reader::probe).hasMessageContaining("is behind");
+      balancer.lagFor(_ -> false);
+      reader.probe();
+
+      assertThat(reader.finalized().rollups()).containsOnlyKeys(A);
+    }
   }
 
   @Test
@@ -225,7 +248,7 @@ class RegistryReaderTest {
     return new RegistryReader(
         l1,
         new L1Properties(
-            node.rpc(),
+            List.of(node.rpc()),
             chainId,
             registry.toString(),
             null,

@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @Timeout(20)
 class ActivitiesTest {
@@ -27,6 +30,7 @@ class ActivitiesTest {
   private static final class Server implements Dependency {
 
     volatile boolean there;
+    volatile String reason = "not there";
 
     @Override
     public String name() {
@@ -40,7 +44,7 @@ class ActivitiesTest {
 
     @Override
     public void probe() {
-      if (!there) throw new IllegalStateException("not there");
+      if (!there) throw new IllegalStateException(reason);
     }
   }
 
@@ -145,6 +149,24 @@ class ActivitiesTest {
     assertThat(watch.health().getStatus()).isEqualTo(Status.DOWN);
     server.there = true;
     await().until(() -> watch.health().getStatus().equals(Status.UP));
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void anOutageIsOneWarningHoweverItsReasonChanges(CapturedOutput log) {
+    server.there = true;
+    watch.start();
+    await().until(() -> watch.health().getStatus().equals(Status.UP));
+
+    server.there = false;
+    for (var reason : List.of("refused", "circuit open", "refused", "circuit open")) {
+      server.reason = reason;
+      await().until(() -> watch.availability().toString().contains(reason));
+    }
+
+    assertThat(
+            log.getAll().lines().filter(line -> line.matches(".*WARN.* server .*IllegalState.*")))
+        .hasSize(1);
   }
 
   @Test

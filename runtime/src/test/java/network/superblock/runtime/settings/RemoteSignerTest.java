@@ -55,6 +55,21 @@ class RemoteSignerTest {
   }
 
   @Test
+  void anAccountAsksForEachSignatureOnce() {
+    var account = AccountKey.of("test.", "", null, at(outside.url()));
+    var first = account.signHashOf(DIGEST.bytes());
+    outside.answerWith(_ -> "locked");
+
+    assertThat(account.signHashOf(DIGEST.bytes())).isEqualTo(first);
+  }
+
+  @Test
+  void anAccountHasExactlyOneKey() {
+    assertThatThrownBy(() -> AccountKey.of("test.", key.exportHex(), null, at(outside.url())))
+        .hasMessage("set exactly one of test.key, test.key-file and test.signer");
+  }
+
+  @Test
   void aSignatureOfAnotherKeyIsNotUsed() {
     var other = SigningKey.generate(new SecureRandom());
     outside.answerWith(TestSigner.signing(other.exportHex()));

@@ -59,6 +59,8 @@ public final class SequencerBoard {
             .publishPercentileHistogram()
             .serviceLevelObjectives(Duration.ofMillis(250))
             .register(meters);
+    for (var kind : Alarm.class.getPermittedSubclasses())
+      meters.counter("superblock.sequencer.alarms", "kind", kind.getSimpleName());
     gauge("superblock.sequencer.outstanding", s -> s.outstanding().size());
     gauge("superblock.sequencer.kept.back", SequencerStatus::keptBack);
     gauge("superblock.sequencer.in.step", s -> s.outOfStep().isEmpty() ? 1 : 0);

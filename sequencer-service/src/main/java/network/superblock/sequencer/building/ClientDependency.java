@@ -1,10 +1,14 @@
 package network.superblock.sequencer.building;
 
+import network.superblock.protocol.Address;
 import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.lifecycle.Dependency;
+import network.superblock.runtime.metrics.AccountMeters;
+import org.web3j.utils.Numeric;
 
 /** The rollup's execution client, without which there is no block. */
-public record ClientDependency(ExecutionClient client) implements Dependency {
+public record ClientDependency(ExecutionClient client, Address coordinator, AccountMeters account)
+    implements Dependency {
 
   @Override
   public String name() {
@@ -19,5 +23,7 @@ public record ClientDependency(ExecutionClient client) implements Dependency {
   @Override
   public void probe() {
     var _ = client.head();
+    var balance = client.read("eth_getBalance", coordinator.toString(), "latest");
+    account.update(Numeric.toBigInt(balance.asString()));
   }
 }

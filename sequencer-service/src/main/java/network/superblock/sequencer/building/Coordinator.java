@@ -11,7 +11,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.runtime.execution.PoolTransaction;
-import network.superblock.wire.signature.SigningKey;
+import network.superblock.wire.signature.Signer;
 import network.superblock.wire.transaction.SignedTransaction;
 import network.superblock.wire.transaction.Transaction;
 import network.superblock.wire.transaction.Wei;
@@ -28,11 +28,11 @@ public final class Coordinator {
   private static final long GAS_OF_A_WORD = 23_000;
   private static final int WORD = 32;
 
-  private final SigningKey key;
+  private final Signer key;
   private final ChainId chain;
   private final Address mailbox;
 
-  public Coordinator(SigningKey key, ChainId chain, Address mailbox) {
+  public Coordinator(Signer key, ChainId chain, Address mailbox) {
     this.key = key;
     this.chain = chain;
     this.mailbox = mailbox;

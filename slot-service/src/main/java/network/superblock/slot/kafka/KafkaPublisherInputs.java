@@ -72,7 +72,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
       try {
         return clients.read("inputs", TOPICS, ReadFrom.offsets(from), new ToInbox(term));
       } catch (UnavailableException e) {
-        log.warn("the inputs cannot be read yet: {}", e.getMessage());
+        if (failures == 1) log.warn("the inputs cannot be read yet: {}", e.getMessage());
       }
       Thread.sleep(BackOff.DEFAULT.after(failures));
     }

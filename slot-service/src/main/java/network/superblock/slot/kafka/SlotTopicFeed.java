@@ -58,10 +58,10 @@ public final class SlotTopicFeed implements Activity {
 
   private SlotTopicReader readFrom(SlotPlace from, SharedSlotPlace shared) {
     try {
-      return clients.readSlots(PURPOSE, from, new ToInbox(from, shared));
+      return clients.readOwnSlots(PURPOSE, from, new ToInbox(from, shared));
     } catch (IllegalArgumentException e) {
       log.warn("reading the slot topic from its beginning: {}", e.getMessage());
-      return clients.readSlots(
+      return clients.readOwnSlots(
           PURPOSE, SlotPlace.BEGINNING, new ToInbox(SlotPlace.BEGINNING, shared));
     }
   }

@@ -30,7 +30,8 @@ final class L1Rpc {
    * @throws UnavailableException if there is none: a node that is busy or behind may have one later
    */
   <T, R extends Response<T>> T result(Function<Web3j, Request<?, R>> request) {
-    return wait(l1.call(request));
+    var missing = Mono.<T>error(() -> new JsonRpcException("a call", 0, "it has no result", null));
+    return wait(l1.call(request).switchIfEmpty(missing).retryWhen(L1Client.ANOTHER_NODE));
   }
 
   /** The node's result, empty if what was asked for does not exist. */

@@ -4,13 +4,9 @@ import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
 import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.math.BigInteger;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.MalformedAbiException;
 import network.superblock.contracts.SettlementContract;
@@ -19,7 +15,6 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.publishing.L1Event;
@@ -31,7 +26,6 @@ import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.utils.Numeric;
-import reactor.core.publisher.Mono;
 
 /** Reads the settlement contract and what surrounds it. Every call blocks. */
 public final class SettlementReader {
@@ -57,12 +51,14 @@ public final class SettlementReader {
   /**
    * Looks at L1's newest block and at everything that the contract said after {@code followed}.
    *
-   * @throws UnavailableException if the node does not answer, or its chain changed meanwhile
+   * @param seen the highest block that was seen before; an older head proves nothing
+   * @throws UnavailableException if the node does not answer or is behind, or its chain changed
+   *     meanwhile
    */
-  public L1View look(long followed) {
+  public L1View look(long followed, long seen) {
     // In this order: L1 goes on, and must not be final beyond the block that is looked at.
     var finalized = ref(block(FINALIZED));
-    var latest = block(LATEST);
+    var latest = latest(seen);
     var at = ref(latest);
     var head = call(SettlementContract.head(), at);
     var said = events.between(followed + 1, at.number());
@@ -77,24 +73,16 @@ public final class SettlementReader {
         said);
   }
 
-  /** Which of these transactions the node knows, mined or not. */
-  public Set<Hash32> known(Collection<Hash32> transactions) {
-    var known = new HashSet<Hash32>();
-    for (var transaction : transactions) if (knows(transaction)) known.add(transaction);
-    return known;
-  }
-
-  boolean knows(Hash32 transaction) {
+  /** Whether the node knows the transaction, mined or not. */
+  public boolean knows(Hash32 transaction) {
     return rpc.find(web3 -> web3.ethGetTransactionByHash(transaction.toString())).isPresent();
   }
 
-  /** The hash that L1 has of a superblock at the newest block; empty if it has none. */
-  public Optional<Hash32> hashOf(SuperblockNumber number) {
-    return rpc.client()
-        .read(settlement, SettlementContract.superblock(number))
-        .map(SettlementContract.Stored::hash)
-        .onErrorResume(JsonRpcException.class, _ -> Mono.empty())
-        .blockOptional();
+  /** The publisher's balance in wei. */
+  public BigInteger balance(L1BlockRef at) {
+    var account = publisher.toString();
+    return Numeric.decodeQuantity(
+        rpc.result(web3 -> L1Rpc.with(web3.ethGetBalance(account, LATEST), account, byHash(at))));
   }
 
   /** What L1 has of a superblock at a block whose head is not below it. */
@@ -102,9 +90,26 @@ public final class SettlementReader {
     return call(SettlementContract.superblock(number), at);
   }
 
+  /** Whether L1 has taken more superblocks since this view, so that it is too late to send them. */
+  public boolean hasPublishedSince(L1View view) {
+    var head = rpc.wait(rpc.client().read(settlement, SettlementContract.head()));
+    return head.number().compareTo(view.head().number()) > 0;
+  }
+
   /** Who may publish, at the newest block. */
   public Address allowedPublisher() {
     return rpc.wait(rpc.client().read(settlement, SettlementContract.publisher()));
+  }
+
+  private EthBlock.Block latest(long seen) {
+    return rpc.wait(
+        rpc.client()
+            .call(web3 -> web3.ethGetBlockByNumber(LATEST, false))
+            .doOnNext(block -> {
+              var head = ref(block).number();
+              if (head < seen) throw L1Client.behind("eth_getBlockByNumber", head, seen);
+            })
+            .retryWhen(L1Client.ANOTHER_NODE));
   }
 
   private EthBlock.Block block(DefaultBlockParameter which) {

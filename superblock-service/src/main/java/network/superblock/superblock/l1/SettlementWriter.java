@@ -1,6 +1,7 @@
 package network.superblock.superblock.l1;
 
-import java.math.BigInteger;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import network.superblock.contracts.Revert;
@@ -9,26 +10,26 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
-import network.superblock.protocol.hash.Keccak256;
+import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.publishing.GasFee;
 import network.superblock.superblock.publishing.Nonce;
-import org.web3j.crypto.Credentials;
-import org.web3j.crypto.RawTransaction;
-import org.web3j.crypto.TransactionEncoder;
+import network.superblock.wire.signature.Signer;
+import network.superblock.wire.transaction.Wei;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.utils.Numeric;
+import reactor.core.publisher.Mono;
 
-/** Signs and sends transactions that publish superblocks. Every call but {@link #sign} blocks. */
+/** Signs and sends transactions that publish superblocks. Calls block. */
 public final class SettlementWriter {
 
   private final L1Rpc rpc;
   private final ChainId chain;
   private final Address settlement;
-  private final Credentials publisher;
+  private final Signer publisher;
 
   /**
    * Writes through a node.
@@ -36,45 +37,52 @@ public final class SettlementWriter {
    * @param chain L1's, the one that the transactions are good for
    * @param publisher the key of the account that may publish
    */
-  public SettlementWriter(L1Client l1, ChainId chain, Address settlement, Credentials publisher) {
+  public SettlementWriter(L1Client l1, ChainId chain, Address settlement, Signer publisher) {
     this.rpc = new L1Rpc(l1);
     this.chain = chain;
     this.settlement = settlement;
     this.publisher = publisher;
   }
 
-  /** Tries the publication on the newest block. */
-  public GasAnswer estimate(SuperblockHeader header) {
+  public Address publisher() {
+    return publisher.address();
+  }
+
+  /** Tries the publication on a given block: a lagging node's newest one would refuse it. */
+  public GasAnswer estimate(List<SuperblockHeader> headers, L1BlockRef at) {
     var request =
         Transaction.createFunctionCallTransaction(
-            publisher.getAddress(),
+            publisher.address().toString(),
             null,
             null,
             null,
             settlement.toString(),
-            SettlementContract.publish(header).toString());
-    try {
-      var gas = rpc.client().call(web3 -> web3.ethEstimateGas(request)).block();
-      return new GasAnswer.Takes(Numeric.decodeQuantity(gas).longValueExact());
-    } catch (JsonRpcException e) {
-      return new GasAnswer.Reverts(reason(e));
-    }
+            SettlementContract.publish(headers).toString());
+    var block = "0x" + Long.toHexString(at.number());
+    return rpc.wait(
+        rpc.client()
+            .call(web3 -> L1Rpc.with(web3.ethEstimateGas(request), request, block))
+            .<GasAnswer>map(
+                gas -> new GasAnswer.Takes(Numeric.decodeQuantity(gas).longValueExact()))
+            .onErrorResume(
+                JsonRpcException.class,
+                e -> isRevert(e) ? Mono.just(new GasAnswer.Reverts(reason(e))) : Mono.error(e))
+            .retryWhen(L1Client.ANOTHER_NODE));
   }
 
   /** The same arguments give the same transaction. */
-  public SignedTransaction sign(SuperblockHeader header, Nonce nonce, GasFee fee, long gasLimit) {
-    var raw =
-        RawTransaction.createTransaction(
-            chain.value(),
-            BigInteger.valueOf(nonce.value()),
-            BigInteger.valueOf(gasLimit),
-            settlement.toString(),
-            BigInteger.ZERO,
-            SettlementContract.publish(header).toString(),
-            BigInteger.valueOf(fee.priority()),
-            BigInteger.valueOf(fee.max()));
-    var signed = TransactionEncoder.signMessage(raw, publisher);
-    return new SignedTransaction(Hash32.of(Keccak256.hash(signed)), Bytes.of(signed));
+  public SignedTransaction sign(
+      List<SuperblockHeader> headers, Nonce nonce, GasFee fee, long gasLimit) {
+    var body =
+        network.superblock.wire.transaction.Transaction.call(
+            nonce.value(),
+            gasLimit,
+            Wei.of(fee.max()),
+            Wei.of(fee.priority()),
+            settlement,
+            SettlementContract.publish(headers));
+    var signed = network.superblock.wire.transaction.SignedTransaction.sign(body, publisher, chain);
+    return new SignedTransaction(signed.hash(), signed.raw());
   }
 
   /**
@@ -107,6 +115,10 @@ public final class SettlementWriter {
 
   private boolean isKnown(Hash32 transaction) {
     return rpc.find(web3 -> web3.ethGetTransactionByHash(transaction.toString())).isPresent();
+  }
+
+  private static boolean isRevert(JsonRpcException error) {
+    return (error.nodeMessage() + error.data()).toLowerCase(Locale.ROOT).contains("revert");
   }
 
   private static Revert reason(JsonRpcException refusal) {

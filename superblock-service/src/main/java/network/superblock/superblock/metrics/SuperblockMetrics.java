@@ -4,10 +4,13 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.math.BigInteger;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import network.superblock.protocol.Address;
 import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.runtime.metrics.AccountMeters;
 import network.superblock.superblock.PublishingStatus;
 import network.superblock.superblock.SettlementStore.Applied;
 import network.superblock.superblock.SlotStore.Kept;
@@ -32,6 +35,7 @@ public final class SuperblockMetrics implements SuperblockObserver {
 
   private final MeterRegistry meters;
   private final Counter reorged;
+  private final AccountMeters account;
   private final AtomicLong known;
   private final AtomicLong published;
   private final AtomicLong finalized;
@@ -40,7 +44,8 @@ public final class SuperblockMetrics implements SuperblockObserver {
   private final AtomicLong stuck;
   private final AtomicLong lastValid;
 
-  public SuperblockMetrics(MeterRegistry meters) {
+  public SuperblockMetrics(MeterRegistry meters, Address publisher) {
+    this.account = new AccountMeters(meters, "publisher", publisher);
     this.meters = meters;
     // It starts at 0, so that Prometheus sees the first reorg as an increase.
     this.reorged = meters.counter("superblock.l1.reorged");
@@ -84,6 +89,11 @@ public final class SuperblockMetrics implements SuperblockObserver {
   }
 
   @Override
+  public void balance(BigInteger wei) {
+    account.update(wei);
+  }
+
+  @Override
   public void applied(Applied applied) {
     switch (applied.change()) {
       case Included _ -> timer("superblock.l1.inclusion.lag").record(applied.sinceClosed());
@@ -124,7 +134,8 @@ public final class SuperblockMetrics implements SuperblockObserver {
   @Override
   public void status(PublishingStatus now) {
     halted.set(now instanceof PublishingStatus.Halted ? 1 : 0);
-    stuck.set(now instanceof PublishingStatus.Stuck ? 1 : 0);
+    stuck.set(
+        now instanceof PublishingStatus.Stuck || now instanceof PublishingStatus.Away ? 1 : 0);
     switch (now) {
       case PublishingStatus.Halted stop -> lastValid.set(stop.lastValid().value());
       case PublishingStatus.Working going -> lastValid.set(going.published().value());

@@ -69,8 +69,26 @@ final class ChangeTable {
     };
   }
 
-  /** A transaction of the superblock was sent. */
-  Mono<Void> published(Hash32 superblock, Hash32 transaction) {
+  /** A transaction was sent for this superblock and for those before it that L1 lacks. */
+  Mono<Void> publishedUpTo(Hash32 last, Hash32 transaction) {
+    return database
+        .sql(
+            """
+            SELECT hash FROM superblock WHERE status IN ('QUEUED', 'SENT') AND number <
+              (SELECT number FROM superblock WHERE hash = :hash AND status IN ('QUEUED', 'SENT'))
+            ORDER BY number
+            """)
+        .bind("hash", last.toArray())
+        .map(row -> Columns.hash(row, "hash"))
+        .all()
+        .concatWithValues(last)
+        .collectList()
+        .flatMapIterable(hashes -> hashes)
+        .concatMap(hash -> published(hash, transaction))
+        .then();
+  }
+
+  private Mono<Void> published(Hash32 superblock, Hash32 transaction) {
     return changed(
             database
                 .sql(

@@ -95,6 +95,17 @@ public final class PostgresSettlementStore implements SettlementStore {
   }
 
   @Override
+  public Mono<Long> seen() {
+    return database.sql("SELECT seen FROM settlement").map(row -> number(row, "seen")).one();
+  }
+
+  @Override
+  public Mono<Void> saw(long block) {
+    return fence.write(
+        database.sql("UPDATE settlement SET seen = :block").bind("block", block).then());
+  }
+
+  @Override
   public Mono<Optional<Refusal>> refusal() {
     return database
         .sql(
@@ -169,7 +180,7 @@ public final class PostgresSettlementStore implements SettlementStore {
             .recordSent(attempt)
             .flatMap(isNews ->
                 isNews
-                    ? changes.published(attempt.superblock(), attempt.transaction().hash())
+                    ? changes.publishedUpTo(attempt.superblock(), attempt.transaction().hash())
                     : Mono.empty()));
   }
 

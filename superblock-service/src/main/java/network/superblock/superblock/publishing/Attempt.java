@@ -6,7 +6,7 @@ import network.superblock.protocol.Hash32;
  * A stored, signed L1 transaction.
  *
  * @param ordinal counts the transactions of one nonce from 1; only the last one is of use
- * @param superblock the one that it publishes
+ * @param superblock the last one that it publishes
  * @param preparedAt the newest L1 block at that time
  */
 public record Attempt(

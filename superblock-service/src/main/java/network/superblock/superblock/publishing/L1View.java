@@ -1,6 +1,7 @@
 package network.superblock.superblock.publishing;
 
 import java.util.List;
+import network.superblock.contracts.SettlementLog;
 import network.superblock.protocol.message.L1BlockRef;
 
 /**
@@ -26,5 +27,21 @@ public record L1View(
 
   public L1View {
     events = List.copyOf(events);
+  }
+
+  /** Whether the contract has come further than the events tell, so that they are an old answer. */
+  public boolean lacksEventsAfter(Standing standing) {
+    var number = standing.base().number();
+    var counted = standing.rollBacks();
+    for (var event : events)
+      switch (event.log()) {
+        case SettlementLog.Published log -> number = log.header().number();
+        case SettlementLog.RolledBack log -> {
+          number = log.lastValid();
+          counted = log.ordinal();
+        }
+        case SettlementLog.PublisherChanged _ -> {}
+      }
+    return counted < rollBacks || number.compareTo(head.number()) < 0;
   }
 }

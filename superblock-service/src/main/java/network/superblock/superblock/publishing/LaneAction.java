@@ -1,6 +1,6 @@
 package network.superblock.superblock.publishing;
 
-import network.superblock.protocol.Hash32;
+import java.util.List;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.SuperblockHeader;
 
@@ -10,10 +10,10 @@ public sealed interface LaneAction {
   /**
    * Sign a transaction, store it, send it.
    *
-   * @param superblock the header's hash
+   * @param headers the superblocks that it publishes, in order
    * @param ordinal counts the transactions of this nonce from 1
    */
-  record Publish(SuperblockHeader header, Hash32 superblock, Nonce nonce, int ordinal, GasFee fee)
+  record Publish(List<SuperblockHeader> headers, Nonce nonce, int ordinal, GasFee fee)
       implements LaneAction {}
 
   /** Send a stored transaction again as it is: a node that knows it says so. */

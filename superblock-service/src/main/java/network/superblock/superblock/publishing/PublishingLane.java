@@ -1,18 +1,17 @@
 package network.superblock.superblock.publishing;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
+import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.superblock.publishing.Attempt.Delivery;
 import network.superblock.superblock.publishing.LaneAction.Publish;
 import network.superblock.superblock.publishing.LaneAction.Resend;
 import network.superblock.superblock.publishing.LaneAction.WaitForFees;
 
 /**
- * Gives each superblock that L1 lacks its nonce: the first one the account's next, and so on. What
- * was sent, dropped, reverted or reorged out before needs no memory of its own, because L1 itself
- * says which superblock and which nonce come next.
+ * Keeps one transaction in flight, with all superblocks that were waiting when it was signed. L1
+ * says which superblock and which nonce come next, so a dropped, reverted or reorged transaction
+ * needs no memory.
  */
 public final class PublishingLane {
 
@@ -23,32 +22,26 @@ public final class PublishingLane {
   }
 
   /**
-   * What to send, in this order; none while a rollback is unsettled.
+   * Decides what to send. Nothing is sent while a rollback is unsettled.
    *
-   * @param attempts the last transaction of each nonce from {@link L1View#nonce} on
+   * @param before the last transaction with {@link L1View#nonce}
    */
-  public List<LaneAction> next(Standing standing, L1View view, SortedMap<Nonce, Attempt> attempts) {
-    var actions = new ArrayList<LaneAction>();
-    if (standing.isHeld() || view.rollBacks() != standing.rollBacks()) return actions;
-    var nonce = view.nonce();
+  public Optional<LaneAction> next(Standing standing, L1View view, Optional<Attempt> before) {
+    if (standing.isHeld() || view.rollBacks() != standing.rollBacks()) return Optional.empty();
     var missing = standing.candidates().tailMap(view.head().number().next()).values();
-    for (var candidate : missing.stream().limit(rules.maxInFlight()).toList()) {
-      next(candidate, nonce, Optional.ofNullable(attempts.get(nonce)), view)
-          .ifPresent(actions::add);
-      nonce = nonce.plus(1);
-    }
-    return actions;
-  }
+    if (missing.isEmpty()) return Optional.empty();
+    var batch = missing.stream().limit(rules.maxBatch()).map(Candidate::header).toList();
+    if (before.isEmpty())
+      return Optional.of(offer(batch, 1, rules.fees().first(view.market()), view));
 
-  private Optional<LaneAction> next(
-      Candidate candidate, Nonce nonce, Optional<Attempt> before, L1View view) {
-    if (before.isEmpty()) return Optional.of(first(candidate, nonce, view));
     var attempt = before.get();
-    if (!attempt.superblock().equals(candidate.hash()))
-      return Optional.of(replace(candidate, attempt, view));
+    var raised = rules.fees().replacing(attempt.fee(), view.market());
+    var replacement = offer(batch, attempt.ordinal() + 1, raised, view);
+    if (missing.stream().map(Candidate::hash).noneMatch(attempt.superblock()::equals))
+      return Optional.of(replacement);
     var pooled = attempt.delivery() == Delivery.POOLED;
     if (isOverdue(attempt, view) || (!pooled && isOvertaken(attempt, view))) {
-      var replacement = replace(candidate, attempt, view);
+
       // One that may not be raised any more is at least kept alive.
       if (pooled || replacement instanceof Publish) return Optional.of(replacement);
     }
@@ -64,21 +57,10 @@ public final class PublishingLane {
     return attempt.fee().max() < view.market().baseFee();
   }
 
-  private LaneAction first(Candidate candidate, Nonce nonce, L1View view) {
-    return rules
-        .fees()
-        .first(view.market())
-        .<LaneAction>map(fee -> new Publish(candidate.header(), candidate.hash(), nonce, 1, fee))
-        .orElseGet(() -> new WaitForFees(candidate.number(), view.market()));
-  }
-
-  private LaneAction replace(Candidate candidate, Attempt before, L1View view) {
-    return rules
-        .fees()
-        .replacing(before.fee(), view.market())
-        .<LaneAction>map(fee ->
-            new Publish(
-                candidate.header(), candidate.hash(), before.nonce(), before.ordinal() + 1, fee))
-        .orElseGet(() -> new WaitForFees(candidate.number(), view.market()));
+  private static LaneAction offer(
+      List<SuperblockHeader> batch, int ordinal, Optional<GasFee> fee, L1View view) {
+    return fee.isPresent()
+        ? new Publish(batch, view.nonce(), ordinal, fee.get())
+        : new WaitForFees(batch.getFirst().number(), view.market());
   }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import network.superblock.contracts.SettlementLog;
+import network.superblock.embedded.junit.LaggingBalancer;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
@@ -47,7 +47,7 @@ class SettlementOnL1Test {
 
   @Test
   void seesAnEmptyContract() {
-    var view = reader.look(0);
+    var view = reader.look(0, 0);
 
     assertThat(view.head()).isEqualTo(new Anchor(number(0), TestL1.GENESIS));
     assertThat(view.rollBacks()).isZero();
@@ -55,23 +55,22 @@ class SettlementOnL1Test {
     assertThat(view.market().baseFee()).isPositive();
     assertThat(view.finalized().number()).isLessThan(view.latest().number());
     assertThat(reader.allowedPublisher()).isEqualTo(TestL1.publisher());
-    assertThat(reader.hashOf(number(1))).isEmpty();
   }
 
   @Test
   void publishesAndFindsItAgain() {
     var sent = send(header(1), 0);
-    assertThat(reader.known(List.of(sent.hash()))).containsExactly(sent.hash());
+    assertThat(reader.knows(sent.hash())).isTrue();
     assertThat(writer.receipt(sent.hash())).isEmpty();
     l1.mine(1);
 
-    var view = reader.look(0);
+    var view = reader.look(0, 0);
     assertThat(view.head()).isEqualTo(new Anchor(number(1), hash(1)));
     assertThat(view.nonce()).isEqualTo(new Nonce(1));
     assertThat(logs(view)).containsExactly(new SettlementLog.Published(header(1), hash(1)));
     assertThat(view.events().getLast().where().transaction()).isEqualTo(sent.hash());
     assertThat(view.events().getLast().where().block()).isEqualTo(view.latest());
-    assertThat(reader.hashOf(number(1))).contains(hash(1));
+    assertThat(reader.superblock(number(1), view.latest()).hash()).isEqualTo(hash(1));
     assertThat(writer.receipt(sent.hash()))
         .hasValueSatisfying(receipt -> {
           assertThat(receipt.succeeded()).isTrue();
@@ -84,13 +83,13 @@ class SettlementOnL1Test {
   void readsOnlyWhatCameAfterTheFollowedBlock() {
     send(header(1), 0);
     l1.mine(1);
-    var seen = reader.look(0).latest().number();
+    var seen = reader.look(0, 0).latest().number();
     send(header(2), 1);
     l1.mine(3);
 
-    assertThat(logs(reader.look(seen)))
+    assertThat(logs(reader.look(seen, 0)))
         .containsExactly(new SettlementLog.Published(header(2), hash(2)));
-    assertThat(reader.look(seen + 100).events()).isEmpty();
+    assertThat(reader.look(seen + 100, 0).events()).isEmpty();
   }
 
   @Test
@@ -100,7 +99,7 @@ class SettlementOnL1Test {
     l1.rollBack(number(0));
     l1.mine(1);
 
-    var view = reader.look(0);
+    var view = reader.look(0, 0);
     assertThat(view.rollBacks()).isEqualTo(1);
     assertThat(logs(view).getLast())
         .isEqualTo(new SettlementLog.RolledBack(1, number(0), TestL1.GENESIS, number(1)));
@@ -112,11 +111,11 @@ class SettlementOnL1Test {
     l1.mine(2);
     l1.reorg(2);
 
-    var view = reader.look(0);
+    var view = reader.look(0, 0);
     assertThat(view.head().number()).isEqualTo(number(0));
     assertThat(view.nonce()).isEqualTo(new Nonce(0));
     assertThat(logs(view)).isEmpty();
-    assertThat(reader.known(Set.of(sent.hash()))).isEmpty();
+    assertThat(reader.knows(sent.hash())).isFalse();
   }
 
   /**
@@ -132,10 +131,10 @@ class SettlementOnL1Test {
     var moving =
         new SettlementReader(l1.movingClient(depth), l1.settlement(), 3, TestL1.publisher());
 
-    assertThatThrownBy(() -> moving.look(0))
+    assertThatThrownBy(() -> moving.look(0, 0))
         .isInstanceOf(L1MovedException.class)
         .hasMessageContaining("L1 left block");
-    var view = moving.look(0);
+    var view = moving.look(0, 0);
     assertThat(view.head().number()).isEqualTo(number(0));
     assertThat(logs(view)).isEmpty();
   }
@@ -151,7 +150,7 @@ class SettlementOnL1Test {
   @Test
   void saysWhyTheNodeRefuses() {
     send(header(1), 0);
-    var cheaper = writer.sign(header(1), new Nonce(0), new GasFee(4_000_000_000L, 1), GAS);
+    var cheaper = writer.sign(List.of(header(1)), new Nonce(0), new GasFee(4_000_000_000L, 1), GAS);
 
     assertThat(writer.send(cheaper))
         .isInstanceOfSatisfying(
@@ -160,14 +159,14 @@ class SettlementOnL1Test {
 
   @Test
   void estimatesWhatWouldSucceed() {
-    assertThat(writer.estimate(header(1)))
+    assertThat(writer.estimate(List.of(header(1)), reader.look(0, 0).latest()))
         .isInstanceOfSatisfying(
             GasAnswer.Takes.class, takes -> assertThat(takes.gas()).isBetween(50_000L, GAS));
   }
 
   @Test
   void saysWhyTheContractRefuses() {
-    assertThat(writer.estimate(header(2)))
+    assertThat(writer.estimate(List.of(header(2)), reader.look(0, 0).latest()))
         .isInstanceOfSatisfying(
             GasAnswer.Reverts.class,
             reverts ->
@@ -176,9 +175,28 @@ class SettlementOnL1Test {
   }
 
   @Test
+  void doesNotTakeALaggingNodesEstimateForARefusal() throws IOException {
+    try (var balancer = new LaggingBalancer(l1.node().rpc(), TestL1.CHAIN.value())) {
+      send(header(1), 0);
+      l1.mine(3);
+      balancer.lagFor(_ -> true);
+      var lagging =
+          new SettlementWriter(
+              TestL1.client(balancer.url().toString()),
+              TestL1.CHAIN,
+              l1.settlement(),
+              TestL1.PUBLISHER);
+      var latest = reader.look(0, 0).latest();
+
+      assertThatThrownBy(() -> lagging.estimate(List.of(header(2)), latest))
+          .isInstanceOf(UnavailableException.class);
+    }
+  }
+
+  @Test
   void saysThatThereIsNoContract() {
     var elsewhere = new SettlementReader(l1.client(), l1.authority(), 3, TestL1.publisher());
-    assertThatThrownBy(() -> elsewhere.look(0))
+    assertThatThrownBy(() -> elsewhere.look(0, 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("no settlement contract at");
   }
@@ -188,13 +206,13 @@ class SettlementOnL1Test {
     var nowhere =
         new SettlementReader(
             TestL1.client("http://127.0.0.1:1"), l1.settlement(), 3, TestL1.publisher());
-    assertThatThrownBy(() -> nowhere.look(0))
+    assertThatThrownBy(() -> nowhere.look(0, 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("l1 does not answer");
   }
 
   private SignedTransaction send(SuperblockHeader header, long nonce) {
-    var transaction = writer.sign(header, new Nonce(nonce), FEE, GAS);
+    var transaction = writer.sign(List.of(header), new Nonce(nonce), FEE, GAS);
     assertThat(writer.send(transaction)).isEqualTo(new SendAnswer.Taken());
     return transaction;
   }

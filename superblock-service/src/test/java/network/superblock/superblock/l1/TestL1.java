@@ -23,10 +23,10 @@ import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.runtime.jsonrpc.CallGuard;
 import network.superblock.runtime.l1.L1Client;
+import network.superblock.wire.signature.SigningKey;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okio.Buffer;
-import org.web3j.crypto.Credentials;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.Web3jService;
 import org.web3j.protocol.core.Request;
@@ -43,7 +43,7 @@ public final class TestL1 implements AutoCloseable {
   public static final String PUBLISHER_KEY =
       "59c6995e998f97a5a0044966f0945389dc9e86dae88c7a8412f4603b6b78690d";
 
-  static final Credentials PUBLISHER = Credentials.create(PUBLISHER_KEY);
+  static final SigningKey PUBLISHER = SigningKey.fromHex(PUBLISHER_KEY);
 
   private static final Address AUTHORITY =
       Address.fromHex("0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266");
@@ -81,7 +81,7 @@ public final class TestL1 implements AutoCloseable {
   }
 
   public static Address publisher() {
-    return Address.fromHex(PUBLISHER.getAddress());
+    return PUBLISHER.address();
   }
 
   public EthereumNode node() {

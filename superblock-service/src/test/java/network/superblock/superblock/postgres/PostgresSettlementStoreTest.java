@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
@@ -188,15 +187,15 @@ class PostgresSettlementStoreTest {
   void tellsOnceThatItWasSent() {
     var attempt = attempt(5, 1, first.hash(), 1);
     prepare(attempt);
-    assertThat(attempt.seenBy(Set.of()).delivery()).isEqualTo(Delivery.PREPARED);
+    assertThat(attempt.seenBy(false).delivery()).isEqualTo(Delivery.PREPARED);
 
     database.settlement.sent(attempt).block();
     database.settlement.sent(attempt).block();
 
     assertThat(progress(1)).isEqualTo(new Progress.Sent());
     var stored = TestDatabase.get(database.settlement.attempts(new Nonce(5))).getFirst();
-    assertThat(stored.seenBy(Set.of(AbiWord.of(1))).delivery()).isEqualTo(Delivery.POOLED);
-    assertThat(stored.seenBy(Set.of()).delivery()).isEqualTo(Delivery.DROPPED);
+    assertThat(stored.seenBy(true).delivery()).isEqualTo(Delivery.POOLED);
+    assertThat(stored.seenBy(false).delivery()).isEqualTo(Delivery.DROPPED);
     assertThat(database.announced())
         .containsExactly(
             new SuperblockStatus.Published(

@@ -6,6 +6,7 @@ import static network.superblock.superblock.publishing.Scene.header;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.superblock.publishing.Attempt.Delivery;
@@ -31,15 +32,13 @@ class PublishingLaneTest {
   void sendsABacklogInOrderAndNotMoreThanAllowed() {
     sends(
         new Scene().finalUpTo(3).queued(4).queued(5).queued(6).queued(7),
-        publish(4, 5, 1, FIRST),
-        publish(5, 6, 1, FIRST),
-        publish(6, 7, 1, FIRST));
+        new Publish(List.of(header(4), header(5), header(6)), new Nonce(5), 1, FIRST));
   }
 
   @Test
   void waitsForWhatTheNodeHolds() {
     attempt(5, 4, LATEST - 2, Delivery.POOLED);
-    sends(new Scene().finalUpTo(3).sent(4).queued(5), publish(5, 6, 1, FIRST));
+    sends(new Scene().finalUpTo(3).sent(4).queued(5));
   }
 
   @Test
@@ -52,6 +51,14 @@ class PublishingLaneTest {
   void sendsAgainWhatMayNeverHaveBeenSent() {
     var stored = attempt(5, 4, LATEST, Delivery.PREPARED);
     sends(new Scene().finalUpTo(3).queued(4), new Resend(stored));
+  }
+
+  @Test
+  void aReplacementTakesAlongWhatWaits() {
+    attempt(5, 4, LATEST - 3, Delivery.POOLED);
+    sends(
+        new Scene().finalUpTo(3).sent(4).queued(5),
+        new Publish(List.of(header(4), header(5)), new Nonce(5), 2, BUMPED));
   }
 
   @Test
@@ -117,7 +124,7 @@ class PublishingLaneTest {
   @Test
   void sendsAReorgedSuperblockAgainAsItWas() {
     var dropped = attempt(5, 4, LATEST - 2, Delivery.DROPPED);
-    sends(new Scene().finalUpTo(3).sent(4).sent(5), new Resend(dropped), publish(5, 6, 1, FIRST));
+    sends(new Scene().finalUpTo(3).sent(4).sent(5), new Resend(dropped));
   }
 
   @Test
@@ -139,7 +146,8 @@ class PublishingLaneTest {
 
   private void sends(Scene scene, LaneAction... actions) {
     var lane = new PublishingLane(new LaneRules(3, 3, new FeeRules(1_000, 20, 12)));
-    assertThat(lane.next(scene.standing(), scene.view(), attempts)).isEqualTo(List.of(actions));
+    var before = Optional.ofNullable(attempts.get(scene.view().nonce()));
+    assertThat(lane.next(scene.standing(), scene.view(), before).stream()).containsExactly(actions);
   }
 
   private Attempt attempt(long nonce, long number, long preparedAt, Delivery delivery) {
@@ -155,7 +163,7 @@ class PublishingLaneTest {
   }
 
   private static Publish publish(long number, long nonce, int ordinal, GasFee fee) {
-    return new Publish(header(number), hash(number), new Nonce(nonce), ordinal, fee);
+    return new Publish(List.of(header(number)), new Nonce(nonce), ordinal, fee);
   }
 
   private static WaitForFees waitForFees(long number, Market market) {

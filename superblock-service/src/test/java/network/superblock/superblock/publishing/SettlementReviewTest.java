@@ -230,4 +230,13 @@ class SettlementReviewTest {
   private static RolledBack rolledBack(long ordinal, long lastValid, long block) {
     return new RolledBack(ordinal, number(lastValid), hash(lastValid), in(block, 0).block());
   }
+
+  /** A provider may pass the calls of one batch to different nodes. */
+  @Test
+  void noticesEventsThatAreOlderThanTheContractsState() {
+    var scene = new Scene().finalUpTo(3).included(4, 19).l1Head(4, Scene.hash(4));
+    assertThat(scene.view().lacksEventsAfter(scene.standing())).isTrue();
+    assertThat(scene.l1Published(4, 19).view().lacksEventsAfter(scene.standing())).isFalse();
+    assertThat(scene.l1Counts(1).view().lacksEventsAfter(scene.standing())).isTrue();
+  }
 }

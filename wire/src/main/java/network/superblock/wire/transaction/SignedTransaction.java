@@ -6,7 +6,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
-import network.superblock.wire.signature.SigningKey;
+import network.superblock.wire.signature.Signer;
 
 /**
  * A transaction with who signed it. Valid for one chain, the decoder's.
@@ -16,10 +16,10 @@ import network.superblock.wire.signature.SigningKey;
  */
 public record SignedTransaction(Bytes raw, Hash32 hash, Address sender, Transaction body) {
 
-  public static SignedTransaction sign(Transaction body, SigningKey key, ChainId chain) {
+  public static SignedTransaction sign(Transaction body, Signer key, ChainId chain) {
     BigInteger id = BigInteger.valueOf(chain.value());
-    Hash32 signed = TransactionFields.signingHash(body, id);
-    Bytes raw = TransactionFields.signed(body, id, key.sign(signed));
+    var signature = key.signHashOf(TransactionFields.unsigned(body, id));
+    Bytes raw = TransactionFields.signed(body, id, signature);
     return new SignedTransaction(raw, Keccak256.hash(raw), key.address(), body);
   }
 

@@ -65,10 +65,15 @@ final class TransactionFields {
 
   /** What the sender signs. */
   static Hash32 signingHash(Transaction body, BigInteger chain) {
+    return Keccak256.hash(unsigned(body, chain));
+  }
+
+  /** The encoding whose hash is signed. */
+  static Bytes unsigned(Transaction body, BigInteger chain) {
     List<RlpItem> fields = write(body, chain);
     if (body.type() == Transaction.Type.LEGACY)
       fields.addAll(List.of(RlpString.of(chain), RlpString.EMPTY, RlpString.EMPTY));
-    return Keccak256.hash(enveloped(body.type(), RlpList.of(fields)));
+    return enveloped(body.type(), RlpList.of(fields));
   }
 
   /** The EIP-2718 encoding of a signed transaction. */

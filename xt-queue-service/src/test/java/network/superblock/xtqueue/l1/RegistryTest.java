@@ -134,7 +134,7 @@ class RegistryTest {
     var client = new L1Client(Web3j.build(new HttpService(l1.url().toString())), guard);
     var properties =
         new L1Properties(
-            l1.url(),
+            List.of(l1.url()),
             null,
             l1.registry().toString(),
             null,

@@ -1,0 +1,115 @@
+package network.superblock.devnet;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import network.superblock.embedded.junit.RunningService;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+import java.util.stream.Stream;
+
+/**
+ * Records the metrics of real services and lets promtool play the alert rules on them. Each scrape
+ * stands for five seconds, so that a test need not wait as long as the rules do.
+ */
+public final class RecordedMetrics {
+  private final List<URI> services; private final Duration timeout;
+  private final List<Map<String, String>> scrapes = new ArrayList<>();
+  private final List<Map<String, Object>> expectations = new ArrayList<>();
+
+  /** A service that does not answer within the timeout has no series in that scrape. */
+public RecordedMetrics(List<URI> services, Duration timeout) { this.timeout = timeout; this.services = List.copyOf(services); }
+
+  /** Expects that, of the alerts whose names match, exactly these fire at the last scrape. */
+  public void expect(String names, String... firing) {
+    expectations.add(Map.of("expr", "group by (alertname, replica) (ALERTS{alertstate='firing',alertname=~'" + names + "'})",
+      "eval_time", 5 * (scrapes.size() - 1) + "s",
+      "exp_samples", Stream.of(firing).map(labels -> Map.of("labels", labels, "value", 1)).toList()));
+  }
+
+  /** Checks all expectations against the shipped rules. */
+  public void verify(Path directory) throws IOException, InterruptedException {
+var rules = Path.of("../deploy/prometheus/rules.yml").toAbsolutePath().toString();
+    var test =
+        Map.of(
+            "interval", "5s", "input_series", series(), "promql_expr_test", expectations);
+    var file = directory.resolve("outage.json");
+    JsonMapper.shared()
+        .writeValue(
+            file,
+            Map.of(
+                "rule_files", List.of(rules), "evaluation_interval", "5s", "tests", List.of(test)));
+    var promtool = promtool(file);
+    var output = promtool.inputReader().readAllAsString();
+    assertThat(promtool.waitFor()).as(output).isZero();
+  }
+
+  private static Process promtool(Path file) {
+    try {
+      return new ProcessBuilder("promtool", "test", "rules", file.toString())
+          .redirectErrorStream(true)
+          .start();
+    } catch (IOException _) {
+      return abort("LEFT OUT: promtool is not on the PATH");
+    }
+  }
+
+  public void scrape(int times) {var wanted = scrapes.size() + times;
+    await()
+        .pollInterval(Duration.ofMillis(500))
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> {
+          var values = new HashMap<String, String>();
+          for (var service : services)
+            for (var line : metricsOf(service)) {
+              var space = line.lastIndexOf(' ');
+              values.put(line.substring(0, space), line.substring(space + 1));
+            }
+          scrapes.add(values);
+          return scrapes.size() == wanted;
+        });
+  }
+
+  private List<String> metricsOf(URI service) throws InterruptedException {
+    var request =
+        HttpRequest.newBuilder(service.resolve("/actuator/prometheus"))
+            .timeout(timeout)
+            .build();
+    try (var http = HttpClient.newHttpClient()) {
+      return http.send(request, BodyHandlers.ofString())
+          .body()
+          .lines()
+          .filter(line -> line.startsWith("superblock_") && !line.contains("_bucket{"))
+          .toList();
+    } catch (IOException _) {
+      return List.of();
+    }
+  }
+
+  /** Prometheus marks a series as stale when a scrape lacks it. */
+  private List<Map<String, String>> series() {
+    return scrapes.stream()
+        .flatMap(scrape -> scrape.keySet().stream())
+        .distinct()
+        .map(name -> {
+          var values = scrapes.stream().map(scrape -> scrape.getOrDefault(name, "stale")).toList();
+          return Map.of("series", name, "values", String.join(" ", values));
+        })
+        .toList();
+  }
+}

@@ -1,0 +1,104 @@
+package network.superblock.devnet.cli;
+
+import java.nio.file.Files;
+import network.superblock.devnet.rest.XtApi;
+import java.security.SecureRandom;
+import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.rest.RestClient;
+import static java.util.Objects.requireNonNull;
+import java.util.concurrent.CompletableFuture;
+import java.net.URI;
+import network.superblock.embedded.junit.RunningService;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import network.superblock.embedded.junit.RawTopics;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.RecordedMetrics;
+import network.superblock.devnet.DevnetOptions.Hosting;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import java.time.Duration;
+import java.util.List;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Test;
+/** A new network is quiet and sends L1 nothing. Then the first event of each kind raises its alert. */
+@Timeout(600)
+class FirstAlertsTest {
+  private static final String ALERTS = "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown";
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  @Test
+  void anIdleNetworkIsQuietAndEachFirstFaultRaisesItsAlert(@TempDir Path data) throws Exception {
+    try (var network = DemoNetwork.start(data, Hosting.ONE_JVM);
+        var l1 = network.devnet().chains().l1Client(); var raw = new RawTopics(network.devnet().endpoints().kafka())) {
+      var at = network.devnet().endpoints();
+      var chain = at.sequencers().firstKey();
+      var sequencer = requireNonNull(at.sequencers().get(chain));
+      var publisher = Accounts.l1Publisher().address();
+      var metrics = new RecordedMetrics(List.of(sequencer, at.xtQueueService(), at.blockStoreService(), at.superblockService()), LIMIT);
+      network.finalizePingPong();
+
+      var nonce = l1.nonceOf(publisher);
+      var slots = sum(at.superblockService(), "superblock_assembly_slots_total");
+      metrics.scrape(14);
+      awaitAbove(at.superblockService(), "superblock_assembly_slots_total", slots + 2);
+      assertThat(l1.nonceOf(publisher)).as("after three idle slots").isEqualTo(nonce);
+      metrics.expect(ALERTS);
+assertThat(new RunningService(sequencer).get("/actuator/prometheus").body()).as("counters exist from the start").contains("superblock_sequencer_alarms_total{", "superblock_dead_letters_total{");
+
+      reorgASuperblock(network, l1);
+      awaitAbove(at.superblockService(), "superblock_l1_reorged_total", 0);
+      raw.write(new ProducerRecord<>("sbcp.xt", new byte[] {42}));
+      awaitAbove(at.xtQueueService(), "superblock_dead_letters_total", 0);
+      l1.control("anvil_setBalance", publisher.toString(), "0xde0b6b3a7640000");
+      l1.control("evm_mine");
+      awaitAbove(at.superblockService(), "superblock_account_spent_eth_total", 1);
+      var node = Files.readString(data.resolve("rollup-" + chain + "/anvil.pid")).strip(); signal("STOP", node);
+      try {
+        awaitAbove(sequencer, "superblock_sequencer_alarms_total", 0);
+      } finally {
+        signal("CONT", node);
+      }
+      metrics.scrape(1);
+      network.devnet().stop("xt-queue-service");
+      metrics.scrape(26);
+
+      metrics.expect(ALERTS, "{alertname='SequencerAlarm',replica='sequencer/" + chain + "'}", "{alertname='DeadLetters'}",
+         "{alertname='L1Reorged'}", "{alertname='BalanceLow',replica='superblock-service/devnet'}", "{alertname='ServiceDown'}");
+      metrics.verify(data);
+    }
+  }
+
+  /** L1 stops making blocks by itself, so that the superblock cannot become final first. */
+  private static void reorgASuperblock(DemoNetwork network, ChainClient l1) {
+    var at = network.devnet().endpoints();
+    l1.control("evm_setIntervalMining", 0);
+    try (var demos = new Demos(at.sequencers(), new SecureRandom());
+        var api = new XtApi(at.xtQueueService())) {
+      api.submit(demos.sign(Demo.PINGPONG, Accounts.user(1), at.sequencers().firstKey(), at.sequencers().lastKey()));
+    }
+    awaitLatest(network, "SENT");
+    l1.control("evm_mine");
+    awaitLatest(network, "INCLUDED");
+    l1.control("anvil_reorg", 1, List.of());
+  }
+
+  private static void signal(String name, String pid) throws Exception { assertThat(new ProcessBuilder("kill", "-" + name, pid).start().waitFor()).isZero(); }
+
+private static void awaitLatest(DemoNetwork network, String status) {
+    await().atMost(LIMIT).until(() -> network.superblock("latest").get("status").asString(), status::equals);
+  }
+
+  private static void awaitAbove(URI service, String metric, double value) {
+    await(metric).atMost(LIMIT).pollInterval(Duration.ofMillis(500)).until(() -> sum(service, metric) > value);
+  }
+
+  private static double sum(URI service, String metric) {
+    return new RunningService(service).get("/actuator/prometheus").body().lines().filter(line -> line.startsWith(metric + "{"))
+      .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
+  }
+}
