@@ -53,7 +53,8 @@ public record Service(String name, URI at, Optional<ApiKey> key) {
   private HttpRequest.Builder request(String path) {
     // All services have the same actuator paths, so the console needs the service's name.
     var routed = path.startsWith("/actuator/") ? "/services/" + name + path : path;
-    var request = HttpRequest.newBuilder(at.resolve(routed)).timeout(TIMEOUT);
+    // Resolving an empty path would drop the last segment, where L1 providers put their key.
+    var request = HttpRequest.newBuilder(path.isEmpty() ? at : at.resolve(routed)).timeout(TIMEOUT);
     key.ifPresent(shown -> request.header("Authorization", "Bearer " + shown.value()));
     return request;
   }
