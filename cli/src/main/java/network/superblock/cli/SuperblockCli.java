@@ -17,7 +17,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
     name = "superblock",
     mixinStandardHelpOptions = true,
-    version = "superblock 0.1.0",
+    version = "superblock 0.2.0",
     description = "Runs, inspects and controls a network for cross-chain transactions (xTs).",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

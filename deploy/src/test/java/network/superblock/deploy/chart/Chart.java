@@ -1,17 +1,15 @@
 package network.superblock.deploy.chart;
 
-import org.springframework.util.FileSystemUtils;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import java.nio.file.Files;
 import com.marcnuri.helm.Helm;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.superblock.deploy.YamlFile;
 import org.junit.jupiter.api.Named;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 
 /** The chart in this repository, rendered by Helm's own code, which runs in this JVM. */
@@ -19,7 +17,7 @@ final class Chart {
 
   static final Path DIRECTORY = Path.of("../helm/superblock").toAbsolutePath().normalize();
   static final Path DEFAULTS = DIRECTORY.resolve("values.yaml");
-static final Path SEQUENCER = DIRECTORY.resolve("examples/sequencer.yaml");
+  static final Path SEQUENCER = DIRECTORY.resolve("examples/sequencer.yaml");
   static final Path PRODUCTION = DIRECTORY.resolve("examples/production.yaml");
 
   static final String RELEASE = "one";
@@ -38,9 +36,14 @@ static final Path SEQUENCER = DIRECTORY.resolve("examples/sequencer.yaml");
     }
 
     JsonNode pod(String service) {
-return of("Deployment", "StatefulSet").stream().filter(each -> name(each).endsWith("-" + service)).findFirst().orElseThrow().at("/spec/template");}
+      return of("Deployment", "StatefulSet").stream()
+          .filter(each -> name(each).endsWith("-" + service))
+          .findFirst()
+          .orElseThrow()
+          .at("/spec/template");
+    }
 
-JsonNode named(String kind, String name) {
+    JsonNode named(String kind, String name) {
       return of(kind).stream()
           .filter(each -> Chart.name(each).equals(name))
           .findFirst()
@@ -49,17 +52,26 @@ JsonNode named(String kind, String name) {
   }
 
   private static final Path COPY = withoutHooks();
-private static final Rendered EVERYTHING = render(PRODUCTION, "keys.values.api-keys=hashes", "test.xt=signed");
-private static final List<Named<Rendered>> ALL = List.of(
-Named.of("defaults", render(DEFAULTS)), Named.of("one sequencer", render(SEQUENCER)), Named.of("everything", EVERYTHING), Named.of("150 rollups", render(SEQUENCER, rollups(150))));
+  private static final Rendered EVERYTHING =
+      render(PRODUCTION, "keys.values.api-keys=hashes", "test.xt=signed");
+  private static final List<Named<Rendered>> ALL =
+      List.of(
+          Named.of("defaults", render(DEFAULTS)),
+          Named.of("one sequencer", render(SEQUENCER)),
+          Named.of("everything", EVERYTHING),
+          Named.of("150 rollups", render(SEQUENCER, rollups(150))));
 
-private Chart() {}
+  private Chart() {}
 
-static Rendered production() { return EVERYTHING; }
+  static Rendered production() {
+    return EVERYTHING;
+  }
 
-static List<Named<Rendered>> all() { return ALL; }
+  static List<Named<Rendered>> all() {
+    return ALL;
+  }
 
-/** Renders with single values on top of a file. */
+  /** Renders with single values on top of a file. */
   static Rendered render(Path values, String... more) {
     var command =
         new Helm(COPY)
@@ -72,19 +84,30 @@ static List<Named<Rendered>> all() { return ALL; }
     return new Rendered(YamlFile.parse(command.call()));
   }
 
-  static void copyTo(Path target) throws IOException { FileSystemUtils.copyRecursively(DIRECTORY, target); }
+  static void copyTo(Path target) throws IOException {
+    FileSystemUtils.copyRecursively(DIRECTORY, target);
+  }
 
-/** This binding of Helm does not print hooks, so the copy has the test's pod as a plain one. */
-private static Path withoutHooks() {
-try { var copy = Files.createTempDirectory(Path.of("target"), "chart"); copyTo(copy);
-var pod = copy.resolve("templates/test.yaml");
-Files.writeString(pod, Files.readString(pod).replace("helm.sh/hook: test,", ""));
-return copy; } catch (IOException e) { throw new UncheckedIOException(e); } }
+  /** This binding of Helm does not print hooks, so the copy has the test's pod as a plain one. */
+  private static Path withoutHooks() {
+    try {
+      var copy = Files.createTempDirectory(Path.of("target"), "chart");
+      copyTo(copy);
+      var pod = copy.resolve("templates/test.yaml");
+      Files.writeString(pod, Files.readString(pod).replace("helm.sh/hook: test,", ""));
+      return copy;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
-static String name(JsonNode manifest) {
+  static String name(JsonNode manifest) {
     return manifest.at("/metadata/name").asString("");
   }
 
-  private static String[] rollups(int count) { return IntStream.rangeClosed(1, count).mapToObj(i -> "rollups.%d.mailbox=0x%040x".formatted(i, i)).toArray(String[]::new);
+  private static String[] rollups(int count) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(i -> "rollups.%d.mailbox=0x%040x".formatted(i, i))
+        .toArray(String[]::new);
   }
 }

@@ -1,91 +1,112 @@
 package network.superblock.deploy.chart;
 
-import network.superblock.deploy.settings.ServiceEnvironment;
-import network.superblock.deploy.settings.KnownSettings;
-import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
-import tools.jackson.databind.JsonNode;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.TreeMap;
+import network.superblock.deploy.settings.KnownSettings;
+import network.superblock.deploy.settings.ServiceEnvironment;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
+import tools.jackson.databind.JsonNode;
+
 /** Binds the configuration that the chart renders to the services' own settings classes. */
 class ChartSettingsTest {
 
-private static final KnownSettings KNOWN = KnownSettings.ofServices();
-private static final String SECRET = "http://secret/";
+  private static final KnownSettings KNOWN = KnownSettings.ofServices();
+  private static final String SECRET = "http://secret/";
 
-@ParameterizedTest @MethodSource("network.superblock.deploy.chart.Chart#all")
-void everyServiceKnowsAndAcceptsItsSettings(Chart.Rendered rendered) {
-for (var workload : rendered.of("Deployment", "StatefulSet")) {
-var name = Chart.name(workload).substring("one-superblock-".length());
-if (name.equals("devnet")) continue;
-var environment = environment(rendered, name);
-assertThat(environment.bindAll()).contains(name.equals("console") ? name : "superblock.identity");
-assertThat(environment.namesInFile()).as(name).allMatch(KNOWN::has);
-}}
+  @ParameterizedTest
+  @MethodSource("network.superblock.deploy.chart.Chart#all")
+  void everyServiceKnowsAndAcceptsItsSettings(Chart.Rendered rendered) {
+    for (var workload : rendered.of("Deployment", "StatefulSet")) {
+      var name = Chart.name(workload).substring("one-superblock-".length());
+      if (name.equals("devnet")) continue;
+      var environment = environment(rendered, name);
+      assertThat(environment.bindAll())
+          .contains(name.equals("console") ? name : "superblock.identity");
+      assertThat(environment.namesInFile()).as(name).allMatch(KNOWN::has);
+    }
+  }
 
-@ParameterizedTest @CsvSource({
-"slot-service, superblock.l1.url, http://secret/l1-url",
-"slot-service, superblock.identity.sender, slot-service/pod",
-"slot-service, superblock.tracing.sample-ratio, 0.1",
-"sequencer-901, superblock.identity.sender, sequencer/901",
-"sequencer-901, superblock.sequencer.node, http://secret/sequencer-901.node-url",
-"sequencer-901, superblock.sequencer.engine, http://rollup-901.example.org:8551",
-"sequencer-901, superblock.sequencer.block-time, 2s",
-"xt-queue-service, superblock.postgres.password, http://secret/password",
-"xt-queue-service, spring.flyway.password, http://secret/migrator-password",
-"xt-queue-service, superblock.security.limit.trusted-proxies, 2",
-"block-store-service, block-store.verifying-clients.902.engine, http://verifier-902.example.org:8551",
-"p2p-gateway, superblock.postgres.schema, p2p_gateway_0",
-"console, console.sequencers[0].url, http://one-superblock-sequencer-901:8080",
-"console, console.sequencers[1].url, https://rpc.other-team.example"})
-void valuesReachTheirSettings(String service, String setting, String value) {
-assertThat(environment(Chart.production(), service).get(setting)).isEqualTo(value);}
+  @ParameterizedTest
+  @CsvSource({
+    "slot-service, superblock.l1.url, http://secret/l1-url",
+    "slot-service, superblock.identity.sender, slot-service/pod",
+    "slot-service, superblock.tracing.sample-ratio, 0.1",
+    "sequencer-901, superblock.identity.sender, sequencer/901",
+    "sequencer-901, superblock.sequencer.node, http://secret/sequencer-901.node-url",
+    "sequencer-901, superblock.sequencer.engine, http://rollup-901.example.org:8551",
+    "sequencer-901, superblock.sequencer.block-time, 2s",
+    "xt-queue-service, superblock.postgres.password, http://secret/password",
+    "xt-queue-service, spring.flyway.password, http://secret/migrator-password",
+    "xt-queue-service, superblock.security.limit.trusted-proxies, 2",
+    "block-store-service, block-store.verifying-clients.902.engine, http://verifier-902.example.org:8551",
+    "p2p-gateway, superblock.postgres.schema, p2p_gateway_0",
+    "console, console.sequencers[0].url, http://one-superblock-sequencer-901:8080",
+    "console, console.sequencers[1].url, https://rpc.other-team.example"
+  })
+  void valuesReachTheirSettings(String service, String setting, String value) {
+    assertThat(environment(Chart.production(), service).get(setting)).isEqualTo(value);
+  }
 
-@Test void kafkaClientsLogInWithCertificateAndPassword() {
-var slot = environment(Chart.production(), "slot-service");
-assertThat(slot.bind("spring.kafka", KafkaProperties.class).buildProducerProperties())
-.containsEntry("security.protocol", "SASL_SSL")
-.containsEntry("sasl.mechanism", "SCRAM-SHA-512")
-.containsEntry("sasl.jaas.config", SECRET + "slot-service.jaas")
-.containsEntry("ssl.truststore.type", "PEM")
-.containsEntry("ssl.truststore.certificates", SECRET + "kafka-ca.crt")
-.containsEntry("ssl.keystore.type", "PEM")
-.containsEntry("ssl.keystore.certificate.chain", SECRET + "slot-service.tls.crt")
-.containsEntry("ssl.keystore.key", SECRET + "slot-service.tls.key");}
+  @Test
+  void kafkaClientsLogInWithCertificateAndPassword() {
+    var slot = environment(Chart.production(), "slot-service");
+    assertThat(slot.bind("spring.kafka", KafkaProperties.class).buildProducerProperties())
+        .containsEntry("security.protocol", "SASL_SSL")
+        .containsEntry("sasl.mechanism", "SCRAM-SHA-512")
+        .containsEntry("sasl.jaas.config", SECRET + "slot-service.jaas")
+        .containsEntry("ssl.truststore.type", "PEM")
+        .containsEntry("ssl.truststore.certificates", SECRET + "kafka-ca.crt")
+        .containsEntry("ssl.keystore.type", "PEM")
+        .containsEntry("ssl.keystore.certificate.chain", SECRET + "slot-service.tls.crt")
+        .containsEntry("ssl.keystore.key", SECRET + "slot-service.tls.key");
+  }
 
-@Test void aGatewayWithoutTheBridgeNeedsNoKafka() {
-var gateway = environment(Chart.render(Chart.PRODUCTION, "p2p.bridge=false"), "p2p-gateway");
-assertThat(gateway.bindAll()).contains("gateway").doesNotContain("superblock.identity");}
+  @Test
+  void aGatewayWithoutTheBridgeNeedsNoKafka() {
+    var gateway = environment(Chart.render(Chart.PRODUCTION, "p2p.bridge=false"), "p2p-gateway");
+    assertThat(gateway.bindAll()).contains("gateway").doesNotContain("superblock.identity");
+  }
 
-@ParameterizedTest @CsvSource({
-"slot-service, identity.signer, slot-service.key",
-})
-void anOutsideSignerReplacesTheKeyFile(String service, String signer, String file) {
-var prefix = "services." + service + ".config.superblock." + signer;
-var publicKey = prefix + ".public-key=0x" + "ab".repeat(64);
-var rendered = Chart.render(Chart.PRODUCTION, prefix + ".url=http://signer", publicKey);
-assertThat(Chart.production().pod(service).toString()).contains(file);
-assertThat(rendered.pod(service).toString()).doesNotContain(file);
-assertThat(environment(rendered, service).bindAll()).isNotEmpty();}
+  @ParameterizedTest
+  @CsvSource({
+    "slot-service, identity.signer, slot-service.key",
+    "superblock-service, publishing.signer, publisher.key",
+    "sequencer-901, sequencer.coordinator-signer, coordinator.key"
+  })
+  void anOutsideSignerReplacesTheKeyFile(String service, String signer, String file) {
+    var prefix = "services." + service + ".config.superblock." + signer;
+    var publicKey = prefix + ".public-key=0x" + "ab".repeat(64);
+    var rendered = Chart.render(Chart.PRODUCTION, prefix + ".url=http://signer", publicKey);
+    assertThat(Chart.production().pod(service).toString()).contains(file);
+    assertThat(rendered.pod(service).toString()).doesNotContain(file);
+    assertThat(environment(rendered, service).bindAll()).isNotEmpty();
+  }
 
-@Test void anUnknownSettingIsNoticed() {
-assertThat(KNOWN.has("superblock.l1.log-ranges")).isFalse();
-assertThat(KNOWN.hasVariable("SUPERBLOCK_L1_ADDRESS")).isFalse();}
+  @Test
+  void anUnknownSettingIsNoticed() {
+    assertThat(KNOWN.has("superblock.l1.log-ranges")).isFalse();
+    assertThat(KNOWN.hasVariable("SUPERBLOCK_L1_ADDRESS")).isFalse();
+  }
 
-private static ServiceEnvironment environment(Chart.Rendered rendered, String service) {
-var container = rendered.pod(service).at("/spec/containers/0");
-var variables = new TreeMap<String, String>();
-variables.put("HOSTNAME", "pod");
-for (var variable : container.path("env")) variables.put(variable.path("name").asString(), value(variable));
-var file = rendered.named("ConfigMap", "one-superblock-" + service).at("/data/config.yml");
-return new ServiceEnvironment(container.path("name").asString(), file.asString(), variables);}
+  private static ServiceEnvironment environment(Chart.Rendered rendered, String service) {
+    var container = rendered.pod(service).at("/spec/containers/0");
+    var variables = new TreeMap<String, String>();
+    variables.put("HOSTNAME", "pod");
+    for (var variable : container.path("env"))
+      variables.put(variable.path("name").asString(), value(variable));
+    var file = rendered.named("ConfigMap", "one-superblock-" + service).at("/data/config.yml");
+    return new ServiceEnvironment(container.path("name").asString(), file.asString(), variables);
+  }
 
-private static String value(JsonNode variable) {
-if (variable.has("value")) return variable.path("value").asString();
-if (variable.at("/valueFrom/fieldRef").isObject()) return "0";
-assertThat(variable.path("name").asString()).matches(KNOWN::hasVariable);
-return SECRET + variable.at("/valueFrom/secretKeyRef/key").asString();}
+  private static String value(JsonNode variable) {
+    if (variable.has("value")) return variable.path("value").asString();
+    if (variable.at("/valueFrom/fieldRef").isObject()) return "0";
+    assertThat(variable.path("name").asString()).matches(KNOWN::hasVariable);
+    return SECRET + variable.at("/valueFrom/secretKeyRef/key").asString();
+  }
 }

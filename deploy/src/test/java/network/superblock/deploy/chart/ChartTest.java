@@ -1,12 +1,10 @@
 package network.superblock.deploy.chart;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.marcnuri.helm.Helm;
 import java.io.IOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -19,6 +17,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -62,43 +61,53 @@ class ChartTest {
                 "StatefulSet sequencer-901", 1,
                 "StatefulSet p2p-gateway", 2,
                 "Deployment console", 3));
-assertThat(replicas(Chart.render(Chart.DEFAULTS, "devnet.enabled=true"))).isEqualTo(replicas(Chart.render(Chart.DEFAULTS))).isEqualTo(Map.of("StatefulSet devnet", 1));
-}
+    assertThat(replicas(Chart.render(Chart.DEFAULTS, "devnet.enabled=true")))
+        .isEqualTo(replicas(Chart.render(Chart.DEFAULTS)))
+        .isEqualTo(Map.of("StatefulSet devnet", 1));
+  }
 
-@Test void aSequencerAloneNeedsNoDatabaseAndCreatesNoTopics() {
-var alone = Chart.render(Chart.SEQUENCER);
-assertThat(replicas(alone)).isEqualTo(Map.of("StatefulSet sequencer-902", 1));
-assertThat(alone.of("Job")).isEmpty();
-assertThat(alone.toString()).doesNotContainIgnoringCase("postgres");
-assertThat(alone.of("Ingress").toString()).contains("one-superblock-sequencer-902");
-}
+  @Test
+  void aSequencerAloneNeedsNoDatabaseAndCreatesNoTopics() {
+    var alone = Chart.render(Chart.SEQUENCER);
+    assertThat(replicas(alone)).isEqualTo(Map.of("StatefulSet sequencer-902", 1));
+    assertThat(alone.of("Job")).isEmpty();
+    assertThat(alone.toString()).doesNotContainIgnoringCase("postgres");
+    assertThat(alone.of("Ingress").toString()).contains("one-superblock-sequencer-902");
+  }
 
-@Test void aServicesValuesGoOverTheDefaultsAndReachNoOtherService() {
-var own = new String[] {"@sha256:4444", "LOGGING_FILE_PATH", "/var/log/superblock"};
-var slot = Chart.production().pod("slot-service");
-assertThat(slot.toString()).contains(own).contains("LOGGING_STRUCTURED", "io/zone");
-assertThat(slot.at("/metadata/labels/team").asString()).isEqualTo("rollups");
-assertThat(slot.at("/spec/priorityClassName").asString()).isEqualTo("superblock");
-assertThat(Chart.production().pod("xt-queue-service").toString()).contains("registry.example.org/superblock-xt-queue-service:").doesNotContain(own).doesNotContain("slot-service");
-}
+  @Test
+  void aServicesValuesGoOverTheDefaultsAndReachNoOtherService() {
+    var own = new String[] {"@sha256:4444", "LOGGING_FILE_PATH", "/var/log/superblock"};
+    var slot = Chart.production().pod("slot-service");
+    assertThat(slot.toString()).contains(own).contains("LOGGING_STRUCTURED", "io/zone");
+    assertThat(slot.at("/metadata/labels/team").asString()).isEqualTo("rollups");
+    assertThat(slot.at("/spec/priorityClassName").asString()).isEqualTo("superblock");
+    assertThat(Chart.production().pod("xt-queue-service").toString())
+        .contains("registry.example.org/superblock-xt-queue-service:")
+        .doesNotContain(own)
+        .doesNotContain("slot-service");
+  }
 
-@Test void changedValuesReplaceOnlyThePodsThatTheyConcern() {
-var changed = Chart.render(Chart.PRODUCTION, "services.slot-service.config.debug=true");
-assertThat(changed.pod("slot-service")).isNotEqualTo(Chart.production().pod("slot-service"));
-assertThat(changed.pod("console")).isEqualTo(Chart.production().pod("console"));
-}
+  @Test
+  void changedValuesReplaceOnlyThePodsThatTheyConcern() {
+    var changed = Chart.render(Chart.PRODUCTION, "services.slot-service.config.debug=true");
+    assertThat(changed.pod("slot-service")).isNotEqualTo(Chart.production().pod("slot-service"));
+    assertThat(changed.pod("console")).isEqualTo(Chart.production().pod("console"));
+  }
 
-@ParameterizedTest @CsvSource({"nameOverride=x, one-x", "fullnameOverride=x, x"})
-void namesCanBeReplaced(String value, String prefix) {
-var rendered = Chart.render(Chart.PRODUCTION, value);
-assertThat(names(rendered.manifests())).allMatch(name -> name.startsWith(prefix));
-assertThat(rendered.toString()).doesNotContain("one-superblock");
-}
+  @ParameterizedTest
+  @CsvSource({"nameOverride=x, one-x", "fullnameOverride=x, x"})
+  void namesCanBeReplaced(String value, String prefix) {
+    var rendered = Chart.render(Chart.PRODUCTION, value);
+    assertThat(names(rendered.manifests())).allMatch(name -> name.startsWith(prefix));
+    assertThat(rendered.toString()).doesNotContain("one-superblock");
+  }
 
-@Test void helmTestAsksEveryService() {
-var asked = Chart.production().of("Pod").getFirst().at("/spec/containers/0/env/0/value");
-for (var name : names(Chart.production().of("Deployment", "StatefulSet")))
-assertThat(asked.asString()).contains("http://" + name + ":8080/actuator/health/readiness");
+  @Test
+  void helmTestAsksEveryService() {
+    var asked = Chart.production().of("Pod").getFirst().at("/spec/containers/0/env/0/value");
+    for (var name : names(Chart.production().of("Deployment", "StatefulSet")))
+      assertThat(asked.asString()).contains("http://" + name + ":8080/actuator/health/readiness");
   }
 
   @Test
@@ -106,7 +115,8 @@ assertThat(asked.asString()).contains("http://" + name + ":8080/actuator/health/
     var budgets = new TreeSet<String>();
     Chart.production().of("PodDisruptionBudget").forEach(each -> budgets.add(component(each)));
     assertThat(budgets)
-        .containsExactly("block-store-service", "console", "p2p-gateway", "slot-service", "xt-queue-service");
+        .containsExactly(
+            "block-store-service", "console", "p2p-gateway", "slot-service", "xt-queue-service");
   }
 
   @ParameterizedTest
@@ -167,7 +177,8 @@ assertThat(asked.asString()).contains("http://" + name + ":8080/actuator/health/
     }
     for (var service : rendered.of("Service"))
       for (var port : service.at("/spec/ports"))
-        assertThat(open.get(service.at("/spec/selector/app.kubernetes.io~1component").asString())).contains(port.path("targetPort").asString());
+        assertThat(open.get(service.at("/spec/selector/app.kubernetes.io~1component").asString()))
+            .contains(port.path("targetPort").asString());
   }
 
   /** Two gateways that know each other: neither has a peer before one of them is reached. */
@@ -198,13 +209,15 @@ assertThat(asked.asString()).contains("http://" + name + ":8080/actuator/health/
 
   @Test
   void aPodGetsOnlyItsOwnKeys() {
-var rendered = Chart.render(Chart.PRODUCTION, "keys.existingSecret=ours");
-assertThat(rendered.of("Secret")).isEmpty();
-var slot = rendered.pod("slot-service");
-assertThat(slot.findValue("projected").findValuesAsString("path")).containsExactlyInAnyOrder("slot-service.key", "api-keys");
-assertThat(slot.toString()).contains("ours", "slot-service.jaas").doesNotContain("postgres");
-assertThat(rendered.pod("block-store-service").toString()).contains("verifier-902.jwt", "{\"key\":\"password\",\"name\":\"postgres-app\"}");
-assertThat(rendered.pod("console").toString()).doesNotContain("ours");
+    var rendered = Chart.render(Chart.PRODUCTION, "keys.existingSecret=ours");
+    assertThat(rendered.of("Secret")).isEmpty();
+    var slot = rendered.pod("slot-service");
+    assertThat(slot.findValue("projected").findValuesAsString("path"))
+        .containsExactlyInAnyOrder("slot-service.key", "api-keys");
+    assertThat(slot.toString()).contains("ours", "slot-service.jaas").doesNotContain("postgres");
+    assertThat(rendered.pod("block-store-service").toString())
+        .contains("verifier-902.jwt", "{\"key\":\"password\",\"name\":\"postgres-app\"}");
+    assertThat(rendered.pod("console").toString()).doesNotContain("ours");
   }
 
   @Test
@@ -222,7 +235,9 @@ assertThat(rendered.pod("console").toString()).doesNotContain("ours");
     var everybody = Chart.production().named("NetworkPolicy", "one-superblock");
     assertThat(everybody.at("/spec/policyTypes").toString()).contains("Ingress", "Egress");
     assertThat(everybody.at("/spec/ingress").findValuesAsString("port")).containsExactly("http");
-assertThat(everybody.at("/spec/ingress/0/from").toString()).contains("ingress").doesNotContain("{}");
+    assertThat(everybody.at("/spec/ingress/0/from").toString())
+        .contains("ingress")
+        .doesNotContain("{}");
     var ports = new TreeSet<Integer>();
     for (var rule : everybody.at("/spec/egress"))
       for (var port : rule.path("ports")) ports.add(port.path("port").asInt());
@@ -263,6 +278,4 @@ assertThat(everybody.at("/spec/ingress/0/from").toString()).contains("ingress").
           else values.set(each.getKey(), each.getValue());
         });
   }
-
-  
 }

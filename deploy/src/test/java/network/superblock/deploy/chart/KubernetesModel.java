@@ -1,8 +1,5 @@
 package network.superblock.deploy.chart;
 
-import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.Pod;
 import static java.util.Map.entry;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -12,11 +9,14 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Map;
@@ -33,7 +33,10 @@ final class KubernetesModel {
           entry("ServiceAccount", ServiceAccount.class),
           entry("Deployment", Deployment.class),
           entry("StatefulSet", StatefulSet.class),
-          entry("Job", Job.class), entry("Pod", Pod.class), entry("Secret", Secret.class), entry("Ingress", Ingress.class),
+          entry("Job", Job.class),
+          entry("Pod", Pod.class),
+          entry("Secret", Secret.class),
+          entry("Ingress", Ingress.class),
           entry("NetworkPolicy", NetworkPolicy.class),
           entry("PodDisruptionBudget", PodDisruptionBudget.class));
 

@@ -22,8 +22,6 @@ final class ManifestSchema {
 
   static List<String> complaints(JsonNode manifest) {
     var byKind = "{%s: %s}".formatted(manifest.path("kind"), manifest);
-return SCHEMA.validate(byKind, InputFormat.JSON).stream()
-        .map(Object::toString)
-        .toList();
+    return SCHEMA.validate(byKind, InputFormat.JSON).stream().map(Object::toString).toList();
   }
 }

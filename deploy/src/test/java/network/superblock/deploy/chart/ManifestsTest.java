@@ -49,7 +49,10 @@ class ManifestsTest {
         .containsExactlyInAnyOrder(
             "ConfigMap",
             "Deployment",
-            "Ingress", "Job", "Pod", "Secret",
+            "Ingress",
+            "Job",
+            "Pod",
+            "Secret",
             "NetworkPolicy",
             "PodDisruptionBudget",
             "PrometheusRule",

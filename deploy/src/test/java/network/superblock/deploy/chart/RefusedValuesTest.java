@@ -1,41 +1,49 @@
 package network.superblock.deploy.chart;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** Helm refuses a wrong value and names it. */
 class RefusedValuesTest {
 
-@ParameterizedTest
-@CsvSource({
-"network.genesisHash=0x00, /network/genesisHash",
-"network.genesisHash=0x0000000000000000000000000000000000000000000000000000000000000000, Hash",
-"network.genesis=yesterday, /network/genesis",
-"network.slotDuration=12, /network/slotDuration",
-"network.slotDurations=12s, slotDurations",
-"l1.registry=0x12, /l1/registry",
-"devnet.enabled=true, The devnet takes no network",
-"defaults.replicas=0, /defaults/replicas",
-"defaults.image.pullPolicy=Sometimes, /defaults/image/pullPolicy",
-"services.slot-servise.replicas=1, slot-servise",
-"services.slot-service.podLabel.a=b, podLabel",
-"services.slot-service.image.digest=abc, /image/digest",
-"services.superblock-service.replicas=2, /superblock-service/replicas",
-"services.sequencer-901.replicas=2, /sequencer-901/replicas",
-"services.sequencer-903.enabled=true, needs an entry with a mailbox",
-"services.p2p-gateway.config.gateway.chains=, gateway.chains",
-"services.console.enabled=false, this release has no console",
-"rollups.901.mailbox=mailbox, /rollups/901/mailbox",
-"rollups.903.engine=http://geth:8551, mailbox",
-"kafka.bootstrapServers=kafka, /kafka/bootstrapServers",
-"kafka.protocol=TLS, /kafka/protocol",
-"kafka.topics.partitions.sbcp\\.slot=4, sbcp.slot",
-"postgres.url=jdbc:postgresql://host/db, /postgres/url",
-"postgres.url=, needs postgres.url"})
-void aWrongValueIsRefused(String value, String message) {
-assertThatThrownBy(() -> Chart.render(Chart.PRODUCTION, value)).hasMessageContaining(message);}
+  @ParameterizedTest
+  @CsvSource({
+    "network.genesisHash=0x00, /network/genesisHash",
+    "network.genesisHash=0x0000000000000000000000000000000000000000000000000000000000000000, Hash",
+    "network.genesis=yesterday, /network/genesis",
+    "network.slotDuration=12, /network/slotDuration",
+    "network.slotDurations=12s, slotDurations",
+    "l1.registry=0x12, /l1/registry",
+    "devnet.enabled=true, The devnet takes no network",
+    "defaults.replicas=0, /defaults/replicas",
+    "defaults.image.pullPolicy=Sometimes, /defaults/image/pullPolicy",
+    "services.slot-servise.replicas=1, slot-servise",
+    "services.slot-service.podLabel.a=b, podLabel",
+    "services.slot-service.image.digest=abc, /image/digest",
+    "services.superblock-service.replicas=2, /superblock-service/replicas",
+    "services.sequencer-901.replicas=2, /sequencer-901/replicas",
+    "services.sequencer-903.enabled=true, needs an entry with a mailbox",
+    "services.p2p-gateway.config.gateway.chains=, gateway.chains",
+    "services.console.enabled=false, this release has no console",
+    "rollups.901.mailbox=mailbox, /rollups/901/mailbox",
+    "rollups.903.engine=http://geth:8551, mailbox",
+    "kafka.bootstrapServers=kafka, /kafka/bootstrapServers",
+    "kafka.protocol=TLS, /kafka/protocol",
+    "kafka.topics.partitions.sbcp\\.slot=4, sbcp.slot",
+    "postgres.url=jdbc:postgresql://host/db, /postgres/url",
+    "postgres.url=, needs postgres.url"
+  })
+  void aWrongValueIsRefused(String value, String message) {
+    assertThatThrownBy(() -> Chart.render(Chart.PRODUCTION, value)).hasMessageContaining(message);
+  }
 
-@Test void allMissingValuesAreNamedAtOnce() {
-assertThatThrownBy(() -> Chart.render(Chart.DEFAULTS, "network.id=ours")).hasMessageContainingAll("network.genesis", "l1.registry", "kafka.bootstrapServers", "postgres.url");}
+  @Test
+  void allMissingValuesAreNamedAtOnce() {
+    assertThatThrownBy(() -> Chart.render(Chart.DEFAULTS, "network.id=ours"))
+        .hasMessageContainingAll(
+            "network.genesis", "l1.registry", "kafka.bootstrapServers", "postgres.url");
+  }
 }

@@ -68,8 +68,10 @@ class TopicsTest {
     var _ = created(Chart.production());
     var expected = new TreeSet<String>();
     var users = new TreeMap<>(Map.of("sequencer-902", Role.SEQUENCER));
-for (var role : Role.values()) users.put(role == Role.SEQUENCER ? "sequencer-901" : role.wireName(), role);
-for (var user : users.keySet()) { var role = users.get(user);
+    for (var role : Role.values())
+      users.put(role == Role.SEQUENCER ? "sequencer-901" : role.wireName(), role);
+    for (var user : users.keySet()) {
+      var role = users.get(user);
       for (var topic : Topic.values()) {
         expected.add(user + " Describe " + topic.topicName());
         expected.add(user + " Describe " + topic.deadLetterTopicName());
@@ -106,11 +108,14 @@ for (var user : users.keySet()) { var role = users.get(user);
 
   /** What the script asks Kafka's tool for, which only writes its arguments down here. */
   private Map<String, Created> created(Chart.Rendered rendered) throws IOException {
-    var script = rendered.of("Job").getFirst().at("/spec/template/spec/containers/0/command/2")
+    var script =
+        rendered
+            .of("Job")
+            .getFirst()
+            .at("/spec/template/spec/containers/0/command/2")
             .asString()
             .replace("/opt/kafka/bin/kafka-topics.sh", "echo")
-            .replace("/opt/kafka/bin/kafka-acls.sh", "echo ACL")
-            ;
+            .replace("/opt/kafka/bin/kafka-acls.sh", "echo ACL");
     var file = Files.writeString(directory.resolve("create.sh"), script);
     var ended =
         Programs.runAnyway(
@@ -118,7 +123,10 @@ for (var user : users.keySet()) { var role = users.get(user);
             List.of(
                 "env",
                 "BOOTSTRAP_SERVERS=kafka:9092",
-                "SPRING_KAFKA_PROPERTIES_SASL_JAAS_CONFIG=login", "SPRING_KAFKA_SSL_TRUSTSTORECERTIFICATES=ca", "SPRING_KAFKA_SSL_KEYSTOREKEY=key", "SPRING_KAFKA_SSL_KEYSTORECERTIFICATECHAIN=certificate",
+                "SPRING_KAFKA_PROPERTIES_SASL_JAAS_CONFIG=login",
+                "SPRING_KAFKA_SSL_TRUSTSTORECERTIFICATES=ca",
+                "SPRING_KAFKA_SSL_KEYSTOREKEY=key",
+                "SPRING_KAFKA_SSL_KEYSTORECERTIFICATECHAIN=certificate",
                 "bash",
                 file.toString()));
     assertThat(ended.code()).as(ended.output()).isZero();

@@ -1,32 +1,45 @@
 package network.superblock.deploy.compose;
 
-import network.superblock.deploy.YamlFile;
-import network.superblock.deploy.Programs;
-import tools.jackson.databind.JsonNode;
-import java.nio.file.Path;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import network.superblock.deploy.Programs;
+import network.superblock.deploy.YamlFile;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
 /** Checks the compose file's form. ComposeNetworkTest in devnet runs its network. */
 class ComposeTest {
 
-private static final Path ROOT = Path.of("..");
-private static final JsonNode SERVICES = YamlFile.read(ROOT.resolve("docker-compose.yml")).path("services");
+  private static final Path ROOT = Path.of("..");
+  private static final JsonNode SERVICES =
+      YamlFile.read(ROOT.resolve("docker-compose.yml")).path("services");
 
-@Test void dockerComposeReadsIt() throws IOException {
-var ended = Programs.run(ROOT, "docker-compose", "config", "--quiet");
-assertThat(ended.code()).as(ended.output()).isZero();}
+  @Test
+  void dockerComposeReadsIt() throws IOException {
+    var ended = Programs.run(ROOT, "docker-compose", "config", "--quiet");
+    assertThat(ended.code()).as(ended.output()).isZero();
+  }
 
-@Test void mountedFilesExistAndPortsStayOnThisMachine() {
-for (var service : SERVICES) {
-for (var volume : service.path("volumes"))
-if (volume.asString().startsWith("./")) assertThat(ROOT.resolve(volume.asString().split(":", 2)[0])).exists();
-for (var port : service.path("ports")) assertThat(port.asString()).startsWith("127.0.0.1:");
-if (service.has("build")) assertThat(service.path("read_only").asBoolean()).isTrue();
-}}
+  @Test
+  void mountedFilesExistAndPortsStayOnThisMachine() {
+    for (var service : SERVICES) {
+      for (var volume : service.path("volumes"))
+        if (volume.asString().startsWith("./"))
+          assertThat(ROOT.resolve(volume.asString().split(":", 2)[0])).exists();
+      for (var port : service.path("ports")) assertThat(port.asString()).startsWith("127.0.0.1:");
+      if (service.has("build")) assertThat(service.path("read_only").asBoolean()).isTrue();
+    }
+  }
 
-@Test void prometheusAsksEveryService() {
-var targets = YamlFile.read(Path.of("prometheus/prometheus.yml")).findValue("targets");
-assertThat(SERVICES.properties()).filteredOn(service -> service.getValue().path("build").has("args")).map(service -> service.getKey() + ":8080")
-.containsExactlyInAnyOrderElementsOf(targets.valueStream().map(JsonNode::asString).toList());}
+  @Test
+  void prometheusAsksEveryService() {
+    var targets = YamlFile.read(Path.of("prometheus/prometheus.yml")).findValue("targets");
+    assertThat(SERVICES.properties())
+        .filteredOn(service -> service.getValue().path("build").has("args"))
+        .map(service -> service.getKey() + ":8080")
+        .containsExactlyInAnyOrderElementsOf(
+            targets.valueStream().map(JsonNode::asString).toList());
+  }
 }

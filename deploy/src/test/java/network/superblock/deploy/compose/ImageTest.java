@@ -82,7 +82,8 @@ class ImageTest {
 
   private static int healthCheck(int port) throws IOException {
     var script = ROOT.resolve("docker/healthcheck.sh").toString();
-    var command = List.of("env", "SERVER_PORT=" + port, "bash", script, "/actuator/health/readiness");
-return Programs.runAnyway(ROOT, command).code();
+    var command =
+        List.of("env", "SERVER_PORT=" + port, "bash", script, "/actuator/health/readiness");
+    return Programs.runAnyway(ROOT, command).code();
   }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -66,14 +65,22 @@ class HandbookTest {
     var rows =
         YamlFile.text(ROOT.resolve("docs/operators/security.md"))
             .lines()
-            .filter(line -> line.matches("\\| `(sbcp|preconf)\\..*")).toList();
-var expected = Stream.of(Topic.values()).map(HandbookTest::rowOf).toList();
+            .filter(line -> line.matches("\\| `(sbcp|preconf)\\..*"))
+            .toList();
+    var expected = Stream.of(Topic.values()).map(HandbookTest::rowOf).toList();
     assertThat(rows).containsExactlyElementsOf(expected);
   }
 
-  private static String rowOf(Topic topic) { return "| `%s` | %s | %s |".formatted(topic.topicName(), names(topic.writers()), names(topic.readers())); }
+  private static String rowOf(Topic topic) {
+    return "| `%s` | %s | %s |"
+        .formatted(topic.topicName(), names(topic.writers()), names(topic.readers()));
+  }
 
-private static String names(Set<Role> roles) { return roles.stream().sorted().map(role -> role.wireName().replace("-service", "")).collect(Collectors.joining(", "));
+  private static String names(Set<Role> roles) {
+    return roles.stream()
+        .sorted()
+        .map(role -> role.wireName().replace("-service", ""))
+        .collect(Collectors.joining(", "));
   }
 
   @ParameterizedTest
@@ -124,12 +131,14 @@ private static String names(Set<Role> roles) { return roles.stream().sorted().ma
   @ParameterizedTest
   @MethodSource("pages")
   void everyCommandExists(Path page) throws IOException {
-var program = sources("cli/src/main", "Command.java") + sources("devnet/src/main", "Command.java");
+    var program =
+        sources("cli/src/main", "Command.java") + sources("devnet/src/main", "Command.java");
     Pattern.compile("\\./superblock (?!generate-completion)([a-z][a-z-]*)")
         .matcher(YamlFile.text(page))
         .results()
         .map(found -> found.group(1))
-        .forEach(command -> assertThat(program.contains("name = \"" + command + "\"")).as(command).isTrue());
+        .forEach(command ->
+            assertThat(program.contains("name = \"" + command + "\"")).as(command).isTrue());
   }
 
   private static Set<String> restPaths() throws IOException {

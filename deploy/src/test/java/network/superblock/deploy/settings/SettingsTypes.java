@@ -1,7 +1,5 @@
 package network.superblock.deploy.settings;
 
-import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
@@ -28,6 +26,4 @@ final class SettingsTypes {
         .filter(Class::isRecord)
         .toList();
   }
-
-  
 }

@@ -7,7 +7,6 @@ import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import network.superblock.wire.Role;
 import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.NetworkId;
@@ -28,7 +27,10 @@ final class TopicAcls {
 
   private TopicAcls() {}
 
-  /** The ACLs of one service's Kafka user, which is named like the service, as {@code sequencer-77777}. */
+  /**
+   * The ACLs of one service's Kafka user, which is named like the service, as {@code
+   * sequencer-77777}.
+   */
   static List<AclBinding> of(Role role, String user, NetworkId network) {
     var acls = new ArrayList<AclBinding>();
     for (var topic : Topic.values()) {
@@ -45,8 +47,6 @@ final class TopicAcls {
       acls.add(acl(ResourceType.GROUP, group, PatternType.PREFIXED, user, READ));
     return acls;
   }
-
-  
 
   private static AclBinding topic(String name, String user, AclOperation operation) {
     return acl(ResourceType.TOPIC, name, PatternType.LITERAL, user, operation);
