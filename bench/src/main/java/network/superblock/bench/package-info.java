@@ -1,2 +1,2 @@
-/** Measures the network: which benchmarks there are, and the command that runs them. */
+/** Lists the benchmarks and runs them. */
 package network.superblock.bench;

@@ -1,10 +1,8 @@
 /**
- * The block store: checks each submitted L2 block by itself, keeps it, gives the one verdict on it
- * and answers recovery requests. See docs/protocol.md, "The publisher", "Faults that must be
- * survived" and "Verdicts".
+ * The block store checks each L2 block, gives a verdict on it, and stores and serves the accepted
+ * ones. See docs/protocol.md, "Verdicts".
  *
- * <p>Durable before what: a block and its verdict are committed to Postgres before the verdict
- * stands in the verdict topic, and that before the submission's offset is committed; a slot's end
- * is committed, with the place after it, before the fold of the slot topic goes on.
+ * <p>It commits a verdict to Postgres, with its block and the offsets that it has read, before it
+ * writes the verdict to Kafka.
  */
 package network.superblock.blockstore;

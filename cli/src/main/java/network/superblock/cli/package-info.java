@@ -1,2 +1,2 @@
-/** The superblock command line: what an operator or a user asks a running network. */
+/** Defines the commands that users and operators run against a network. */
 package network.superblock.cli;

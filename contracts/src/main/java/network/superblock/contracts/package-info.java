@@ -1,2 +1,2 @@
-/** The contracts on L1 and on the rollups, as Java calls, decodes and deploys them. */
+/** Deploys and calls the contracts on L1 and on the rollups, and decodes their answers. */
 package network.superblock.contracts;

@@ -1,2 +1,2 @@
-/** Looks at the files that run the network elsewhere, without a cluster or a container engine. */
+/** Checks the deployment files without a cluster or a container engine. */
 package network.superblock.deploy;

@@ -1,2 +1,2 @@
-/** Starts the whole network on one machine and tells what happens in it. */
+/** Starts the whole network on one machine. */
 package network.superblock.devnet;

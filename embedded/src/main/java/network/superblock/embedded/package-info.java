@@ -1,2 +1,2 @@
-/** Real Kafka, Postgres and Ethereum nodes, started in or beside this JVM. */
+/** Starts real Kafka, Postgres and Ethereum nodes for the devnet and for tests. */
 package network.superblock.embedded;

@@ -1,4 +1,4 @@
-/** A libp2p host: listens, dials, gossips, requests and answers. Start at {@code Libp2pHost}. */
+/** Implements a libp2p host with gossip and request/response. Start at {@code Libp2pHost}. */
 @NullMarked
 package network.superblock.libp2p;
 

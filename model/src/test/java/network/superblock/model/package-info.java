@@ -1,2 +1,2 @@
-/** Runs TLC over the TLA+ models of the protocol, as they are and with faults planted in them. */
+/** Checks the TLA+ models with TLC, and checks that TLC finds deliberate bugs in them. */
 package network.superblock.model;

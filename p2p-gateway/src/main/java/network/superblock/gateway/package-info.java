@@ -1,12 +1,9 @@
 /**
- * Between the preconfirmation network and ours: the service's settings and its chains. Without the
- * settings of a network ({@code superblock.network}, {@code superblock.identity}) it runs alone,
- * with REST and gossip and without Kafka.
+ * The gateway connects our network with the preconfirmation network. Without {@code
+ * superblock.network} and {@code superblock.identity} it runs without Kafka.
  *
- * <p>Durable before what: that a record stands on the topics is in Postgres before it is published,
- * so that it does not come back; a promise and its list before anybody hears of them; the place
- * after records once all that they led to is. What a gateway has accepted is in Postgres before it
- * is written to the topics, and found there again by whoever was cut off in between.
+ * <p>It stores a commitment and its list in Postgres before it gossips them or writes them to
+ * Kafka. It marks a record from Kafka as known before it gossips it, and stores the offset last.
  */
 @NullMarked
 package network.superblock.gateway;

@@ -1,7 +1,4 @@
-/**
- * A node of the preconfirmation network. Start at {@code PreconfirmationSdk}; the module's README
- * has its lifecycle, an example, the schedule and the metrics.
- */
+/** Implements a preconfirmation node. Start at the README and {@code PreconfirmationSdk}. */
 @NullMarked
 package network.superblock.preconfirmation;
 

@@ -1,2 +1,2 @@
-/** The values that every part of the network speaks of: chains, slots, hashes, xT identities. */
+/** Defines the shared value types, such as chain ids, slots, hashes and xT ids. */
 package network.superblock.protocol;

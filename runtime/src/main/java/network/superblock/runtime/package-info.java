@@ -1,2 +1,2 @@
-/** What every service needs around Spring Boot. */
+/** Holds the Spring Boot code that all services share. */
 package network.superblock.runtime;

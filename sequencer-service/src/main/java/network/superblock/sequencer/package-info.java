@@ -1,8 +1,6 @@
 /**
- * One rollup's sequencer: a loop around {@link network.superblock.protocol.sequencer.Sequencer}.
- *
- * <p>It keeps nothing of its own. What it promised stands in Kafka's topics, what it built in its
- * execution client.
+ * Runs {@link network.superblock.protocol.sequencer.Sequencer} for one rollup. The service stores
+ * nothing itself; it recovers from Kafka and its execution client.
  */
 @NullMarked
 package network.superblock.sequencer;

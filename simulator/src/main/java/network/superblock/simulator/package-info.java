@@ -1,2 +1,2 @@
-/** The whole network in one thread under one seed: every service, every fault, every invariant. */
+/** Simulates the whole network and its faults in one thread, driven by one seed. */
 package network.superblock.simulator;

@@ -1,7 +1,5 @@
 /**
- * The publisher's leader and its followers: steps the slot protocol and writes the slot topic.
- *
- * <p>Durable before what: a record of the slot topic is acknowledged by the broker before anything
- * else follows from it; there is no other store.
+ * Runs a replica of the publisher, as leader or follower. The slot topic is its only store, and it
+ * acts on a record only after Kafka has acknowledged it.
  */
 package network.superblock.slot;

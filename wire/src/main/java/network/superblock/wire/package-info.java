@@ -1,2 +1,2 @@
-/** The only translation between bytes and protocol types. See docs/protocol.md, "Messages". */
+/** Converts between bytes and protocol types. See docs/protocol.md, "Messages". */
 package network.superblock.wire;

@@ -1,2 +1,2 @@
-/** The queue's admission over HTTP, durable in Postgres. */
+/** Measures how fast the queue admits xTs over HTTP and stores them in Postgres. */
 package network.superblock.bench.admission;

@@ -1,2 +1,2 @@
-/** What a slot's end costs: closing it, assembling the superblock, checking the blocks. */
+/** Measures closing a slot, assembling its superblock and checking its blocks. */
 package network.superblock.bench.assembly;

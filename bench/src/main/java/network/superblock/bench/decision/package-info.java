@@ -1,2 +1,2 @@
-/** The publisher's decisions: slot-service between scripted sequencers on a real broker. */
+/** Measures how fast slot-service decides xTs, with scripted sequencers and a real broker. */
 package network.superblock.bench.decision;

@@ -1,2 +1,2 @@
-/** What happens for every message or every frame, operation by operation, measured by JMH. */
+/** Measures with JMH the operations that run for every message or frame. */
 package network.superblock.bench.hotpath;

@@ -1,2 +1,2 @@
-/** What Kafka alone takes on this machine: the measure of everything that goes through it. */
+/** Measures Kafka alone, as a baseline for the other benchmarks. */
 package network.superblock.bench.kafka;

@@ -1,2 +1,2 @@
-/** The whole network in a JVM of its own: its memory, and xTs on a real EVM. */
+/** Measures the memory use and the xTs of a whole network in its own JVM. */
 package network.superblock.bench.network;

@@ -1,2 +1,2 @@
-/** The preconfirmation network's numbers, each beside what it is compared with, in one run. */
+/** Measures the preconfirmation network and its baselines in one run. */
 package network.superblock.bench.preconfirmation;

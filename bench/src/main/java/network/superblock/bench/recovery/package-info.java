@@ -1,2 +1,2 @@
-/** How long it takes until what was killed serves again. */
+/** Measures how long a killed service takes to work again. */
 package network.superblock.bench.recovery;

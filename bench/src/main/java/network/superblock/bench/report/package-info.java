@@ -1,2 +1,2 @@
-/** What was measured, against what it should be, as a table and as JSON. */
+/** Prints results and their targets as a table and as JSON. */
 package network.superblock.bench.report;

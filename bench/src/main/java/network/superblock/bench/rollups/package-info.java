@@ -1,4 +1,4 @@
-/** Rollups on real execution clients: how late their blocks are, and how soon xTs are in them. */
+/** Measures block delays and xT latency on real execution clients. */
 @NullMarked
 package network.superblock.bench.rollups;
 

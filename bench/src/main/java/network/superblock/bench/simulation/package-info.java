@@ -1,2 +1,2 @@
-/** The simulated network: how fast it is, how it does on bad lines, and many seeds of it. */
+/** Runs many seeds of the simulator, and measures it on good and bad connections. */
 package network.superblock.bench.simulation;

@@ -1,2 +1,2 @@
-/** The devnet under load for a long time: that nothing grows and nothing is left over. */
+/** Runs the devnet under load for a long time and looks for leaks. */
 package network.superblock.bench.soak;

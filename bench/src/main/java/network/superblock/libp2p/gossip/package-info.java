@@ -1,2 +1,2 @@
-/** Measures what the package of this name in {@code libp2p} keeps to itself. */
+/** Measures package-private classes of the same package in {@code libp2p}. */
 package network.superblock.libp2p.gossip;

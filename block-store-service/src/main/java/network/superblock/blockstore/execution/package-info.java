@@ -1,2 +1,2 @@
-/** The rollups' verifying clients. */
+/** Sends blocks to the rollups' verifying clients. */
 package network.superblock.blockstore.execution;

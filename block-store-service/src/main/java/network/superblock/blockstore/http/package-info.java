@@ -1,2 +1,2 @@
-/** The stored blocks over REST and server-sent events. */
+/** Serves stored blocks over REST and server-sent events. */
 package network.superblock.blockstore.http;

@@ -1,2 +1,2 @@
-/** The topics that the block store reads, and the one that it writes. */
+/** Reads the block store's input topics and writes its verdicts. */
 package network.superblock.blockstore.kafka;

@@ -1,2 +1,2 @@
-/** The rollup registry on L1, as the block store uses it. */
+/** Reads the rollup registry on L1 for the block store. */
 package network.superblock.blockstore.l1;

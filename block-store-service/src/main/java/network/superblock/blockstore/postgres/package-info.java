@@ -1,2 +1,2 @@
-/** Blocks, verdicts, slots' ends and events in the service's own Postgres schema. */
+/** Stores blocks, verdicts, settlement and events in Postgres. */
 package network.superblock.blockstore.postgres;

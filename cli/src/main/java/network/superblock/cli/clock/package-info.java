@@ -1,2 +1,2 @@
-/** The one place where the command line asks what time it is. */
+/** Reads the system clock for the command line. */
 package network.superblock.cli.clock;

@@ -1,2 +1,2 @@
-/** The network's messages in words and as JSON. */
+/** Prints the network's messages as text or JSON. */
 package network.superblock.cli.narration;

@@ -1,2 +1,2 @@
-/** Folds a recorded slot topic again and tells what it decides. */
+/** Replays the slot topic and restores its lost records. */
 package network.superblock.cli.replay;

@@ -1,2 +1,2 @@
-/** Asks services over REST and looks whether what the network stands on is there. */
+/** Calls the REST API and checks the network's dependencies. */
 package network.superblock.cli.service;

@@ -1,2 +1,2 @@
-/** The spans of a running network, taken by OTLP as a collector takes them. */
+/** Receives and prints OpenTelemetry spans. */
 package network.superblock.cli.trace;

@@ -1,4 +1,2 @@
-/**
- * The Helm chart, rendered without a cluster and compared with Kubernetes and with the services.
- */
+/** Renders the Helm chart and checks it against Kubernetes' types and the services' settings. */
 package network.superblock.deploy.chart;

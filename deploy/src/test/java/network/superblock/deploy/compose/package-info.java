@@ -1,2 +1,2 @@
-/** The compose file and the images, as far as they can be looked at without a container engine. */
+/** Checks the compose file and the Dockerfiles without a container engine. */
 package network.superblock.deploy.compose;

@@ -1,2 +1,2 @@
-/** The handbook: its links, and that what it names exists. */
+/** Checks the links, names and code samples in the handbook. */
 package network.superblock.deploy.docs;

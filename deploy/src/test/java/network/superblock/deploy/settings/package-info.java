@@ -1,2 +1,2 @@
-/** The settings that the services really have, against which the chart and compose are held. */
+/** Finds the services' settings, so that tests can check the chart and the handbook. */
 package network.superblock.deploy.settings;

@@ -1,2 +1,2 @@
-/** One Ethereum node as the devnet sets it up and sends demo transactions to it. */
+/** Signs transactions and sends them to one of the devnet's Ethereum nodes. */
 package network.superblock.devnet.chain;

@@ -1,2 +1,2 @@
-/** The command that runs a devnet on the terminal. */
+/** Defines the program's entry point and the commands that run a devnet. */
 package network.superblock.devnet.cli;

@@ -1,2 +1,2 @@
-/** Cross-chain transactions to try the network with: some that commit, some that must not. */
+/** Builds demo xTs. Some commit, and others abort on purpose. */
 package network.superblock.devnet.demo;

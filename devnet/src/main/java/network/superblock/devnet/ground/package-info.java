@@ -1,2 +1,2 @@
-/** What the services stand on: Kafka, Postgres and the Ethereum nodes, started and supervised. */
+/** Starts and supervises Kafka, Postgres and the Ethereum nodes. */
 package network.superblock.devnet.ground;

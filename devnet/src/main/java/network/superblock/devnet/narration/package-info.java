@@ -1,2 +1,2 @@
-/** Tells on the terminal, line by line, what the network does. */
+/** Prints a line for each event in the network. */
 package network.superblock.devnet.narration;

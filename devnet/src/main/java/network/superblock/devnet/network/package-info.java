@@ -1,2 +1,2 @@
-/** What a devnet is: its facts, kept beside its data, and where its parts listen. */
+/** Stores a devnet's parameters and assigns its ports. */
 package network.superblock.devnet.network;

@@ -1,2 +1,2 @@
-/** The network's REST interface, as a user calls it. */
+/** Calls the network's REST API as a user would. */
 package network.superblock.devnet.rest;

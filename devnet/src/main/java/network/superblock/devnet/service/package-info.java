@@ -1,2 +1,2 @@
-/** The network's services: with which settings they run, in this JVM or as processes. */
+/** Configures the services and runs them in this JVM or as processes. */
 package network.superblock.devnet.service;

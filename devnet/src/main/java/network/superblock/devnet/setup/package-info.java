@@ -1,2 +1,2 @@
-/** What must stand on the chains before the services start: contracts, accounts, the registry. */
+/** Deploys contracts, funds accounts and fills the registry before the services start. */
 package network.superblock.devnet.setup;

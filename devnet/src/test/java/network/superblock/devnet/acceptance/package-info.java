@@ -1,2 +1,2 @@
-/** What the network promises to its users, tried on the whole network of real parts. */
+/** Tests the whole network as its users see it. */
 package network.superblock.devnet.acceptance;

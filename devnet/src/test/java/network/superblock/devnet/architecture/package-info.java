@@ -1,2 +1,2 @@
-/** What holds for the code of all modules and for what the documents say of it. */
+/** Checks the rules for all modules, and that the documents match the code. */
 package network.superblock.devnet.architecture;

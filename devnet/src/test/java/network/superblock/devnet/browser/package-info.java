@@ -1,2 +1,2 @@
-/** A headless Chromium, driven by its DevTools protocol. */
+/** Drives a headless Chromium through the DevTools protocol. */
 package network.superblock.devnet.browser;

@@ -1,2 +1,2 @@
-/** Services as processes that are killed, held or cut off at the worst moment. */
+/** Kills, pauses and disconnects service processes at critical moments. */
 package network.superblock.devnet.crash;

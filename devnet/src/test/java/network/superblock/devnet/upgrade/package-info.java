@@ -1,2 +1,2 @@
-/** A network of an earlier version, recorded: its topics, tables and chains. */
+/** Records and loads the topics, tables and chains of an earlier version. */
 package network.superblock.devnet.upgrade;

@@ -1,2 +1,2 @@
-/** Ethereum development nodes beside this JVM: anvil processes, started and supervised. */
+/** Starts and supervises anvil and geth processes. */
 package network.superblock.embedded.ethereum;

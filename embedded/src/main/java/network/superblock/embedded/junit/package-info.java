@@ -1,6 +1,2 @@
-/**
- * Parts for tests: Kafka and Postgres, one of each for all test classes of a JVM with topics and
- * databases that no two share, an L1 with the registry, lines that can be cut, and a disk that is
- * soon full.
- */
+/** Gives tests a shared Kafka and Postgres, an L1, breakable connections and a small disk. */
 package network.superblock.embedded.junit;

@@ -1,2 +1,2 @@
-/** A Kafka broker in this JVM. Nothing else in the project touches Kafka's server classes. */
+/** Runs a Kafka broker in this JVM. Only this package uses Kafka's server classes. */
 package network.superblock.embedded.kafka;

@@ -1,2 +1,2 @@
-/** A Postgres server beside this JVM. */
+/** Runs a Postgres server that ends with this JVM. */
 package network.superblock.embedded.postgres;

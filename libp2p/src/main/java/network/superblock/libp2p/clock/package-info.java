@@ -1,4 +1,4 @@
-/** The only place of the module that asks the machine what time it is. */
+/** Reads the system clock for this module. */
 @NullMarked
 package network.superblock.libp2p.clock;
 

@@ -1,4 +1,4 @@
-/** What peers tell each other about themselves: identify and identify push. */
+/** Implements identify and identify push, with which peers describe themselves. */
 @NullMarked
 package network.superblock.libp2p.identify;
 

@@ -1,4 +1,4 @@
-/** Agreement on the protocol of a connection or stream: multistream-select 1.0. */
+/** Negotiates the protocol of a connection or stream with multistream-select 1.0. */
 @NullMarked
 package network.superblock.libp2p.multistream;
 

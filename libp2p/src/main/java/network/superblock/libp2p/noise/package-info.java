@@ -1,4 +1,4 @@
-/** Encryption and authentication of connections: Noise XX with libp2p's identity payload. */
+/** Encrypts and authenticates connections with Noise XX. */
 @NullMarked
 package network.superblock.libp2p.noise;
 

@@ -1,4 +1,4 @@
-/** Who a peer is and where it can be reached: keys, peer ids and multiaddrs. */
+/** Defines keys, peer ids and multiaddrs. */
 @NullMarked
 package network.superblock.libp2p.peer;
 

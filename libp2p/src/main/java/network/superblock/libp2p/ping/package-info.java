@@ -1,4 +1,4 @@
-/** Round trips: whether a peer is still there, and how far away. */
+/** Checks that a peer is alive and measures the round-trip time. */
 @NullMarked
 package network.superblock.libp2p.ping;
 

@@ -1,4 +1,4 @@
-/** Questions and answers: one stream each, one length-prefixed frame in either direction. */
+/** Sends each request and its response on a new stream, as length-prefixed frames. */
 @NullMarked
 package network.superblock.libp2p.reqresp;
 

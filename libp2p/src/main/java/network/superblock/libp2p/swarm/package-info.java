@@ -1,4 +1,4 @@
-/** The host's connections: who is dialled, who is let in, and which streams they carry. */
+/** Dials peers, accepts connections and opens streams on them. */
 @NullMarked
 package network.superblock.libp2p.swarm;
 

@@ -1,4 +1,4 @@
-/** Byte strings, unsigned varints and protobuf fields, read strictly and within limits. */
+/** Reads byte strings, varints and protobuf fields strictly and with size limits. */
 @NullMarked
 package network.superblock.libp2p.wire;
 

@@ -1,4 +1,4 @@
-/** Many streams over one connection, each with its own flow control: yamux. */
+/** Implements yamux, which carries many flow-controlled streams over one connection. */
 @NullMarked
 package network.superblock.libp2p.yamux;
 

@@ -1,4 +1,4 @@
-/** The gateway's REST surface and event stream. */
+/** Serves the gateway's REST API and event stream. */
 @NullMarked
 package network.superblock.gateway.http;
 

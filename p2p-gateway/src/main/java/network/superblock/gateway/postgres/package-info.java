@@ -1,4 +1,4 @@
-/** What the gateway itself keeps, beside its chains' nodes, in the same schema. */
+/** Stores the gateway's Kafka offsets and the records that it has seen there. */
 @NullMarked
 package network.superblock.gateway.postgres;
 

@@ -1,6 +1,5 @@
 /**
- * Follows the network's own chains to what L1 has decided: their nodes forget what is below it, and
- * go on above it even where they missed a promise.
+ * Tells each chain's node the last block that is final on L1, so that it can prune and skip gaps.
  */
 @NullMarked
 package network.superblock.gateway.settlement;

@@ -1,4 +1,4 @@
-/** How a node learns what it missed, as a pure function. See preconfirmation section 7. */
+/** Decides, without I/O, how a node fetches what it missed. See preconfirmation section 7. */
 @NullMarked
 package network.superblock.preconfirmation.catchup;
 

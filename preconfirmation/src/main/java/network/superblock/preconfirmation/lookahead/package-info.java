@@ -1,4 +1,4 @@
-/** Who may promise blocks of which slot: the lookahead schedule. */
+/** Provides the lookahead schedule, which names the signer of each slot. */
 @NullMarked
 package network.superblock.preconfirmation.lookahead;
 

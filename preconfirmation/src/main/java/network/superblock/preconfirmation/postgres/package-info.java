@@ -1,4 +1,4 @@
-/** What a node knows, in Postgres. */
+/** Stores a node's state in Postgres. */
 @NullMarked
 package network.superblock.preconfirmation.postgres;
 

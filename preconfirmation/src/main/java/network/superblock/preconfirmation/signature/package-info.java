@@ -1,4 +1,4 @@
-/** Who signed a commitment. See preconfirmation section 2. */
+/** Signs commitments and recovers their signers. See preconfirmation section 2. */
 @NullMarked
 package network.superblock.preconfirmation.signature;
 

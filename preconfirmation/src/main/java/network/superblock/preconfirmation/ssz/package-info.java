@@ -1,6 +1,4 @@
-/**
- * The network's SSZ containers, read strictly and written exactly. See preconfirmation section 1.
- */
+/** Encodes and strictly decodes the SSZ containers. See preconfirmation section 1. */
 @NullMarked
 package network.superblock.preconfirmation.ssz;
 

@@ -1,4 +1,4 @@
-/** What a node knows and must not forget: promises, transaction lists, what waits, evidence. */
+/** Defines how a node stores commitments, transaction lists and evidence. */
 @NullMarked
 package network.superblock.preconfirmation.storage;
 

@@ -1,4 +1,4 @@
-/** Which promises are valid, which must wait, which are wrong. See preconfirmation section 5. */
+/** Decides if a commitment is valid, invalid or must wait. See preconfirmation section 5. */
 @NullMarked
 package network.superblock.preconfirmation.validation;
 

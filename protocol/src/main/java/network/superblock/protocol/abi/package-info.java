@@ -1,2 +1,2 @@
-/** The few forms of Solidity's ABI encoding that the contracts and the protocol share. */
+/** Implements the parts of Solidity's ABI encoding that the protocol needs. */
 package network.superblock.protocol.abi;

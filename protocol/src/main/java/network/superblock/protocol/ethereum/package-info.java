@@ -1,2 +1,2 @@
-/** Ethereum's blocks, receipts and call traces as every client of it has them. */
+/** Defines Ethereum's blocks, receipts and call traces. */
 package network.superblock.protocol.ethereum;

@@ -1,2 +1,2 @@
-/** Keccak-256, the hash under every Ethereum commitment. */
+/** Computes Keccak-256 hashes. */
 package network.superblock.protocol.hash;

@@ -1,5 +1,2 @@
-/**
- * Which replica of the publisher writes the slot topic. See docs/protocol.md, "Leadership and the
- * log".
- */
+/** Elects the publisher's leader. See docs/protocol.md, "Leadership and the log". */
 package network.superblock.protocol.leadership;

@@ -1,5 +1,2 @@
-/**
- * Cross-chain messages: how they are named, folded and matched. See docs/protocol.md, "The
- * sequencer" and "The mailbox".
- */
+/** Identifies, hashes and matches cross-chain messages. See docs/protocol.md, "The mailbox". */
 package network.superblock.protocol.mailbox;

@@ -1,4 +1,2 @@
-/**
- * The specification's messages: what the publisher, the sequencers and the users tell each other.
- */
+/** Defines the messages between the publisher, the sequencers and the users. */
 package network.superblock.protocol.message;

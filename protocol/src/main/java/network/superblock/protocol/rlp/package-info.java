@@ -1,2 +1,2 @@
-/** Ethereum's RLP serialization, strict in both directions. */
+/** Encodes and strictly decodes Ethereum's RLP. */
 package network.superblock.protocol.rlp;

@@ -1,5 +1,2 @@
-/**
- * The synchronous composability protocol: one two-phase commit of an xT among its rollups, as the
- * publisher and as a sequencer see it.
- */
+/** Implements the synchronous composability protocol (SCP), the two-phase commit of one xT. */
 package network.superblock.protocol.scp;

@@ -1,5 +1,2 @@
-/**
- * The superblock: the Merkle tree over its L2 blocks and its hash. See docs/protocol.md,
- * "Superblocks".
- */
+/** Computes a superblock's Merkle tree and hash. See docs/protocol.md, "Superblocks". */
 package network.superblock.protocol.superblock;

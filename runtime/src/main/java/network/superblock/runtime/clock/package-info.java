@@ -1,2 +1,2 @@
-/** The only place that says what time it is. */
+/** Provides the services' clock. No other package reads the system time. */
 package network.superblock.runtime.clock;

@@ -1,4 +1,2 @@
-/**
- * A rollup's execution client as the protocol sees it. See docs/protocol.md, "Execution clients".
- */
+/** Defines the interface to an execution client. See docs/protocol.md, "Execution clients". */
 package network.superblock.runtime.execution;

@@ -1,2 +1,2 @@
-/** Named points at which a test ends or holds a service's process; there are none in production. */
+/** Lets tests kill or pause a service at named points. Production cannot enable them. */
 package network.superblock.runtime.failpoint;

@@ -1,2 +1,2 @@
-/** What every service's REST surface has in common: problems, pages, event streams, hex in JSON. */
+/** Gives all REST APIs the same errors, paging, event streams and JSON formats. */
 package network.superblock.runtime.http;

@@ -1,2 +1,2 @@
-/** One queue for messages and timers, one thread, one step at a time. */
+/** Processes a service's messages and timers in order, on one thread. */
 package network.superblock.runtime.inbox;

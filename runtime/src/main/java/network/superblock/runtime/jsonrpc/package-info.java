@@ -1,2 +1,2 @@
-/** Calls of Ethereum nodes: bounded in time and size, repeated where that is safe. */
+/** Calls Ethereum nodes with time and size limits, and retries where that is safe. */
 package network.superblock.runtime.jsonrpc;

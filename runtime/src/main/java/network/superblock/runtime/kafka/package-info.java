@@ -1,2 +1,2 @@
-/** The network's topics: signed records written in order, verified records read in order. */
+/** Signs and writes Kafka records, and reads and verifies them, in order. */
 package network.superblock.runtime.kafka;

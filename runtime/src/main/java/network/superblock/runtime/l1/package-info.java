@@ -1,2 +1,2 @@
-/** Ethereum's L1: what is final there, and above all who takes part in the network. */
+/** Connects to L1 and reads the registry at finalized blocks. */
 package network.superblock.runtime.l1;

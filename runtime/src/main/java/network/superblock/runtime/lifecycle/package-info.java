@@ -1,2 +1,2 @@
-/** How a service starts, waits for what it depends on, and stops. */
+/** Starts a service, waits for its dependencies and stops it. */
 package network.superblock.runtime.lifecycle;

@@ -1,2 +1,2 @@
-/** What all services measure in the same way. */
+/** Sets up the metrics that all services share. */
 package network.superblock.runtime.metrics;

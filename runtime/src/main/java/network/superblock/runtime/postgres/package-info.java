@@ -1,2 +1,2 @@
-/** A service's own schema in Postgres: R2DBC at work, Flyway over JDBC before it. */
+/** Migrates a service's schema with Flyway and connects to it with R2DBC. */
 package network.superblock.runtime.postgres;

@@ -1,2 +1,2 @@
-/** Who may write: API keys, their roles, and how often each caller may ask. */
+/** Checks API keys, their roles and rate limits. */
 package network.superblock.runtime.security;

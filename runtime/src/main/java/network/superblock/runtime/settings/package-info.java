@@ -1,2 +1,2 @@
-/** What an operator configures, checked when the service starts. */
+/** Binds the operator's settings and checks them when a service starts. */
 package network.superblock.runtime.settings;

@@ -1,2 +1,2 @@
-/** How a service asks a sequencer to simulate one leg of an xT: a JSON-RPC method's JSON. */
+/** Defines the JSON-RPC call that asks a sequencer to simulate one leg of an xT. */
 package network.superblock.runtime.simulation;

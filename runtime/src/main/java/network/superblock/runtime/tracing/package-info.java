@@ -1,4 +1,2 @@
-/**
- * One trace for each xT across all services: its identity is the trace's, records carry the rest.
- */
+/** Records one trace for each xT across all services. */
 package network.superblock.runtime.tracing;

@@ -1,4 +1,4 @@
-/** What people and meters see of the sequencer. */
+/** Keeps the sequencer's status for its API and its metrics. */
 @NullMarked
 package network.superblock.sequencer.board;
 

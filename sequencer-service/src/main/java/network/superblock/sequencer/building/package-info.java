@@ -1,4 +1,4 @@
-/** The execution client as the sequencer uses it: tops of blocks, and what their xTs came to. */
+/** Builds blocks on the execution client and reports the results of their xTs. */
 @NullMarked
 package network.superblock.sequencer.building;
 

@@ -1,2 +1,2 @@
-/** The sequencer's JSON-RPC endpoint and its REST surface. */
+/** Serves the sequencer's JSON-RPC and REST API. */
 package network.superblock.sequencer.http;

@@ -1,4 +1,4 @@
-/** The topics that the sequencer reads and writes. */
+/** Reads and writes the sequencer's topics. */
 @NullMarked
 package network.superblock.sequencer.kafka;
 

@@ -1,2 +1,2 @@
-/** Time as the simulation makes it pass, and the processes that live in it. */
+/** Advances simulated time and schedules the simulated processes. */
 package network.superblock.simulator.clock;

@@ -1,5 +1,2 @@
-/**
- * Rollups without an EVM: accounts, scripted contracts, a mailbox, and a client that makes real
- * blocks of them, with headers, receipts and proofs that the block judge can check.
- */
+/** Simulates rollups without an EVM. Their blocks have real headers, receipts and proofs. */
 package network.superblock.simulator.ethereum;

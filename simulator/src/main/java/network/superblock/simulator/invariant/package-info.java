@@ -1,2 +1,2 @@
-/** What must hold in every history. See docs/protocol.md, "Invariants". */
+/** Checks the invariants after every event. See docs/protocol.md, "Invariants". */
 package network.superblock.simulator.invariant;

@@ -1,2 +1,2 @@
-/** Topics that keep the order within a partition, and the ways to and from them. */
+/** Simulates Kafka's partitions and the connections to them. */
 package network.superblock.simulator.kafka;

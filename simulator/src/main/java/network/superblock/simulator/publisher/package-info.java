@@ -1,2 +1,2 @@
-/** The publisher's replicas: the shipped class with a clock and topics around it. */
+/** Runs replicas of the real publisher class on simulated clocks and topics. */
 package network.superblock.simulator.publisher;

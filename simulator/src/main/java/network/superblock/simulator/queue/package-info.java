@@ -1,2 +1,2 @@
-/** The queue of xTs and what its users see. */
+/** Simulates the queue of xTs and the statuses that users see. */
 package network.superblock.simulator.queue;

@@ -1,2 +1,2 @@
-/** The rollups' sequencers: the shipped class with a clock, topics and an execution client. */
+/** Runs the real sequencer class on simulated clocks, topics and execution clients. */
 package network.superblock.simulator.sequencer;

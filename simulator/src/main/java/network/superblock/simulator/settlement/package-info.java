@@ -1,2 +1,2 @@
-/** L1 with its reorgs, and the service that publishes superblocks there. */
+/** Simulates L1, its reorgs and the publishing of superblocks. */
 package network.superblock.simulator.settlement;

@@ -1,2 +1,2 @@
-/** The block store: the shipped judge with its database, its topics and the verifying clients. */
+/** Runs the real block judge on a simulated database, topics and verifying clients. */
 package network.superblock.simulator.store;

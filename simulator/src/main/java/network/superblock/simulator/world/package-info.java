@@ -1,2 +1,2 @@
-/** One network: its services, its rollups, its users, its accidents and its liars. */
+/** Assembles one simulated network with its users, faults and dishonest members. */
 package network.superblock.simulator.world;

@@ -1,2 +1,2 @@
-/** Which rows of the protocol's two tables a history took. */
+/** Records which rows of the protocol's tables a simulation used. */
 package network.superblock.simulator.coverage;

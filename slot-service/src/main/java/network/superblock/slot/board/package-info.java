@@ -1,2 +1,2 @@
-/** What people see of the slots: a board of the last ones, kept from the log by every replica. */
+/** Keeps the recent slots for the API. Every replica builds them from the log. */
 package network.superblock.slot.board;

@@ -1,2 +1,2 @@
-/** The slot topic and the publisher's input topics in Kafka. */
+/** Reads the publisher's input topics and writes the slot topic. */
 package network.superblock.slot.kafka;

@@ -1,2 +1,2 @@
-/** The rollup registry on L1, as the publisher uses it. */
+/** Reads the rollup registry on L1 for the publisher. */
 package network.superblock.slot.l1;

@@ -1,2 +1,2 @@
-/** What the publisher measures of itself. */
+/** Records the publisher's metrics. */
 package network.superblock.slot.metrics;

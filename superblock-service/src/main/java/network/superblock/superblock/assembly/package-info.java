@@ -1,5 +1,2 @@
-/**
- * What a slot came to, recomputed before it is believed. See docs/protocol.md, "The publisher" and
- * "Superblocks".
- */
+/** Recomputes and checks the superblock of a closed slot. See docs/protocol.md, "Superblocks". */
 package network.superblock.superblock.assembly;

@@ -1,2 +1,2 @@
-/** Superblocks, proofs and events over REST and SSE. */
+/** Serves superblocks, proofs and events over REST and server-sent events. */
 package network.superblock.superblock.http;

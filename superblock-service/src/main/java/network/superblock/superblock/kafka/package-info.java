@@ -1,2 +1,2 @@
-/** The topics that this service reads and writes. */
+/** Reads the slot topic and writes the superblock topic. */
 package network.superblock.superblock.kafka;

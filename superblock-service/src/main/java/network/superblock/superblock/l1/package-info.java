@@ -1,2 +1,2 @@
-/** The settlement contract on L1, read and written through web3j. */
+/** Reads and calls the settlement contract on L1. */
 package network.superblock.superblock.l1;

@@ -1,2 +1,2 @@
-/** What the service measures and says of itself. */
+/** Reports the service's metrics and health. */
 package network.superblock.superblock.metrics;

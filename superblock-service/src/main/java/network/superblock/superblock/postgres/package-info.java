@@ -1,5 +1,2 @@
-/**
- * Superblocks, L1 transactions and events in the service's own Postgres schema; the migration says
- * what each table and index is for.
- */
+/** Stores superblocks, L1 transactions and events in Postgres. */
 package network.superblock.superblock.postgres;

@@ -1,5 +1,2 @@
-/**
- * What to do about L1, decided from what L1 says and where the superblocks stand: no clock, no I/O.
- * See docs/protocol.md, "L1".
- */
+/** Decides what to send to L1, without a clock or I/O. See docs/protocol.md, "L1". */
 package network.superblock.superblock.publishing;

@@ -1,9 +1,8 @@
 /**
- * Who wrote a record, and whether that sender may. See docs/protocol.md, "Envelopes".
+ * Signs records and checks that their senders may write them. See docs/protocol.md, "Envelopes".
  *
- * <p>The signature is over the SHA-256 of these fields in this order, each after its length in four
- * big-endian bytes: the text {@code superblock.envelope.v1}, network id, topic, record key, message
- * type, sender id, term (eight bytes), value. So nothing that was signed for one place can stand in
- * another. Trace context is carried beside it, unsigned.
+ * <p>The signature covers the SHA-256 of these fields, each prefixed with its length in four
+ * big-endian bytes: {@code superblock.envelope.v1}, network id, topic, record key, message type,
+ * sender id, term (eight bytes) and value. It does not cover the trace context.
  */
 package network.superblock.wire.envelope;

@@ -1,2 +1,2 @@
-/** Ethereum keys and their signatures: whoever signs is known by an address. */
+/** Signs with Ethereum keys and recovers a signer's address. */
 package network.superblock.wire.signature;

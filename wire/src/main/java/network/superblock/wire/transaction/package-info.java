@@ -1,2 +1,2 @@
-/** Signed Ethereum transactions: between their one canonical encoding and what they ask for. */
+/** Encodes and decodes signed Ethereum transactions. */
 package network.superblock.wire.transaction;

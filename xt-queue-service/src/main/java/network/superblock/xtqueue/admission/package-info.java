@@ -1,2 +1,2 @@
-/** Who enters the queue: what a request must be, and what the queue answers. */
+/** Checks submitted xTs and admits or refuses them. */
 package network.superblock.xtqueue.admission;

@@ -1,2 +1,2 @@
-/** What the network's log says about the queue's xTs: a fold, exact once for each record. */
+/** Applies each record of the network's log to the queue exactly once. */
 package network.superblock.xtqueue.fold;

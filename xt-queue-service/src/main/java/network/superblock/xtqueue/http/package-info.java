@@ -1,2 +1,2 @@
-/** The queue over REST and server-sent events. */
+/** Serves the queue over REST and server-sent events. */
 package network.superblock.xtqueue.http;

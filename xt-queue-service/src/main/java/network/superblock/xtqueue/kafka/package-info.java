@@ -1,2 +1,2 @@
-/** The queue's topics: offers out, requests and the network's log in. */
+/** Writes offers to Kafka, and reads requests and the network's log. */
 package network.superblock.xtqueue.kafka;

@@ -1,2 +1,2 @@
-/** The rollup registry as the queue asks it. */
+/** Reads the rollup registry on L1 for the queue. */
 package network.superblock.xtqueue.l1;

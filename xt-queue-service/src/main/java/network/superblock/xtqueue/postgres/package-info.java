@@ -1,5 +1,2 @@
-/**
- * The queue in Postgres. Every writer locks the queue's own row first, so that writers take turns:
- * see the migration.
- */
+/** Stores the queue in Postgres. Every writer first locks the row in the table {@code queue}. */
 package network.superblock.xtqueue.postgres;

@@ -1,2 +1,2 @@
-/** The rollups' sequencers, as far as the queue asks them anything. */
+/** Calls the rollups' sequencers for the queue. */
 package network.superblock.xtqueue.sequencer;

@@ -1,2 +1,2 @@
-/** Whether a request would commit if it were started now: an instance played through. */
+/** Predicts whether an xT would commit if it started now. */
 package network.superblock.xtqueue.simulation;

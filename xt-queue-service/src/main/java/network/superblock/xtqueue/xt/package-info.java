@@ -1,2 +1,2 @@
-/** An xT as the queue keeps it, and what is told of it. */
+/** Defines a stored xT and its events. */
 package network.superblock.xtqueue.xt;

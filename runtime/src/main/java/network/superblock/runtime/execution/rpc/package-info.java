@@ -1,2 +1,2 @@
-/** The part of Ethereum's JSON-RPC that every execution client answers alike. */
+/** Calls the JSON-RPC methods that all execution clients share. */
 package network.superblock.runtime.execution.rpc;
