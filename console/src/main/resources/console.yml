@@ -23,3 +23,5 @@ springdoc:
   swagger-ui:
     url: /api/v1/openapi.json
     layout: BaseLayout
+# The validator warns of a deprecated annotation inside the gateway library.
+logging.level.org.hibernate.validator: ERROR

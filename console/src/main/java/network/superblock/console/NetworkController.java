@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono;
 @RestController
 class NetworkController {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   record Network(String name, List<Upstream> services, boolean demos) {}
 

@@ -1,6 +1,8 @@
 package network.superblock.console;
 
 import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import network.superblock.runtime.http.ProblemType;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
@@ -28,7 +30,8 @@ class Routes {
 
   /** The first route that matches wins, so the first p2p-gateway answers the shared paths. */
   @Bean
-  RouteLocator serviceRoutes(RouteLocatorBuilder builder, ConsoleProperties properties) {
+  RouteLocator serviceRoutes(
+      RouteLocatorBuilder builder, ConsoleProperties properties, HttpClient client) {
     var routes = builder.routes();
     for (var service : properties.services()) {
       var away = unreachable(service.name());
@@ -48,7 +51,9 @@ class Routes {
                   .uri(url));
       if (service.chainId() == null) continue;
       var rpc = "/rpc/" + service.chainId();
-      routes.route(rpc, r -> r.path(rpc).filters(f -> f.setPath("/").filter(away)).uri(url));
+      var probe = probeBeforeUpgrade(client, url);
+      routes.route(
+          rpc, r -> r.path(rpc).filters(f -> f.setPath("/").filter(away).filter(probe)).uri(url));
     }
     var demos = properties.demos();
     if (demos != null) routes.route("demos", r -> r.path("/api/v1/demos/**").uri(demos));
@@ -63,6 +68,21 @@ class Routes {
             .onErrorMap(
                 failure -> isOutage(failure) && !exchange.getResponse().isCommitted(),
                 _ -> UNREACHABLE.exception(advice));
+  }
+
+  /** The gateway accepts a WebSocket before it calls the service, which is too late for a 503. */
+  private static GatewayFilter probeBeforeUpgrade(HttpClient client, URI service) {
+    var probe =
+        client
+            .responseTimeout(Duration.ofSeconds(30))
+            .head()
+            .uri(service.resolve("/actuator/health/liveness"))
+            .response()
+            .onErrorMap(IOException::new);
+    return (exchange, chain) ->
+        "websocket".equalsIgnoreCase(exchange.getRequest().getHeaders().getUpgrade())
+            ? probe.then(chain.filter(exchange))
+            : chain.filter(exchange);
   }
 
   private static boolean isOutage(Throwable failure) {

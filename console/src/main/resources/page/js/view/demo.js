@@ -6,7 +6,8 @@ import { byId, el, set, text } from '../dom.js';
 import { short } from '../text.js';
 
 export async function offerDemos(store) {
-  const demos = await ask('/api/v1/demos');
+  const demos = await ask('/api/v1/demos').catch(() => null);
+  if (!demos) return void setTimeout(() => offerDemos(store), 5000);
   const select = byId('demo-name');
   select.replaceChildren(...demos.map((demo) => el('option', { value: demo.name, title: demo.description }, demo.name)));
   const form = byId('demo');

@@ -37,7 +37,11 @@ import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.reactive.handler.SimpleUrlHandlerMapping;
+import org.springframework.web.reactive.socket.WebSocketHandler;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.client.WebsocketClientSpec;
 
 /** Runs the console in front of a service with the real security. All other services are away. */
 @Timeout(60)
@@ -72,6 +76,17 @@ class ConsoleTest {
   /** This has no component annotation, so that the console's scan does not find it. */
   @EnableAutoConfiguration
   static class Guarded {
+    @Bean
+    SimpleUrlHandlerMapping echo() {
+      WebSocketHandler echo =
+          session ->
+              session.send(
+                  session
+                      .receive()
+                      .map(in -> session.textMessage(in.getPayloadAsText().repeat(100_000))));
+      return new SimpleUrlHandlerMapping(Map.of("/", echo), 0);
+    }
+
     @Bean
     RouterFunction<ServerResponse> endpoints() {
       return RouterFunctions.route()
@@ -125,6 +140,8 @@ class ConsoleTest {
     var settings = new TreeMap<>(SETTINGS);
     settings.put("console.xt-queue-service", address(service));
     settings.put("console.sequencers[0].url", address(service));
+    settings.put("console.sequencers[1].chain", "5");
+    settings.put("console.sequencers[1].url", AWAY);
     context = ServiceApplication.start(ConsoleApplication.class, ConsoleApplication.NAME, settings);
     base = URI.create(address(context));
   }
@@ -213,6 +230,25 @@ class ConsoleTest {
           new String[] {"Origin", DAPP, "Authorization", bearer, "Sec-Fetch-Site", site.getKey()};
       assertThat(send("POST", "/api/v1/xts", headers).statusCode()).isEqualTo(site.getValue());
     }
+  }
+
+  @Test
+  void forwardsLargeWebSocketMessagesFromAnyPage() {
+
+    assertThat(echoed("/rpc/77777")).isEqualTo("ask".repeat(100_000));
+    assertThatThrownBy(() -> echoed("/rpc/5")).hasMessageContaining("503");
+  }
+
+  private static String echoed(String path) {
+    return reactor.netty.http.client.HttpClient.newConnection()
+        .headers(headers -> headers.set("Origin", DAPP))
+        .websocket(WebsocketClientSpec.builder().maxFramePayloadLength(1 << 20).build())
+        .uri(base + path)
+        .handle((in, out) ->
+            out.sendString(Mono.just("ask")).then().thenMany(in.receive().asString().take(1)))
+        .next()
+        .blockOptional()
+        .orElseThrow();
   }
 
   @Test

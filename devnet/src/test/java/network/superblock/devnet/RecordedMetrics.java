@@ -1,9 +1,9 @@
 package network.superblock.devnet;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,39 +15,43 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import network.superblock.embedded.junit.RunningService;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.json.JsonMapper;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Records the metrics of real services and lets promtool play the alert rules on them. Each scrape
  * stands for five seconds, so that a test need not wait as long as the rules do.
  */
 public final class RecordedMetrics {
-  private final List<URI> services; private final Duration timeout;
+  private final List<URI> services;
+  private final Duration timeout;
   private final List<Map<String, String>> scrapes = new ArrayList<>();
   private final List<Map<String, Object>> expectations = new ArrayList<>();
 
   /** A service that does not answer within the timeout has no series in that scrape. */
-public RecordedMetrics(List<URI> services, Duration timeout) { this.timeout = timeout; this.services = List.copyOf(services); }
+  public RecordedMetrics(List<URI> services, Duration timeout) {
+    this.timeout = timeout;
+    this.services = List.copyOf(services);
+  }
 
   /** Expects that, of the alerts whose names match, exactly these fire at the last scrape. */
   public void expect(String names, String... firing) {
-    expectations.add(Map.of("expr", "group by (alertname, replica) (ALERTS{alertstate='firing',alertname=~'" + names + "'})",
-      "eval_time", 5 * (scrapes.size() - 1) + "s",
-      "exp_samples", Stream.of(firing).map(labels -> Map.of("labels", labels, "value", 1)).toList()));
+    expectations.add(
+        Map.of(
+            "expr",
+            "group by (alertname, replica) (ALERTS{alertstate='firing',alertname=~'"
+                + names
+                + "'})",
+            "eval_time",
+            5 * (scrapes.size() - 1) + "s",
+            "exp_samples",
+            Stream.of(firing).map(labels -> Map.of("labels", labels, "value", 1)).toList()));
   }
 
   /** Checks all expectations against the shipped rules. */
   public void verify(Path directory) throws IOException, InterruptedException {
-var rules = Path.of("../deploy/prometheus/rules.yml").toAbsolutePath().toString();
-    var test =
-        Map.of(
-            "interval", "5s", "input_series", series(), "promql_expr_test", expectations);
+    var rules = Path.of("../deploy/prometheus/rules.yml").toAbsolutePath().toString();
+    var test = Map.of("interval", "5s", "input_series", series(), "promql_expr_test", expectations);
     var file = directory.resolve("outage.json");
     JsonMapper.shared()
         .writeValue(
@@ -69,7 +73,8 @@ var rules = Path.of("../deploy/prometheus/rules.yml").toAbsolutePath().toString(
     }
   }
 
-  public void scrape(int times) {var wanted = scrapes.size() + times;
+  public void scrape(int times) {
+    var wanted = scrapes.size() + times;
     await()
         .pollInterval(Duration.ofMillis(500))
         .atMost(Duration.ofMinutes(3))
@@ -87,9 +92,7 @@ var rules = Path.of("../deploy/prometheus/rules.yml").toAbsolutePath().toString(
 
   private List<String> metricsOf(URI service) throws InterruptedException {
     var request =
-        HttpRequest.newBuilder(service.resolve("/actuator/prometheus"))
-            .timeout(timeout)
-            .build();
+        HttpRequest.newBuilder(service.resolve("/actuator/prometheus")).timeout(timeout).build();
     try (var http = HttpClient.newHttpClient()) {
       return http.send(request, BodyHandlers.ofString())
           .body()

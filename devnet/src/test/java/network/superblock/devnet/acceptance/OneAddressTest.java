@@ -1,7 +1,9 @@
 package network.superblock.devnet.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,7 +29,12 @@ class OneAddressTest {
   @Test
   void everyPathOfEveryServiceHasARoute() {
     try (var rest = new RestClient(url)) {
-      var api = rest.get("/api/v1/openapi.json").required();
+      // The services write their documents at the first request, which may take long.
+      var api =
+          await()
+              .atMost(TestNetwork.LIMIT)
+              .ignoreException(UncheckedIOException.class)
+              .until(() -> rest.get("/api/v1/openapi.json").required(), JsonNode::isObject);
       assertThat(api.get("paths").propertyNames())
           .contains("/rpc/77777", "/api/v1/slots", "/api/v1/xts", "/api/v1/peers")
           .filteredOn(path -> path.startsWith("/services/"))

@@ -71,7 +71,8 @@ class RegistryChangeTest {
             new RunningService(port.http())
                 .get("/actuator/prometheus")
                 .body()
-                .lines().anyMatch(line -> line.matches("superblock_dead_letters_total.*} [1-9].*")));
+                .lines()
+                .anyMatch(line -> line.matches("superblock_dead_letters_total.*} [1-9].*")));
     var registered = send(RegistryContract.register(entry(ROLLUP, "http://first.invalid")));
     awaitRegistry(rollup -> rollup.get("active").asBoolean());
     commitsAnXtWith(starting.join(), Accounts.user(10));

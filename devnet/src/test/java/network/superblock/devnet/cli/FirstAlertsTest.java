@@ -1,45 +1,52 @@
 package network.superblock.devnet.cli;
 
-import java.nio.file.Files;
-import network.superblock.devnet.rest.XtApi;
-import java.security.SecureRandom;
-import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.chain.ChainClient;
-import network.superblock.devnet.rest.RestClient;
 import static java.util.Objects.requireNonNull;
-import java.util.concurrent.CompletableFuture;
-import java.net.URI;
-import network.superblock.embedded.junit.RunningService;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import network.superblock.embedded.junit.RawTopics;
-import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.setup.Rollup;
-import network.superblock.devnet.setup.Accounts;
-import network.superblock.devnet.RecordedMetrics;
-import network.superblock.devnet.DevnetOptions.Hosting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Timeout;
+import network.superblock.devnet.DevnetOptions.Hosting;
+import network.superblock.devnet.RecordedMetrics;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.rest.XtApi;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.embedded.junit.RawTopics;
+import network.superblock.embedded.junit.RunningService;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
-/** A new network is quiet and sends L1 nothing. Then the first event of each kind raises its alert. */
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A new network is quiet and sends L1 nothing. Then the first event of each kind raises its alert.
+ */
 @Timeout(600)
 class FirstAlertsTest {
-  private static final String ALERTS = "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown";
+  private static final String ALERTS =
+      "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown";
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   @Test
   void anIdleNetworkIsQuietAndEachFirstFaultRaisesItsAlert(@TempDir Path data) throws Exception {
     try (var network = DemoNetwork.start(data, Hosting.ONE_JVM);
-        var l1 = network.devnet().chains().l1Client(); var raw = new RawTopics(network.devnet().endpoints().kafka())) {
+        var l1 = network.devnet().chains().l1Client();
+        var raw = new RawTopics(network.devnet().endpoints().kafka())) {
       var at = network.devnet().endpoints();
       var chain = at.sequencers().firstKey();
       var sequencer = requireNonNull(at.sequencers().get(chain));
       var publisher = Accounts.l1Publisher().address();
-      var metrics = new RecordedMetrics(List.of(sequencer, at.xtQueueService(), at.blockStoreService(), at.superblockService()), LIMIT);
+      var metrics =
+          new RecordedMetrics(
+              List.of(
+                  sequencer, at.xtQueueService(), at.blockStoreService(), at.superblockService()),
+              LIMIT);
       network.finalizePingPong();
 
       var nonce = l1.nonceOf(publisher);
@@ -48,7 +55,9 @@ class FirstAlertsTest {
       awaitAbove(at.superblockService(), "superblock_assembly_slots_total", slots + 2);
       assertThat(l1.nonceOf(publisher)).as("after three idle slots").isEqualTo(nonce);
       metrics.expect(ALERTS);
-assertThat(new RunningService(sequencer).get("/actuator/prometheus").body()).as("counters exist from the start").contains("superblock_sequencer_alarms_total{", "superblock_dead_letters_total{");
+      assertThat(new RunningService(sequencer).get("/actuator/prometheus").body())
+          .as("counters exist from the start")
+          .contains("superblock_sequencer_alarms_total{", "superblock_dead_letters_total{");
 
       reorgASuperblock(network, l1);
       awaitAbove(at.superblockService(), "superblock_l1_reorged_total", 0);
@@ -57,7 +66,8 @@ assertThat(new RunningService(sequencer).get("/actuator/prometheus").body()).as(
       l1.control("anvil_setBalance", publisher.toString(), "0xde0b6b3a7640000");
       l1.control("evm_mine");
       awaitAbove(at.superblockService(), "superblock_account_spent_eth_total", 1);
-      var node = Files.readString(data.resolve("rollup-" + chain + "/anvil.pid")).strip(); signal("STOP", node);
+      var node = Files.readString(data.resolve("rollup-" + chain + "/anvil.pid")).strip();
+      signal("STOP", node);
       try {
         awaitAbove(sequencer, "superblock_sequencer_alarms_total", 0);
       } finally {
@@ -67,8 +77,13 @@ assertThat(new RunningService(sequencer).get("/actuator/prometheus").body()).as(
       network.devnet().stop("xt-queue-service");
       metrics.scrape(26);
 
-      metrics.expect(ALERTS, "{alertname='SequencerAlarm',replica='sequencer/" + chain + "'}", "{alertname='DeadLetters'}",
-         "{alertname='L1Reorged'}", "{alertname='BalanceLow',replica='superblock-service/devnet'}", "{alertname='ServiceDown'}");
+      metrics.expect(
+          ALERTS,
+          "{alertname='SequencerAlarm',replica='sequencer/" + chain + "'}",
+          "{alertname='DeadLetters'}",
+          "{alertname='L1Reorged'}",
+          "{alertname='BalanceLow',replica='superblock-service/devnet'}",
+          "{alertname='ServiceDown'}");
       metrics.verify(data);
     }
   }
@@ -79,7 +94,12 @@ assertThat(new RunningService(sequencer).get("/actuator/prometheus").body()).as(
     l1.control("evm_setIntervalMining", 0);
     try (var demos = new Demos(at.sequencers(), new SecureRandom());
         var api = new XtApi(at.xtQueueService())) {
-      api.submit(demos.sign(Demo.PINGPONG, Accounts.user(1), at.sequencers().firstKey(), at.sequencers().lastKey()));
+      api.submit(
+          demos.sign(
+              Demo.PINGPONG,
+              Accounts.user(1),
+              at.sequencers().firstKey(),
+              at.sequencers().lastKey()));
     }
     awaitLatest(network, "SENT");
     l1.control("evm_mine");
@@ -87,18 +107,30 @@ assertThat(new RunningService(sequencer).get("/actuator/prometheus").body()).as(
     l1.control("anvil_reorg", 1, List.of());
   }
 
-  private static void signal(String name, String pid) throws Exception { assertThat(new ProcessBuilder("kill", "-" + name, pid).start().waitFor()).isZero(); }
+  private static void signal(String name, String pid) throws Exception {
+    assertThat(new ProcessBuilder("kill", "-" + name, pid).start().waitFor()).isZero();
+  }
 
-private static void awaitLatest(DemoNetwork network, String status) {
-    await().atMost(LIMIT).until(() -> network.superblock("latest").get("status").asString(), status::equals);
+  private static void awaitLatest(DemoNetwork network, String status) {
+    await()
+        .atMost(LIMIT)
+        .until(() -> network.superblock("latest").get("status").asString(), status::equals);
   }
 
   private static void awaitAbove(URI service, String metric, double value) {
-    await(metric).atMost(LIMIT).pollInterval(Duration.ofMillis(500)).until(() -> sum(service, metric) > value);
+    await(metric)
+        .atMost(LIMIT)
+        .pollInterval(Duration.ofMillis(500))
+        .until(() -> sum(service, metric) > value);
   }
 
   private static double sum(URI service, String metric) {
-    return new RunningService(service).get("/actuator/prometheus").body().lines().filter(line -> line.startsWith(metric + "{"))
-      .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
+    return new RunningService(service)
+        .get("/actuator/prometheus")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith(metric + "{"))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
   }
 }

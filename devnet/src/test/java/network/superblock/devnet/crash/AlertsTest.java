@@ -1,38 +1,26 @@
 package network.superblock.devnet.crash;
 
-import network.superblock.devnet.RecordedMetrics;
 import static java.util.Objects.requireNonNull;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import network.superblock.devnet.RecordedMetrics;
 import network.superblock.embedded.junit.RunningService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Plays the alert rules on metrics that were recorded while processes were dead. */
 @ExtendWith(SharedCrashNetwork.class)
 @Timeout(400)
 class AlertsTest {
 
-  private static final String ALERTS = "NoLeader|L1Away|RollupStandsStill"; private static final String SEQUENCER = "sequencer-" + CrashNetwork.A;
+  private static final String ALERTS = "NoLeader|L1Away|RollupStandsStill";
+  private static final String SEQUENCER = "sequencer-" + CrashNetwork.A;
 
   private final CrashNetwork network;
-  
 
   AlertsTest(CrashNetwork network) {
     this.network = network;
@@ -41,7 +29,8 @@ class AlertsTest {
   @Test
   @EachRow
   void deadServicesAndASilentL1RaiseAlerts(@TempDir Path directory) throws Exception {
-    network.commitAnXt();var services = new ArrayList<>(network.devnet().endpoints().sequencers().values());
+    network.commitAnXt();
+    var services = new ArrayList<>(network.devnet().endpoints().sequencers().values());
     services.add(network.devnet().endpoints().slotService());
     services.add(network.secondReplica());
     var metrics = new RecordedMetrics(services, Duration.ofSeconds(1));
@@ -63,5 +52,11 @@ class AlertsTest {
       devnet.restart("slot-service");
       devnet.restart(SEQUENCER);
     }
-    metrics.expect(ALERTS, "{alertname='NoLeader'}", "{alertname='L1Away'}", "{alertname='RollupStandsStill',replica='sequencer/" + CrashNetwork.A + "'}");
-metrics.verify(directory); }}
+    metrics.expect(
+        ALERTS,
+        "{alertname='NoLeader'}",
+        "{alertname='L1Away'}",
+        "{alertname='RollupStandsStill',replica='sequencer/" + CrashNetwork.A + "'}");
+    metrics.verify(directory);
+  }
+}
