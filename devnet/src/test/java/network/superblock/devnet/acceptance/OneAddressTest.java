@@ -14,6 +14,7 @@ import network.superblock.devnet.rest.RestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /** Uses the running network through the console's address alone. */
 @Timeout(300)
