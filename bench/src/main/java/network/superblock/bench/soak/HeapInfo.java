@@ -3,7 +3,7 @@ package network.superblock.bench.soak;
 import java.util.regex.Pattern;
 
 /**
- * The serial collector's heap right after a full collection.
+ * The G1 collector's heap right after a full collection.
  *
  * @param live what lives in it, in MiB
  * @param from its first address
@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 record HeapInfo(double live, long from, long to) {
 
   private static final double KIB_PER_MIB = 1024;
-  private static final Pattern GENERATION =
-      Pattern.compile("(DefNew|Tenured) .* used (\\d+)K \\[0x([0-9a-f]+), .*0x([0-9a-f]+)\\)");
+  private static final Pattern HEAP = Pattern.compile("garbage-first heap .* used (\\d+)K \\[0x([0-9a-f]+), 0x([0-9a-f]+)\\)\\s+.* young \\((\\d+)K\\)");
 
   /**
    * Reads what {@code jcmd GC.heap_info} says.
@@ -21,18 +20,10 @@ record HeapInfo(double live, long from, long to) {
    * @throws IllegalArgumentException if it speaks of another collector
    */
   static HeapInfo parse(String said) {
-    var live = 0.0;
-    var from = Long.MAX_VALUE;
-    var to = 0L;
-    var generation = GENERATION.matcher(said);
-    while (generation.find()) {
-      // All that lives has moved there; what is young by the time of the answer is new.
-      if (generation.group(1).equals("Tenured"))
-        live = Long.parseLong(generation.group(2)) / KIB_PER_MIB;
-      from = Math.min(from, Long.parseLong(generation.group(3), 16));
-      to = Math.max(to, Long.parseLong(generation.group(4), 16));
-    }
-    if (to == 0) throw new IllegalArgumentException("no heap of the serial collector: " + said);
-    return new HeapInfo(live, from, to);
+    var heap = HEAP.matcher(said);
+if (!heap.find()) throw new IllegalArgumentException("this is no heap of G1: " + said);
+// The young regions were filled after the collection.
+var live = Long.parseLong(heap.group(1)) - Long.parseLong(heap.group(4));
+return new HeapInfo(live / KIB_PER_MIB, Long.parseLong(heap.group(2), 16), Long.parseLong(heap.group(3), 16));
   }
 }

@@ -87,11 +87,11 @@ public final class SoakCommand implements Callable<Integer> {
 
   private List<String> options() {
     return List.of(
-        // Else only every fourth collection clears away all that is dead.
-        "-XX:MarkSweepAlwaysCompactCount=1",
+        // Otherwise a full collection leaves some dead objects in place.
+"-XX:MarkSweepDeadRatio=0",
         "-D" + DevnetHost.SLOT + "=PT" + slot.strip(),
         "-Dsuperblock.queue.retention=" + retention + "m",
-        "-Dsuperblock.sequencer.retention=" + retention + "m",
+        
         "-Dsuperblock.publishing.retention=" + retention + "m",
         "-Dblock-store.retention=" + retention + "m");
   }

@@ -14,10 +14,8 @@ class HeapInfoTest {
         4711:
         Command executed successfully
         4711:
-        DefNew     total 147520K, used 62311K [0x00000000d8000000, 0x00000000e2010000, 0x00000000e5550000)
-         eden space 131136K,  47% used [0x00000000d8000000, 0x00000000dbcd9e30, 0x00000000e0010000)
-        Tenured    total 326640K, used 204800K [0x00000000e5550000, 0x00000000f944c000, 0x0000000100000000)
-         the  space 326640K,  59% used [0x00000000e5550000, 0x00000000f14b3d00, 0x00000000f944c000)
+        garbage-first heap   total reserved 655360K, committed 312320K, used 207872K [0x00000000d8000000, 0x0000000100000000)
+         region size 1024K, 3 young (3072K), 0 survivors (0K)
         """;
 
     assertThat(HeapInfo.parse(said)).isEqualTo(new HeapInfo(200, 0xd8000000L, 0x100000000L));
@@ -26,6 +24,6 @@ class HeapInfoTest {
   @Test
   void anotherCollectorIsRefused() {
     assertThatExceptionOfType(IllegalArgumentException.class)
-        .isThrownBy(() -> HeapInfo.parse("garbage-first heap   total 131072K, used 5120K"));
+        .isThrownBy(() -> HeapInfo.parse("DefNew     total 131072K, used 5120K"));
   }
 }
