@@ -24,6 +24,7 @@ has promtool || left_out "the tests of the alert rules. They need promtool (Debi
 has docker-compose || left_out "a check of docker-compose.yml. It needs docker-compose."
 has chromium || has chromium-browser || has google-chrome || left_out "the browser tests. They need chromium."
 [ -n "${GETH:-}" ] || has geth || left_out "the tests on geth. CONTRIBUTING.md says how to install it."
+python3 -c 'import web3' 2>/dev/null || left_out "the test with web3.py. It needs 'pip install web3'."
 ! grep -qs 'no filesystem of limited size' ./*/target/surefire-reports/TEST-*.xml ||
   left_out "the tests on a full disk. They need the right to mount (CAP_SYS_ADMIN)."
 [[ $* == *-Drows=all* ]] || left_out "the long crash tests. CONTRIBUTING.md has their command."

@@ -32,6 +32,7 @@ superblock.publishing.key: "0xda0acd909e5597d443e8e7e6c472cb32ebdf100b1026609f60
 ---
 spring.config.activate.on-profile: sequencer-a | sequencer-b
 superblock.sequencer: { mailbox: "0xb16ae1b7334660a2af32aaf214a4dab1105d1c0a", preconfirmation.slasher: "${slasher}" }
+superblock.sequencer.publisher: http://console:8080
 ---
 spring.config.activate.on-profile: sequencer-a
 superblock:

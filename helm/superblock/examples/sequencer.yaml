@@ -13,5 +13,7 @@ rollups:
   "902": { mailbox: "0x2000000000000000000000000000000000000001", engine: "http://geth:8551" }
 defaults: { enabled: false }
 services:
-  sequencer: { enabled: true }
+  sequencer:
+    enabled: true
+    config: { superblock: { sequencer: { publisher: "https://superblock.example.org" } } }
 ingress: { enabled: true, hosts: [{ host: rpc.other-team.example, service: sequencer-902 }] }

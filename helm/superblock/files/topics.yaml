@@ -27,8 +27,8 @@
 - name: sbcp.xt
   partitions: 8
   maxMessageBytes: 1048576
-  writers: [xt-queue-service, sequencer]
-  readers: [slot-service, xt-queue-service]
+  writers: [xt-queue-service]
+  readers: [slot-service]
 - name: sbcp.superblock
   partitions: 1
   maxMessageBytes: 1048576

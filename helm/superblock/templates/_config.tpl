@@ -21,6 +21,11 @@ superblock:
   {{- with get $values.rollups (.service.chain | default "") }}
   sequencer:
     mailbox: {{ required "A rollup's mailbox is empty." .mailbox | quote }}
+    {{- if hasKey $.all "console" }}
+    publisher: http://{{ include "superblock.fullname" $.root }}-console:8080
+    {{- else if not (dig "sequencer" "publisher" "" $own) }}
+      {{- fail "Set services.sequencer.config.superblock.sequencer.publisher to the network's HTTP address." }}
+    {{- end }}
     {{- if not (dig "sequencer" "coordinator-signer" "" $own) }}
     coordinator-key-file: /etc/superblock/keys/{{ $name }}.coordinator.key
     {{- end }}

@@ -71,7 +71,7 @@ allow() {
 allow Describe{{ $who }}{{ $see }}
 allow Write{{ $who }}{{ $write }}
 allow Read{{ $who }}{{ $read }}
-{{- if has $role (list "slot-service" "xt-queue-service" "sequencer") }}
+{{- if has $role (list "slot-service" "sequencer") }}
 {{- range $names }}
 allow Read --allow-principal User:{{ . }} --resource-pattern-type prefixed --group {{ $network }}-{{ . }}-
 {{- end }}

@@ -67,6 +67,7 @@ contract RollupRegistry is Ownable2Step {
     );
     event RollupDeactivated(uint256 indexed chainId);
     event VerificationRequired(uint256 indexed chainId, bool required);
+    event XtsHalted(bool halted);
     event PublisherKeyAdded(PublisherRole indexed role, address indexed key);
     event PublisherKeyRemoved(PublisherRole indexed role, address indexed key);
 
@@ -76,6 +77,9 @@ contract RollupRegistry is Ownable2Step {
     uint256[] private _chainIds;
     mapping(uint256 chainId => Rollup) private _rollups;
     mapping(PublisherRole role => EnumerableSet.AddressSet) private _publisherKeys;
+
+    /// @notice While this is true the publisher starts no cross-chain transaction.
+    bool public xtsHalted;
 
     constructor(address initialOwner) Ownable(initialOwner) {}
 
@@ -135,6 +139,12 @@ contract RollupRegistry is Ownable2Step {
     function requireVerification(uint256 chainId, bool required) external onlyOwner {
         requiresVerification[chainId] = required;
         emit VerificationRequired(chainId, required);
+    }
+
+    /// @notice Halts cross-chain transactions, or lets them go on. Blocks and settlement are not affected.
+    function haltXts(bool halted) external onlyOwner {
+        xtsHalted = halted;
+        emit XtsHalted(halted);
     }
 
     /// @notice Lets a key sign for a role, beside those it already has: for rotation and replicas.

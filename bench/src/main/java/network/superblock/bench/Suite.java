@@ -1,5 +1,6 @@
 package network.superblock.bench;
 
+import network.superblock.bench.network.IdleBenchmark;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,7 +27,8 @@ public enum Suite {
   VALIDATION("checking a block of 100 transactions with its evidence"),
   ADMISSION("requests let into the queue over HTTP, durable in Postgres"),
   MEMORY("the idle devnet's memory"),
-  EVM("PingPong xTs decided by two sequencers on real EVMs"),
+  IDLE("the idle devnet's processor time"),
+EVM("PingPong xTs decided by two sequencers on real EVMs"),
   ROLLUPS("rollups on geth: how soon xTs are in their blocks, and how late blocks are"),
   RECOVERY("services killed and back, and the publisher's other replica in charge"),
   PRECONFIRMATION("the preconfirmation network beside bare TCP, bare cryptography and js-libp2p"),
@@ -87,7 +89,8 @@ public enum Suite {
       parts.retainAll(chosen);
       benchmarks.add(named(parts, new NetworkBenchmark(network)));
     }
-    if (chosen.contains(ROLLUPS))
+    if (chosen.contains(IDLE)) benchmarks.add(named(EnumSet.of(IDLE), new IdleBenchmark()));
+if (chosen.contains(ROLLUPS))
       benchmarks.add(named(EnumSet.of(ROLLUPS), new RollupsBenchmark()));
     if (chosen.contains(RECOVERY)) {
       benchmarks.add(named(EnumSet.of(RECOVERY), new RecoveryBenchmark()));

@@ -48,6 +48,7 @@ import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.postgres.LogPosition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import reactor.core.publisher.Mono;
 
 /**
@@ -149,8 +150,10 @@ final class BlockDriver {
           else later.at(clock.instant().plus(BETWEEN_LOOKS), waits);
         }
         case Ticked tick -> {
-          var pruned = patiently(() -> archive.prune(clock.instant().minus(retention)));
-          metrics.pruned(pruned.orElse(0L));
+          if (retention.isPositive()) {
+            var pruned = patiently(() -> archive.prune(clock.instant().minus(retention)));
+            metrics.pruned(pruned.orElse(0L));
+          }
           isStoringDue = true;
           later.at(clock.instant().plus(TICK), tick);
         }
@@ -308,11 +311,12 @@ final class BlockDriver {
     metrics.judged(judgement);
     switch (judgement.verdict()) {
       case Accepted accepted ->
-          log.info(
-              "chain {}: block {} accepted, with xTs {}",
-              block.chain(),
-              block.number(),
-              accepted.xts());
+          log.atLevel(accepted.xts().isEmpty() ? Level.DEBUG : Level.INFO)
+              .log(
+                  "chain {}: block {} accepted, with xTs {}",
+                  block.chain(),
+                  block.number(),
+                  accepted.xts());
       case CandidateAccepted accepted ->
           log.info(
               "chain {}: candidate block {} for {} accepted",

@@ -12,8 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * What an operator decides about the store.
  *
- * @param retention how long a block is kept after its superblock became final on L1. A sequencer
- *     that was away for longer must get its older blocks elsewhere
+ * @param retention how long a block is kept after its superblock became final on L1; 0 keeps all
+ *     blocks. A sequencer that was away for longer must get its older blocks elsewhere
  * @param clockTolerance how long before its timestamp a block may be sent. A candidate block is
  *     sent up to a block time before, so no rollup may have a longer one
  * @param verifyingClients the second execution client of each rollup that has one, by chain id
@@ -25,7 +25,8 @@ public record BlockStoreProperties(
     @DefaultValue Map<Long, VerifyingClientProperties> verifyingClients) {
 
   public BlockStoreProperties {
-    if (!retention.isPositive()) throw new IllegalArgumentException("retention must be positive");
+    if (retention.isNegative())
+      throw new IllegalArgumentException("retention must be positive, or 0 to keep all blocks");
     if (clockTolerance.isNegative())
       throw new IllegalArgumentException("clock-tolerance must not be negative");
     verifyingClients = Collections.unmodifiableSortedMap(new TreeMap<>(verifyingClients));

@@ -110,6 +110,27 @@ class BlockApiTest {
   }
 
   @Test
+  void keepsFinalBlocksForAsLongAsTheOperatorChooses() throws Exception {
+    var old = "/chains/11111/blocks/" + included(A).hash();
+    var last = "/chains/11111/blocks/" + included(A).hash();
+    await().untilAsserted(() -> assertThat(get(last)).contains("INCLUDED"));
+    finalizeLast();
+    await().untilAsserted(() -> assertThat(get(last)).contains("FINALIZED"));
+    try {
+      store.restartWithRetention("0");
+      included(A);
+      assertThat(bytes(old).statusCode()).isEqualTo(200);
+
+      store.restartWithRetention("1ms");
+      included(A);
+      await().untilAsserted(() -> assertThat(bytes(old).statusCode()).isEqualTo(404));
+      assertThat(bytes(last).statusCode()).isEqualTo(200);
+    } finally {
+      store.restartWithRetention("1d");
+    }
+  }
+
+  @Test
   void goesBackToAcceptedWhenSettlementRollsBack() throws Exception {
     var last = publisher.superblock();
     var block = included(A);

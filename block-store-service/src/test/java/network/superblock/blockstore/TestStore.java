@@ -86,6 +86,11 @@ final class TestStore {
     context = replica("a");
   }
 
+  void restartWithRetention(String retention) {
+    stop();
+    context = replica("a", Map.of("block-store.retention", retention));
+  }
+
   TestSender sequencerOf(TestRollup rollup) {
     return sequencers.computeIfAbsent(rollup.chain(), _ -> network.sequencerOf(rollup));
   }

@@ -26,12 +26,7 @@ final class DoctorCommand extends Shown implements Callable<Integer> {
 
   @Mixin private KafkaOption kafka = new KafkaOption();
 
-  @Option(
-      names = "--l1",
-      paramLabel = "<url>",
-      defaultValue = "${env:SUPERBLOCK_L1:-http://127.0.0.1:18545}",
-      description = "L1's JSON-RPC (${DEFAULT-VALUE})")
-  private URI l1 = URI.create("http://127.0.0.1:18545");
+  @Mixin private L1Option l1 = new L1Option();
 
   @Option(
       names = "--l2",
@@ -55,11 +50,10 @@ final class DoctorCommand extends Shown implements Callable<Integer> {
     for (var service :
         List.of(asked.slot(), asked.xtQueue(), asked.blockStore(), asked.superblock())) {
       findings.add(Doctor.service(service));
-      Doctor.clocks(service).ifPresent(findings::add);
     }
     findings.add(LostRecords.find(kafka.broker(), asked.blockStore()));
-    findings.add(Doctor.clock(asked.slot(), ThisMachine::now));
-    findings.add(node("L1", l1));
+    findings.addAll(Doctor.clocks(asked.slot().at(), ThisMachine::now));
+    findings.add(node("L1", l1.url()));
     l2.forEach(each -> findings.add(node("L2", each)));
     if (postgres != null) findings.add(Doctor.postgres(postgres));
     keys.forEach(each -> findings.add(Doctor.key(each)));

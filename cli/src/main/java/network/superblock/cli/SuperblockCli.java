@@ -38,6 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       PauseCommand.class,
       ResumeCommand.class,
       DrainCommand.class,
+      HaltCommand.class,
       RollbackCommand.class,
       KeysCommand.class,
       DoctorCommand.class,

@@ -259,16 +259,11 @@ class ServicesTest {
 
     answers.put("/services/slot-service/actuator/health/dependencies", "{\"status\":\"UP\"}");
     answers.put("/services/slot-service/actuator/health/readiness", "{\"status\":\"UP\"}");
-    answers.put(
-        "/services/slot-service/actuator/metrics/superblock.clock.ahead",
-        """
-        {"measurements":[{"statistic":"COUNT","value":9.0},{"statistic":"MAX","value":2.004}],
-         "availableTags":[{"tag":"sender","values":["sequencer/77777"]}]}\
-        """);
+
     answers.put(
         "/",
         "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"number\":\"0x5\",\"timestamp\":\"0x5\"}}");
-    answers.put("/api/v1/slots/current", "{\"now\":\"2026-01-01T00:00:00Z\"}");
+
     var nobody = "127.0.0.1:" + Port.findFree().number();
     var doctor =
         Terminal.run(
@@ -287,9 +282,8 @@ class ServicesTest {
     assertThat(doctor.out())
         .contains("BAD  kafka " + nobody + " does not answer")
         .contains("ok   slot-service " + url() + " is ready")
-        .contains("reads records from 2004 ms in the future, of [\"sequencer/77777\"]")
         .contains("BAD  superblock-service " + url())
-        .contains("BAD  clock of slot-service and this machine's are")
+        .contains("BAD  clocks cannot be read")
         .contains("ok   L1 " + url() + " block 5")
         .contains("ok   " + file + " is the key of 0x")
         .contains("BAD  " + directory + "/none is no signing key");

@@ -7,6 +7,7 @@ import static network.superblock.contracts.Abi.text;
 import static network.superblock.contracts.Abi.uint256;
 import static network.superblock.contracts.Abi.uint64;
 import static network.superblock.contracts.Abi.uint8;
+import static network.superblock.contracts.ContractCall.returning;
 
 import java.util.List;
 import network.superblock.protocol.Address;
@@ -71,6 +72,18 @@ public final class RegistryContract {
    */
   public static Bytes requireVerification(ChainId chain, boolean required) {
     return call("requireVerification", uint256(chain), new Bool(required));
+  }
+
+  /** Halts cross-chain transactions, or lets them go on. */
+  public static Bytes haltXts(boolean halted) {
+    return call("haltXts", new Bool(halted));
+  }
+
+  /**
+   * Says whether xTs are halted. Read this at the latest block: a halt must not wait for finality.
+   */
+  public static ContractCall<Boolean> xtsHalted() {
+    return returning("bool", Values::flag, call("xtsHalted"));
   }
 
   public static Bytes addPublisherKey(PublisherKey key) {

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -234,7 +235,15 @@ public final class Devnet implements AutoCloseable {
 
   /** Starts a service again that was stopped. Returns when it is ready. */
   public void restart(String label) {
-    var service = List.of(service(label));
+    restart(label, Map.of());
+  }
+
+  /** Starts a stopped service again, with some settings changed. */
+  public void restart(String label, Map<String, String> settings) {
+    var changed = service(label);
+    for (var setting : settings.entrySet())
+      changed = changed.with(setting.getKey(), setting.getValue());
+    var service = List.of(changed);
     services.start(service);
     services.awaitReady(service);
   }

@@ -24,15 +24,17 @@ final class GatewayHealth implements HealthIndicator {
     var peers = connected.size();
     var chains = new TreeMap<String, String>();
     var synced = listening;
+    var isBehind = false;
     for (var chain : gateway.chains().entrySet()) {
       var status = chain.getValue().status();
       chains.put(chain.getKey().toString(), status.toString());
-      // Without a single peer of the chain there is nobody to be behind.
-      synced &=
-          status instanceof HeadSyncStatus.Live
-              || connected.stream().noneMatch(peer -> mayCarry(peer, chain.getValue()));
+      var isLive = status instanceof HeadSyncStatus.Live;
+      var hasPeer = connected.stream().anyMatch(peer -> mayCarry(peer, chain.getValue()));
+      // A gateway without a peer can work, but cannot know whether it has missed something.
+      synced &= hasPeer && isLive;
+      isBehind |= hasPeer && !isLive;
     }
-    var isReady = listening && synced && peers >= gateway.leastPeers();
+    var isReady = listening && !isBehind && peers >= gateway.leastPeers();
     var health = isReady ? Health.up() : Health.down();
     return health
         .withDetail("listening", listening)

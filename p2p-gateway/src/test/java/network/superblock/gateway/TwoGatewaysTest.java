@@ -59,6 +59,8 @@ class TwoGatewaysTest {
     var databaseB = SharedPostgres.databaseOf(TwoGatewaysTest.class);
     var a = start("a", databaseA, Optional.empty());
     var address = bean(a).node().orElseThrow().host().addresses().getFirst().toString();
+    assertThat(get(a, "/actuator/health/readiness").body())
+        .contains("\"synced\":false", "\"peers\":0");
     var b = start("b", databaseB, Optional.of(address));
     var topic = "/taiko/" + CHAIN + "/0/preconfirmationCommitments";
     eventually("the mesh", () -> isMeshed(a, topic) && isMeshed(b, topic));

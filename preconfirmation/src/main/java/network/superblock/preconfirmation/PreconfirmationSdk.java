@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.lookahead.Lookahead;
@@ -45,6 +46,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(PreconfirmationSdk.class);
   private static final Duration TICK = Duration.ofMillis(250);
+  private static final int QUIET_TICKS = 8;
 
   private final SdkParts parts;
   private final GossipDesk desk;
@@ -53,6 +55,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
   private final Publisher publisher;
   private final CatchUpDriver catchUp;
   private final TxListFetcher txLists;
+  private final AtomicLong quietTicks = new AtomicLong();
   private final ScheduledExecutorService ticker =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("preconfirmation-tick").daemon().factory());
@@ -247,7 +250,10 @@ public final class PreconfirmationSdk implements AutoCloseable {
         });
   }
 
+  /** A node that has nothing waiting and no list missing asks its storage at few ticks only. */
   private void tick() {
+    var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && !txLists.missesAny();
+    if (quietTicks.incrementAndGet() % QUIET_TICKS > 0 && isQuiet) return;
     try {
       var _ =
           parts
@@ -271,6 +277,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   private void follow(SdkEvent event) {
+    if (event instanceof SdkEvent.CommitmentPending) quietTicks.set(-QUIET_TICKS);
     if (event instanceof SdkEvent.HeadChanged) catchUp.headMoved();
     if (event instanceof SdkEvent.CommitmentPending(var _, var reason)
         && reason == Reason.MISSING_PARENT) catchUp.parentMissing();

@@ -21,6 +21,7 @@ final class TxListFetcher {
   private final Duration patience;
   private final int atOnce;
   private final FetchSchedule schedule;
+  private volatile boolean missesAny;
 
   /** Asks those who help at the time. */
   TxListFetcher(SdkParts parts, PeerRequests requests, Supplier<List<PeerId>> helpers) {
@@ -42,8 +43,14 @@ final class TxListFetcher {
   void fetch(boolean isOld) {
     if (helpers.get().isEmpty()) return;
     var missing = parts.storage().missingTxLists(FetchSchedule.MOST);
+    missesAny = !missing.isEmpty();
     schedule.miss(missing, parts.clock().instant(), isOld ? Duration.ZERO : patience);
     askForDue();
+  }
+
+  /** Says whether a list was missing at the last {@link #fetch}. */
+  boolean missesAny() {
+    return missesAny;
   }
 
   private void askForDue() {

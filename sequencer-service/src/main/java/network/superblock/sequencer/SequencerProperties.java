@@ -3,6 +3,7 @@ package network.superblock.sequencer;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.runtime.settings.AccountKey;
@@ -27,6 +28,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param blockTime how often the rollup makes a block, in whole seconds
  * @param feeRecipient who gets the tips; the coordinator if nobody is named
  * @param nodeTimeout how long the client may take for an answer
+ * @param publisher the network's HTTP address, which the sequencer asks on behalf of wallets
+ * @param publisherApiKey a key with the role {@code submit}, if the network asks for one
+ * @param extraMethods more methods of the client that users may call, such as {@code txpool_status}
  */
 @ConfigurationProperties("superblock.sequencer")
 public record SequencerProperties(
@@ -39,10 +43,15 @@ public record SequencerProperties(
     @Nullable SignerProperties coordinatorSigner,
     @DefaultValue("1s") Duration blockTime,
     @Nullable String feeRecipient,
-    @DefaultValue("5s") Duration nodeTimeout) {
+    @DefaultValue("5s") Duration nodeTimeout,
+    URI publisher,
+    @Nullable String publisherApiKey,
+    @DefaultValue Set<String> extraMethods) {
 
   public SequencerProperties {
     if (node == null) throw new IllegalArgumentException("superblock.sequencer.node is missing");
+    if (publisher == null)
+      throw new IllegalArgumentException("superblock.sequencer.publisher is missing");
     if ((engine == null) != (jwtSecretFile == null))
       throw new IllegalArgumentException(
           "superblock.sequencer.engine and jwt-secret-file belong together");

@@ -77,10 +77,10 @@ class SequencerServiceConfiguration {
     return DependencyWatch.of(new ClientDependency(client, coordinator.address(), account));
   }
 
-  /** For what users send and what the rollup promises: neither waits long for Kafka. */
+  /** Writes preconfirmations, which are of no use when they come late. */
   @Bean
   TopicWriter topicWriter(TopicClients topics) {
-    return topics.writer("requests", Duration.ofSeconds(10));
+    return topics.writer("promises", Duration.ofSeconds(10));
   }
 
   @Bean

@@ -1,16 +1,20 @@
 package network.superblock.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.message.TransactionRequest;
-import network.superblock.protocol.message.XtRequest;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,23 +50,21 @@ class JsonRpcTest {
   }
 
   @Test
-  void forwardsAnXt() {
-    var xt =
-        new XtRequest(
-            List.of(
-                new TransactionRequest(rollup.chain(), List.of(Bytes.fromHex("dead"))),
-                new TransactionRequest(new ChainId(88888), List.of(Bytes.fromHex("beef")))));
-    var json =
-        Map.of(
-            "transactions",
-            List.of(
-                Map.of("chainId", rollup.chain().value(), "rawTransactions", List.of("0xdead")),
-                Map.of("chainId", "0x15b38", "rawTransactions", List.of("0xbeef"))));
-    assertThat(sequencer.call("eth_sendXTransaction", json).path("result").asString())
-        .isEqualTo(xt.id().toString());
-    assertThat(publisher.forwarded()).isEqualTo(xt);
+  void givesNoncesWithoutThePublisherAndGuessesNothingElse() {
+    var nonce =
+        sequencer.call("eth_getTransactionCount", TestRollup.BOB.address().toString(), "pending");
+    assertThat(nonce.path("result").asString()).isEqualTo("0x0");
+    fails(-32603, sequencer.call("eth_sendXTransaction", Map.of("transactions", List.of())));
+    fails(-32603, sequencer.call("eth_getBlockByNumber", "finalized", false));
     fails(-32602, sequencer.call("eth_sendXTransaction", "0xzz"));
-    fails(-32602, sequencer.call("eth_sendXTransaction", Map.of("transactions", 5)));
+  }
+
+  @Test
+  void labelsNoMetricWithAMethodThatAUserInvents() {
+    fails(-32601, sequencer.call("eth_invented"));
+    assertThat(sequencer.get("/actuator/metrics/superblock.rpc.calls").toString())
+        .contains("forwarded")
+        .doesNotContain("eth_invented");
   }
 
   @ParameterizedTest
@@ -81,7 +83,8 @@ class JsonRpcTest {
         "eth_sendTransaction",
         "eth_sign",
         "eth_signTransaction",
-        "eth_newFilter",
+        "eth_sendUnsignedTransaction",
+        "testing_buildBlockV1",
         "no_suchMethod",
         "",
         "eth_sendRawTransaction "
@@ -148,6 +151,76 @@ class JsonRpcTest {
     fails(-32600, answers.get(2));
     assertThat(answers.get(3).path("id").asInt()).isEqualTo(3);
     assertThat(answers.get(3).path("result").asString()).startsWith("0x");
+  }
+
+  @Test
+  void boundsTheSocketsOfOneCallerAndGivesTheirPlacesBack() {
+    try (var http = HttpClient.newHttpClient()) {
+      var sockets = new ArrayList<WebSocket>();
+      try {
+        for (var i = 0; i < 16; i++) assertThat(subscribe(http, sockets)).contains("result");
+        assertThat(subscribe(http, sockets)).doesNotContain("result");
+        sockets.getFirst().abort();
+        await()
+            .atMost(Duration.ofSeconds(25))
+            .until(() -> subscribe(http, sockets).contains("result"));
+      } finally {
+        sockets.forEach(WebSocket::abort);
+        http.shutdownNow();
+      }
+    }
+  }
+
+  /** Opens one more socket, and gives its first answer or the reason why it was closed. */
+  private static String subscribe(HttpClient http, List<WebSocket> sockets) {
+    var answer = new CompletableFuture<String>();
+    var listener =
+        new WebSocket.Listener() {
+          @Override
+          public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+            answer.complete(text.toString());
+            return answer;
+          }
+
+          @Override
+          public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+            answer.complete(reason);
+            return answer;
+          }
+
+          @Override
+          public void onError(WebSocket socket, Throwable error) {
+            answer.complete(error.toString());
+          }
+        };
+    sockets.add(
+        http.newWebSocketBuilder()
+            .buildAsync(URI.create("ws://" + sequencer.base().getAuthority() + "/"), listener)
+            .join());
+    var _ =
+        sockets
+            .getLast()
+            .sendText("{\"id\":1,\"method\":\"eth_subscribe\",\"params\":[\"logs\"]}", true);
+    return answer.join();
+  }
+
+  @Test
+  void countsEachCallOfABatchAgainstTheCallersLimit() {
+    var limit =
+        Map.of(
+            "superblock.security.limit.per-address", 12, "superblock.security.limit.period", "1d");
+    try (var other = TestRollup.onAnvil(71_049);
+        var limited = TestNetwork.shared().sequencer(other, limit).awaitReady()) {
+      var answers =
+          limited.post(
+              Stream.of("newBlockFilter", "chainId", "chainId", "chainId")
+                  .map("{\"id\":1,\"method\":\"eth_%s\"}"::formatted)
+                  .collect(Collectors.joining(",", "[", "]")));
+      assertThat(answers)
+          .map(answer -> answer.has("result"))
+          .containsExactly(true, true, true, false);
+      fails(-32005, answers.get(3));
+    }
   }
 
   @Test

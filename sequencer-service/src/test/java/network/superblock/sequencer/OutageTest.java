@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Map;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,9 +26,6 @@ class OutageTest {
     try (var rollup = TestRollup.onAnvil(71_011);
         var sequencer = network.sequencer(rollup, nowhere).awaitReady()) {
       awaitLocalBlocks(rollup, sequencer);
-      var xt = PingPongXts.next(rollup);
-      assertThat(sequencer.call("eth_sendXTransaction", hex(xt)).at("/error/code").asInt())
-          .isEqualTo(-32603);
     }
   }
 
@@ -66,6 +62,7 @@ class OutageTest {
       publisher.commit(xt, again);
 
       publisher.blockWith(rollup, vote.instance());
+      assertThat(sequencer.report().path("alarms").toString()).doesNotContain("BlocksReplaced");
       publisher.assertLogAndChainAgree(rollup);
     }
   }
@@ -82,6 +79,7 @@ class OutageTest {
 
       assertThat(publisher.blockWith(rollup, vote.instance()).hash())
           .isEqualTo(ScriptedPublisher.candidateOf(vote));
+      assertThat(sequencer.report().path("alarms").toString()).contains("BlocksReplaced");
       publisher.assertLogAndChainAgree(rollup);
     }
   }
@@ -109,9 +107,5 @@ class OutageTest {
     await().atMost(LONG).until(() -> SequencerServiceTest.isMined(sequencer, local));
     var height = rollup.height();
     await().atMost(LONG).until(() -> rollup.height() >= height + 2);
-  }
-
-  private static String hex(XtRequest xt) {
-    return MessageCodec.encodeXtRequest(xt).toString();
   }
 }

@@ -73,7 +73,7 @@ final class ScriptedPublisher implements AutoCloseable {
   private final TopicReader answers;
   private final TopicReader blocks;
   private final List<ProtocolMessage> votes = new CopyOnWriteArrayList<>();
-  private final List<XtRequest> forwarded = new CopyOnWriteArrayList<>();
+
   private final Map<ChainId, JudgedRollup> rollups = new HashMap<>();
   private long slot = 100;
   private long sequence;
@@ -85,8 +85,7 @@ final class ScriptedPublisher implements AutoCloseable {
     var store = network.topicsOf(TestNetwork.STORE);
     this.verdicts = store.writer("verdicts");
     this.answers =
-        publisher.read(
-            "answers", EnumSet.of(Topic.VOTE, Topic.XT), ReadFrom.beginning(), this::receive);
+        publisher.read("answers", EnumSet.of(Topic.VOTE), ReadFrom.beginning(), this::receive);
     this.blocks =
         store.read("blocks", EnumSet.of(Topic.BLOCK), ReadFrom.beginning(), this::receive);
     say(new SlotRecord.LeaderClaim(TERM, TestNetwork.PUBLISHER.name()));
@@ -236,11 +235,6 @@ final class ScriptedPublisher implements AutoCloseable {
         .orElseThrow();
   }
 
-  XtRequest forwarded() {
-    Awaitility.await().atMost(LONG).until(() -> !forwarded.isEmpty());
-    return forwarded.getFirst();
-  }
-
   /** The verdicts on the rollup's blocks and candidate blocks, in order. */
   List<BlockVerdict> verdictsOn(TestRollup rollup) {
     var judged = judgedOf(rollup.chain());
@@ -316,7 +310,7 @@ final class ScriptedPublisher implements AutoCloseable {
       switch (received.message()) {
         case Vote vote -> votes.add(vote);
         case VoteWithdrawn withdrawn -> votes.add(withdrawn);
-        case XtRequest xt -> forwarded.add(xt);
+
         case SequencerClaim claim when received.topic() == Topic.BLOCK ->
             judge(claim.chain(), new ChainInput.SequencerClaimed(claim.term()));
         // One that was sent again has its verdict.

@@ -178,6 +178,8 @@ final class TestNetwork implements AutoCloseable {
   private Map<String, Object> settingsOf(TestRollup rollup) {
     var settings = settings(new Sender.Sequencer(rollup.chain()));
     settings.putAll(rollup.settings());
+    // No service listens there. The devnet's tests cover the calls that need the publisher.
+    settings.put("superblock.sequencer.publisher", "http://127.0.0.1:1");
     settings.put("superblock.sequencer.preconfirmation.slasher", SLASHER);
     return settings;
   }

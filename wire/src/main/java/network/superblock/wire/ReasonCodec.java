@@ -39,6 +39,7 @@ final class ReasonCodec {
       case RECOVERING -> RollupV1.VoteRefusal.Cause.RECOVERING;
       case NODE_UNAVAILABLE -> RollupV1.VoteRefusal.Cause.NODE_UNAVAILABLE;
       case HEAD_MOVED -> RollupV1.VoteRefusal.Cause.HEAD_MOVED;
+      case NONCE_TOO_HIGH -> RollupV1.VoteRefusal.Cause.NONCE_TOO_HIGH;
     };
   }
 
@@ -53,6 +54,7 @@ final class ReasonCodec {
       case RECOVERING -> VoteRefusal.Cause.RECOVERING;
       case NODE_UNAVAILABLE -> VoteRefusal.Cause.NODE_UNAVAILABLE;
       case HEAD_MOVED -> VoteRefusal.Cause.HEAD_MOVED;
+      case NONCE_TOO_HIGH -> VoteRefusal.Cause.NONCE_TOO_HIGH;
       case CAUSE_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("cause is missing or unknown");
     };

@@ -54,9 +54,11 @@ final class WriteRights {
       case BLOCK_VERDICT ->
           grant(role == BLOCK_STORE_SERVICE, MessageType.BLOCK_VERDICT, MessageType.L2_BLOCK);
       case XT ->
-          role == XT_QUEUE_SERVICE
-              ? Set.of(MessageType.XT_REQUEST, MessageType.XT_OFFER, MessageType.XT_WITHDRAWAL)
-              : grant(role == SEQUENCER, MessageType.XT_REQUEST);
+          grant(
+              role == XT_QUEUE_SERVICE,
+              MessageType.XT_REQUEST,
+              MessageType.XT_OFFER,
+              MessageType.XT_WITHDRAWAL);
       case SUPERBLOCK ->
           grant(
               role == SUPERBLOCK_SERVICE,

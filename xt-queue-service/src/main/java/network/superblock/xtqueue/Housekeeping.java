@@ -26,7 +26,7 @@ final class Housekeeping {
   int run(Instant now) {
     var expired = store.expire(now).blockOptional().orElseThrow();
     meters.expired(expired);
-    if (now.isBefore(tidied.plus(BETWEEN_TIDYINGS))) return expired;
+    if (!isDue(now)) return expired;
     var forgotten = store.forget(now.minus(retention)).blockOptional().orElseThrow();
     // A full portion: there is more.
     if (forgotten < QueueStore.PORTION) {
@@ -34,5 +34,14 @@ final class Housekeeping {
       tidied = now;
     }
     return expired + forgotten;
+  }
+
+  /** Says whether it is time to delete old rows. */
+  boolean isDue(Instant now) {
+    return !now.isBefore(tidied.plus(BETWEEN_TIDYINGS));
+  }
+
+  boolean hasWaiting() {
+    return store.hasWaiting().blockOptional().orElseThrow();
   }
 }

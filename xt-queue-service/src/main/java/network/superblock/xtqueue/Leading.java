@@ -34,6 +34,7 @@ final class Leading implements Replica.Lead {
       Stores stores,
       Topics topics,
       OfferRules offers,
+      Rollups rollups,
       Housekeeping housekeeping,
       QueueDriver.Surroundings surroundings) {}
 
@@ -104,6 +105,7 @@ final class Leading implements Replica.Lead {
             means.stores().offers(),
             means.topics().offers(),
             means.offers(),
+            means.rollups(),
             means.surroundings().meters());
     return new QueueDriver(
         takeover, means.stores().fold(), desk, means.housekeeping(), means.surroundings());

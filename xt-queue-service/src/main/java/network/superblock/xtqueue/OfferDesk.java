@@ -18,6 +18,7 @@ import network.superblock.xtqueue.fold.Fold;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.postgres.OfferStore;
 import network.superblock.xtqueue.postgres.OfferStore.Chains;
+import reactor.core.publisher.Flux;
 
 /**
  * Keeps the window of offers full. What is offered is marked in the store before it is written;
@@ -28,6 +29,7 @@ final class OfferDesk {
 
   private final OfferStore store;
   private final OfferTopic topic;
+  private final Rollups rollups;
   private final QueueMeters meters;
   private final OfferWindow window;
   private final Set<XtId> unwritten = new HashSet<>();
@@ -35,7 +37,9 @@ final class OfferDesk {
   private OpenSlot slot = OpenSlot.NONE;
   private boolean isLoaded;
 
-  OfferDesk(OfferStore store, OfferTopic topic, OfferRules rules, QueueMeters meters) {
+  OfferDesk(
+      OfferStore store, OfferTopic topic, OfferRules rules, Rollups rollups, QueueMeters meters) {
+    this.rollups = rollups;
     this.store = store;
     this.topic = topic;
     this.window = new OfferWindow(rules);
@@ -74,7 +78,10 @@ final class OfferDesk {
   void offer(Epoch epoch, Instant now, Consumer<List<XtId>> failed) {
     if (slot.chains().isEmpty()) return;
     if (!isLoaded) load();
-    withdraw(failed);
+    if (rollups.traffic() == Rollups.Traffic.HALTED)
+      withdraw(store.standing(slot.slot()).map(OfferStore.Standing::xt), failed);
+    if (rollups.traffic() != Rollups.Traffic.OPEN) return;
+    withdraw(store.withdrawing(slot.slot()), failed);
     rewrite(failed);
     fill(epoch, now, failed);
   }
@@ -89,9 +96,9 @@ final class OfferDesk {
     isLoaded = true;
   }
 
-  private void withdraw(Consumer<List<XtId>> failed) {
+  private void withdraw(Flux<XtId> xts, Consumer<List<XtId>> failed) {
     if (window.size() == 0) return;
-    var wanted = store.withdrawing(slot.slot()).collectList().blockOptional().orElseThrow();
+    var wanted = xts.collectList().blockOptional().orElseThrow();
     var fresh = wanted.stream().filter(withdrawn::add).toList();
     if (fresh.isEmpty()) return;
     write(fresh, fresh.stream().map(xt -> new XtWithdrawal(slot.slot(), xt)).toList(), failed);

@@ -3,6 +3,7 @@ package network.superblock.xtqueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
 final class QueueDriver {
 
   private static final Logger log = LoggerFactory.getLogger(QueueDriver.class);
+  private static final int MAX_UNFOLDED = 256;
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final BackOff BACK_OFF =
       new BackOff(Duration.ofMillis(100), Duration.ofSeconds(1));
@@ -41,6 +43,9 @@ final class QueueDriver {
   private final Housekeeping housekeeping;
   private final InstantSource clock;
   private final QueueMeters meters;
+  // Heartbeats and blocks without xTs wait here, so that an idle queue leaves Postgres alone.
+  private final List<LogRecord> unfolded = new ArrayList<>();
+  private boolean mayHaveWaiting = true;
   private volatile boolean stopped;
 
   QueueDriver(
@@ -67,17 +72,26 @@ final class QueueDriver {
    * @param later is given what comes in by itself: the next tick, writes that failed
    */
   void accept(List<QueueInput> batch, Later later) throws InterruptedException {
-    var records = batch.stream().flatMap(QueueDriver::recordOf).toList();
-    if (!records.isEmpty()) fold(records);
+    batch.stream().flatMap(QueueDriver::recordOf).forEach(unfolded::add);
+    var hasNews = !unfolded.stream().allMatch(LogRecord::changesNothing);
+    if (hasNews || unfolded.size() > MAX_UNFOLDED) {
+      fold(List.copyOf(unfolded));
+      unfolded.clear();
+    }
+    if (hasNews || batch.contains(new StoreChanged())) mayHaveWaiting = true;
     for (var input : batch)
       switch (input) {
         case LogRead _, StoreChanged _ -> {}
         case WriteFailed failed -> offers.notWritten(failed.xts());
         case Ticked _ -> {
-          patiently(() -> housekeeping.run(clock.instant()));
+          if (mayHaveWaiting || housekeeping.isDue(clock.instant())) {
+            patiently(() -> housekeeping.run(clock.instant()));
+            mayHaveWaiting = patiently(housekeeping::hasWaiting);
+          }
           later.at(clock.instant().plus(TICK), new Ticked());
         }
       }
+    if (!mayHaveWaiting) return;
     Consumer<List<XtId>> failed = xts -> later.at(retry(), new WriteFailed(xts));
     patiently(() -> {
       offers.offer(epoch, clock.instant(), failed);

@@ -20,4 +20,16 @@ public interface Rollups {
    *     read
    */
   Registration registrationOf(ChainId chain);
+
+  /** The state of the registry's switch for cross-chain traffic. */
+  enum Traffic {
+    OPEN,
+    HALTED,
+    NOT_READ_YET
+  }
+
+  /** Says what the switch showed when it was last read, at the latest L1 block. */
+  default Traffic traffic() {
+    return Traffic.OPEN;
+  }
 }

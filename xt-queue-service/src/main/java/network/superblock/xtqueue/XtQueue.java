@@ -3,10 +3,8 @@ package network.superblock.xtqueue;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import network.superblock.protocol.XtId;
 import network.superblock.xtqueue.admission.Admission;
-import network.superblock.xtqueue.admission.Admission.Refused;
 import network.superblock.xtqueue.admission.Examination;
 import network.superblock.xtqueue.admission.Examiner;
 import network.superblock.xtqueue.admission.Submission;
@@ -52,11 +50,6 @@ public final class XtQueue {
   /** Takes an xT back for its user. */
   public Mono<Withdrawal> withdraw(XtId xt) {
     return stores.queue().withdraw(xt, now());
-  }
-
-  /** Notes refusals of requests whose users were not there to hear it. */
-  public Mono<Void> refused(Map<XtId, Refused> refusals) {
-    return stores.queue().refused(refusals, now());
   }
 
   /** Closes the admission on all replicas, or opens it. */

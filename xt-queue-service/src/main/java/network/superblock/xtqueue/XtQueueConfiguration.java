@@ -112,9 +112,10 @@ class XtQueueConfiguration {
       Leading.Stores stores,
       Leading.Topics topics,
       OfferRules offers,
+      Rollups rollups,
       Housekeeping housekeeping,
       QueueDriver.Surroundings surroundings) {
-    var means = new Leading.Means(stores, topics, offers, housekeeping, surroundings);
+    var means = new Leading.Means(stores, topics, offers, rollups, housekeeping, surroundings);
     return () -> new Leading(means);
   }
 

@@ -3,21 +3,27 @@ package network.superblock.xtqueue;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.embedded.junit.RawTopics;
 import network.superblock.embedded.junit.SpoiledTopics;
 import network.superblock.protocol.Hash32;
+import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ways of an xT that runs, between real topics and a real Postgres. */
 @Timeout(120)
@@ -112,6 +118,74 @@ class QueueLifecycleTest {
     assertThat(report.at("/reason/chains/0").asLong()).isEqualTo(B.value());
     assertThat(report.at("/reason/detail").asString()).isEqualTo("no funds");
     assertThat(report.has("transactions")).isFalse();
+  }
+
+  @Test
+  void anAbortedXtMayBeSentAgainAndRunsInTheSameSlot() {
+    var xt = scene.submitted(181);
+    publisher.awaitStart(xt);
+    publisher.votesAgainst(xt, B);
+    scene.awaitStatus(xt, "ABORTED");
+
+    assertThat(scene.submitted(181)).isEqualTo(xt);
+    scene.settle(xt);
+
+    assertThat(client.timeline(xt)).startsWith("QUEUED STARTED ABORTED QUEUED STARTED");
+    assertThat(client.submit(new Wallet(181).xt(Wallet.A, B)).status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"191,BLOCK_FULL", "192,NODE_UNAVAILABLE", "193,RECOVERING", "194,MESSAGE_MISSING"})
+  void aRollupsOwnTroubleDoesNotEndAnXt(int wallet, VoteRefusal.Cause cause) {
+    var xt = scene.submitted(wallet);
+    publisher.awaitStart(xt);
+    publisher.votesAgainst(xt, B, cause);
+
+    scene.settle(xt);
+
+    assertThat(client.timeline(xt)).startsWith("QUEUED STARTED REQUEUED STARTED");
+  }
+
+  @Test
+  void startsCountThatAreFoldedTogetherWithTheirDecisions() throws SQLException {
+    var xt = scene.submitted(184);
+    scene.awaitOffer(xt);
+    var database = scene.database;
+    try (var lock =
+            DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+        var statement = lock.createStatement()) {
+      // The fold waits for this lock, and the records gather behind it.
+      statement.execute("BEGIN; SELECT FROM xt_queue_service.queue FOR UPDATE");
+      tell(new SuperblockStatus.Reorged(new SuperblockNumber(999), SENT));
+      publisher.take(xt);
+      publisher.votesAgainst(xt, B);
+    }
+    scene.awaitStatus(xt, "ABORTED");
+
+    assertThat(client.xt(xt).get("attempts").asInt()).isEqualTo(1);
+  }
+
+  @Test
+  void aNonceThatIsTooHighWaitsForTheXtBeforeIt() {
+    var wallet = new Wallet(182);
+    // The third rollup is in no slot, so this xT stays in the queue.
+    var first = wallet.xt(B, Wallet.C);
+    var second = wallet.xt(Wallet.A, B);
+    var nonces = "/api/v1/xts/nonces?chain=%s&signer=%s".formatted(B, wallet.address());
+    scene.submit(first, "PT5M");
+    scene.submit(second, "PT5M");
+    assertThat(client.text(nonces)).isEqualTo("[1,2]");
+    publisher.awaitStart(second.id());
+
+    publisher.votesAgainst(second.id(), B, VoteRefusal.Cause.NONCE_TOO_HIGH);
+    publisher.nextSlot();
+    scene.settle(scene.submitted(183));
+    assertThat(client.timeline(second.id())).isEqualTo("QUEUED STARTED REQUEUED");
+    assertThat(client.xt(second.id()).at("/reason/cause").asString()).isEqualTo("NONCE_TOO_HIGH");
+
+    client.delete(first.id());
+    scene.settle(second.id());
+    assertThat(client.text(nonces)).isEqualTo("[2]");
   }
 
   @Test

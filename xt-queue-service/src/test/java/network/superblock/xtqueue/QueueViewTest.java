@@ -34,7 +34,8 @@ class QueueViewTest {
     assertThat(client.submitProtobuf(QueueClient.protobuf(xt)).status()).isEqualTo(200);
     assertThat(client.timeline(xt.id())).isEqualTo("QUEUED");
     client.delete(xt.id());
-    assertThat(client.submit(xt).body().get("status").asString()).isEqualTo("WITHDRAWN");
+    assertThat(client.submit(xt).body().get("status").asString()).isEqualTo("QUEUED");
+    assertThat(client.timeline(xt.id())).isEqualTo("QUEUED WITHDRAWN QUEUED");
   }
 
   @Test

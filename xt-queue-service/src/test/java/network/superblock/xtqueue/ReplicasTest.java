@@ -2,7 +2,6 @@ package network.superblock.xtqueue;
 
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
-import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,12 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import network.superblock.embedded.postgres.PostgresDatabase;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Term;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,7 +23,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 class ReplicasTest {
 
   private static final Duration LONG = Duration.ofSeconds(60);
-  private static final Sender SEQUENCER = new Sender.Sequencer(A);
 
   private static TestNetwork network;
   private static PostgresDatabase database;
@@ -69,7 +63,6 @@ class ReplicasTest {
           awaitStatus(last, xt, "INCLUDED");
           assertThat(publisher.startsOf(xt)).isEqualTo(1);
         }
-        requestsOfSequencersEnterOnce(last);
       }
     } finally {
       second.close();
@@ -136,18 +129,6 @@ class ReplicasTest {
       assertThat(publisher.startsOf(xt)).isEqualTo(1);
       assertThat(other.timeline(xt)).isEqualTo("QUEUED STARTED COMMITTED INCLUDED");
     }
-  }
-
-  private static void requestsOfSequencersEnterOnce(QueueClient client) {
-    var xt = new Wallet(51).xt(A, C);
-    var stranger = new Wallet(52).xt(A, new ChainId(5));
-    for (var request : List.of(xt, stranger, xt))
-      network.write(SEQUENCER, Topic.XT, new Term(0), request);
-    awaitStatus(client, xt.id(), "QUEUED");
-    awaitStatus(client, stranger.id(), "REFUSED");
-    assertThat(client.xt(stranger.id()).get("refusal").asString()).isEqualTo("UNKNOWN_CHAIN");
-    assertThat(client.submit(xt).status()).isEqualTo(200);
-    assertThat(client.timeline(xt.id())).isEqualTo("QUEUED");
   }
 
   private static boolean leads(QueueClient client) {

@@ -165,8 +165,12 @@ final class TestPublisher implements AutoCloseable {
   }
 
   void votesAgainst(XtId xt, ChainId chain) {
+    votesAgainst(xt, chain, VoteRefusal.Cause.EXECUTION_FAILED);
+  }
+
+  void votesAgainst(XtId xt, ChainId chain, VoteRefusal.Cause cause) {
     var instance = publisher.running(xt).orElseThrow();
-    var refusal = new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no funds");
+    var refusal = new VoteRefusal(cause, "no funds");
     publisher.read(
         new Vote(instance, xt, chain, VoteNumber.NONE.next(), new Vote.Ballot.Abort(refusal)));
   }

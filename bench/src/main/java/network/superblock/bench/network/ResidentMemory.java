@@ -51,7 +51,7 @@ public final class ResidentMemory {
         .sum();
   }
 
-  private static long postmaster(Path data) {
+  static long postmaster(Path data) {
     try (var files = Files.walk(data)) {
       var file = files.filter(path -> path.endsWith("postmaster.pid")).findFirst().orElseThrow();
       return Long.parseLong(Files.readAllLines(file).getFirst().strip());

@@ -1,6 +1,7 @@
 package network.superblock.cli.service;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -8,10 +9,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import network.superblock.cli.topic.Broker;
@@ -71,53 +72,39 @@ public final class Doctor {
     }
   }
 
-  /**
-   * The clock of the service that opens slots, against this machine's.
-   *
-   * @param clock asked before and after, since the answer takes its time
-   */
-  public static Finding clock(Service slotService, InstantSource clock) {
-    var place = "clock of " + slotService.name();
+  /** Compares each service's clock and this machine's with the median of them all. */
+  public static List<Finding> clocks(URI network, InstantSource clock) {
+    var offsets = new TreeMap<>(Map.of("this machine", 0L));
+    var findings = new ArrayList<Finding>();
     try {
-      var before = clock.instant();
-      var there = Instant.parse(slotService.get("/api/v1/slots/current").path("now").asString(""));
-      var after = clock.instant();
-      var off =
-          there.isBefore(before) ? Duration.between(there, before) : Duration.between(after, there);
-      return off.compareTo(TOLERATED) > 0
-          ? Finding.bad(
-              place,
-              "and this machine's are %d ms apart".formatted(off.toMillis()),
-              "synchronise the clocks: slots are wall-clock time")
-          : Finding.good(place, "agrees with this machine's");
-    } catch (RefusedException | UnreachableException | DateTimeParseException e) {
-      return Finding.bad(place, "cannot be read", String.valueOf(e.getMessage()));
+      for (var service : new Service("console", network).get("/api/v1/network").path("services")) {
+        var name = service.path("name").asString("");
+        try {
+          offsets.put(name, millisAhead(new Service(name, network), clock));
+        } catch (RefusedException | UnreachableException e) {
+          findings.add(
+              Finding.bad("clock of " + name, "cannot be read", String.valueOf(e.getMessage())));
+        }
+      }
+    } catch (RefusedException | UnreachableException e) {
+      return List.of(Finding.bad("clocks", "cannot be read", String.valueOf(e.getMessage())));
     }
+    long median = offsets.values().stream().sorted().toList().get(offsets.size() / 2);
+    offsets.forEach((name, offset) -> {
+      var off = Math.abs(offset - median);
+      var what = "is %d ms %s the others".formatted(off, offset > median ? "ahead of" : "behind");
+      if (off > TOLERATED.toMillis())
+        findings.add(Finding.bad("clock of " + name, what, "synchronise it with NTP"));
+    });
+    return findings.isEmpty() ? List.of(Finding.good("clocks", "agree")) : findings;
   }
 
-  /** Whose clocks the service has lately found to be ahead of its own; empty if nobody's. */
-  public static Optional<Finding> clocks(Service service) {
-    try {
-      var meter = service.get("/actuator/metrics/superblock.clock.ahead");
-      var seconds =
-          meter
-              .path("measurements")
-              .valueStream()
-              .filter(each -> each.path("statistic").asString("").equals("MAX"))
-              .mapToDouble(each -> each.path("value").asDouble())
-              .sum();
-      if (seconds == 0) return Optional.empty();
-      var senders = meter.at("/availableTags/0/values").toString();
-      return Optional.of(
-          Finding.bad(
-              service.name() + " " + service.at(),
-              "reads records from %d ms in the future, of %s"
-                  .formatted(Math.round(1_000 * seconds), senders),
-              "synchronise the clocks; if it names all senders, this service's own is behind"));
-    } catch (RefusedException | UnreachableException _) {
-      // There is no such meter before the first of them.
-      return Optional.empty();
-    }
+  /** Any time between the question and the answer counts as right. */
+  private static long millisAhead(Service service, InstantSource clock) {
+    var before = clock.millis();
+    var gauge = service.get("/actuator/metrics/superblock.clock");
+    var there = Math.round(1_000 * gauge.at("/measurements/0/value").asDouble(0));
+    return there - Math.max(before, Math.min(there, clock.millis()));
   }
 
   /** An Ethereum node, and how old its newest block is against this machine's clock. */

@@ -22,7 +22,7 @@ public record Service(String label, Program program, Port port, Map<String, Stri
     return port.http();
   }
 
-  Service with(String setting, String value) {
+  public Service with(String setting, String value) {
     var more = new TreeMap<>(settings);
     more.put(setting, value);
     return new Service(label, program, port, more);

@@ -149,6 +149,7 @@ public final class ServicePlan {
           settings.put("superblock.sequencer.engine", engine.url().toString());
           settings.put("superblock.sequencer.jwt-secret-file", engine.jwtSecret().toString());
         });
+    settings.put("superblock.sequencer.publisher", ports.console().http().toString());
     settings.put("superblock.sequencer.mailbox", mailbox.toString());
     settings.put("superblock.sequencer.coordinator-key", on.rollup().coordinator().privateKey());
     settings.put("superblock.sequencer.block-time", blockTime.toString());

@@ -25,6 +25,7 @@ class DurableFactsTest {
   private static final Pattern TABLE = Pattern.compile("CREATE TABLE (?:IF NOT EXISTS )?(\\w+)");
   private static final Pattern INDEX =
       Pattern.compile("CREATE (?:UNIQUE )?INDEX (?:IF NOT EXISTS )?(\\w+)");
+  private static final Pattern DROPPED = Pattern.compile("DROP (?:TABLE|INDEX) (\\w+)");
   private static final Pattern TOPIC = Pattern.compile("`((?:sbcp|preconf)\\.[a-z-]+)`");
 
   /** A row of the table: its columns without the bars. */
@@ -47,8 +48,8 @@ class DurableFactsTest {
     var migrations = new StringBuilder();
     for (var module : modules.split(" ", -1)) migrations.append(migrationsOf(module));
 
-    assertThat(names(rows, 1)).isEqualTo(found(TABLE, migrations.toString()));
-    assertThat(names(rows, 2)).isEqualTo(found(INDEX, migrations.toString()));
+    assertThat(names(rows, 1)).isEqualTo(remaining(TABLE, migrations.toString()));
+    assertThat(names(rows, 2)).isEqualTo(remaining(INDEX, migrations.toString()));
   }
 
   @Test
@@ -96,6 +97,12 @@ class DurableFactsTest {
         .results()
         .map(DurableFactsTest::name)
         .collect(toCollection(TreeSet::new));
+  }
+
+  private static SortedSet<String> remaining(Pattern created, String migrations) {
+    var names = found(created, migrations);
+    names.removeAll(found(DROPPED, migrations));
+    return names;
   }
 
   private static String name(MatchResult result) {

@@ -1,6 +1,7 @@
 package network.superblock.gateway.kafka;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +45,9 @@ final class FromTopics implements Receiver {
   private final Set<ChainId> published;
   private final TopicLedger ledger;
   private final BridgeMetrics metrics;
+  private final Duration remembered;
   private final InstantSource clock;
+  private Instant nextPruning = Instant.MIN;
 
   /**
    * Publishes to the nodes of some chains.
@@ -56,11 +59,13 @@ final class FromTopics implements Receiver {
       Map<ChainId, PreconfirmationSdk> chains,
       Set<ChainId> published,
       TopicLedger ledger,
+      Duration remembered,
       BridgeMetrics metrics,
       InstantSource clock) {
     this.chains = Map.copyOf(chains);
     this.published = Set.copyOf(published);
     this.ledger = ledger;
+    this.remembered = remembered;
     this.metrics = metrics;
     this.clock = clock;
   }
@@ -76,6 +81,9 @@ final class FromTopics implements Receiver {
     for (var order : orders.entrySet()) publish(order.getKey(), order.getValue());
     Failpoints.reach("p2p-gateway.records-published");
     ledger.passed(after(records));
+    if (clock.instant().isBefore(nextPruning)) return;
+    ledger.forget(clock.instant().minus(remembered));
+    nextPruning = clock.instant().plus(Duration.ofHours(1));
   }
 
   private void sort(

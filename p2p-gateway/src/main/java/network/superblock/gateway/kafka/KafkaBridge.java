@@ -79,8 +79,8 @@ public final class KafkaBridge implements Activity {
   private void open() {
     var nodes = chains.get();
     var metrics = new BridgeMetrics(outside.meters());
-    ledger.forget(outside.clock().instant().minus(remembered));
-    var receiver = new FromTopics(nodes, published, ledger, metrics, outside.clock());
+
+    var receiver = new FromTopics(nodes, published, ledger, remembered, metrics, outside.clock());
     var from = ReadFrom.offsets(ledger.place());
     var reader = outside.clients().read(PURPOSE, TOPICS, from, receiver);
     open.add(reader::close);

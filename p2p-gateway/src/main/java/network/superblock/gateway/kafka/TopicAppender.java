@@ -38,6 +38,8 @@ record TopicAppender(
       Map<Hash32, Accepted> accepted,
       Function<Accepted, Optional<Outgoing>> messages)
       throws InterruptedException {
+    // Most of it came from the topics, and then Kafka need not be asked where they end.
+    if (ledger.standing(chain, accepted.keySet()).containsAll(accepted.keySet())) return;
     end.reach();
     var standing = ledger.standing(chain, accepted.keySet());
     var part = new LinkedHashMap<Hash32, Outgoing>();

@@ -11,7 +11,7 @@ public record VoteRefusal(Cause cause, String detail) {
   public enum Cause {
     /** A transaction reverted or ran out of gas. */
     EXECUTION_FAILED,
-    /** The client refuses a transaction: its signature, nonce, fee, balance or chain ID. */
+    /** The client refuses a transaction: its signature, used nonce, fee, balance or chain ID. */
     INVALID_TRANSACTION,
     /** The xT writes to a chain that takes no part in it. */
     WRITE_TO_NON_PARTICIPANT,
@@ -26,14 +26,17 @@ public record VoteRefusal(Cause cause, String detail) {
     /** The sequencer's execution client does not answer. */
     NODE_UNAVAILABLE,
     /** On the rollup's new head the xT sends other messages than it has sent already. */
-    HEAD_MOVED
+    HEAD_MOVED,
+    /** An earlier transaction of the same account must come first. */
+    NONCE_TOO_HIGH
   }
 
   /** Whether it says nothing of the xT itself, so that the xT may run again. */
   public boolean isForNow() {
     return switch (cause) {
       case EXECUTION_FAILED, INVALID_TRANSACTION, WRITE_TO_NON_PARTICIPANT, LABEL_NOT_UTF8 -> false;
-      case MESSAGE_MISSING, BLOCK_FULL, RECOVERING, NODE_UNAVAILABLE, HEAD_MOVED -> true;
+      case MESSAGE_MISSING, BLOCK_FULL, RECOVERING, NODE_UNAVAILABLE, HEAD_MOVED, NONCE_TOO_HIGH ->
+          true;
     };
   }
 }

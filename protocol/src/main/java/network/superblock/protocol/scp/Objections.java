@@ -82,7 +82,7 @@ final class Objections {
 
   /** The coordinator pays for the delivery, so it may not cost more than what the user pays. */
   private static Optional<VoteRefusal> toGas(Succeeded result) {
-    return result.beginGas() > result.gasLimit()
+    return !result.consumed().isEmpty() && result.beginGas() > result.gasLimit()
         ? refusal(EXECUTION_FAILED, "its messages cost more gas than its transactions may")
         : Optional.empty();
   }

@@ -1,5 +1,6 @@
 package network.superblock.protocol.sequencer;
 
+import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.SequencerClaim;
 
@@ -17,4 +18,7 @@ public sealed interface Alarm {
 
   /** The execution client did not do what it was told. */
   record ClientFailed(String detail) implements Alarm {}
+
+  /** Adopted blocks are gone, so receipts that users have read may change. */
+  record BlocksReplaced(BlockRef oldHead, BlockRef newHead) implements Alarm {}
 }

@@ -120,7 +120,10 @@ public final class Sequencer {
   /** What {@code input} leads to. */
   public List<SequencerEffect> on(SequencerInput input, Instant now) {
     if (tenure.isLost()) return List.of();
+    var before = blocks.head();
     state = next(input, now);
+    if (!blocks.head().equals(before) && blocks.head().number().compareTo(before.number()) <= 0)
+      effects.add(new Report(new Alarm.BlocksReplaced(before, blocks.head())));
     if (blocks.next().takeMove()) state = headMoved(now);
     if (!tenure.isLost()) pursue(now);
     wakeAt = tenure.isLost() ? Optional.empty() : nextAlarm(now);

@@ -192,12 +192,13 @@ class ScpParticipantTest {
 
   @Test
   void refusesMessagesThatCostMoreGasThanTheLegMayUse() {
+    // A plain payment has a lower limit than opening the mailbox costs.
     started()
-        .when(new SimulationEnded(new Succeeded(List.of(), 100_000, 100_000)))
+        .when(new SimulationEnded(new Succeeded(List.of(), 50_000, 21_000)))
         .endsIn(Executed.class);
     assertRefused(
-        started().state(),
-        new SimulationEnded(new Succeeded(List.of(), 100_001, 100_000)),
+        startedWith(Inbox.EMPTY.with(PONG)).when(missing(PONG)).state(),
+        new SimulationEnded(new Succeeded(List.of(new Consumed(PONG)), 100_001, 100_000)),
         EXECUTION_FAILED);
   }
 

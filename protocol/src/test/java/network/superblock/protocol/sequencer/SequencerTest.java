@@ -322,7 +322,8 @@ class SequencerTest {
     assertThat(rollup.client.contentOf(1)).isEmpty();
     assertThat(rollup.client.head().ref().number().value()).isEqualTo(3);
     rollup.assertSentUpTo(3);
-    assertThat(rollup.alarms).hasSize(1).first().isInstanceOf(Alarm.BlockRejected.class);
+    assertThat(rollup.alarms)
+        .hasExactlyElementsOfTypes(Alarm.BlockRejected.class, Alarm.BlocksReplaced.class);
   }
 
   /** A process that was started again may have missed the first verdict. */
@@ -360,7 +361,7 @@ class SequencerTest {
     rollup.reject(rollup.lastSent(L2Block.class));
     assertThat(rollup.blocksSent()).hasSize(3);
     assertThat(rollup.client.contentOf(2)).isEqualTo("a b");
-    assertThat(rollup.alarms).hasSize(3);
+    assertThat(rollup.alarms).filteredOn(Alarm.BlockRejected.class::isInstance).hasSize(3);
   }
 
   @Test

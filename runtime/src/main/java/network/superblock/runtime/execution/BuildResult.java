@@ -27,6 +27,8 @@ public sealed interface BuildResult {
     UNFUNDED,
     /** The block has no gas left for it, which says nothing of the transaction itself. */
     BLOCK_FULL,
+    /** An earlier transaction of its sender is missing. */
+    NONCE_TOO_HIGH,
     /** Anything else, such as a nonce that is used. */
     INVALID
   }

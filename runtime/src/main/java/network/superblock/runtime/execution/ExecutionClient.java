@@ -84,6 +84,9 @@ public interface ExecutionClient {
    */
   JsonNode read(String method, Object... parameters);
 
+  /** Lists the nonces of a sender's transactions in the mempool, also those behind a gap. */
+  List<Long> mempoolNonces(Address sender);
+
   /**
    * Puts a signed transaction into the mempool.
    *

@@ -58,7 +58,7 @@ public class HttpAutoConfiguration {
       // The console serves JSON-RPC here. A WebSocket begins with a GET.
       others.registerCorsConfiguration("/rpc/*", allowing(List.of("*"), "GET", "POST"));
       // A sequencer's JSON-RPC stands at the root; no other service takes a POST there.
-      others.registerCorsConfiguration("/", allowing(List.of("*"), "POST"));
+      others.registerCorsConfiguration("/", allowing(List.of("*"), "GET", "POST"));
     }
     return new CorsWebFilter(exchange -> {
       // Behind a proxy that ends TLS, only the browser knows that the page is our own.

@@ -111,6 +111,12 @@ public final class CallGuard {
     return limited(call).onErrorMap(CallGuard::isOutage, this::unavailable);
   }
 
+  /** Only limits the time of a call: a user's slow calls must not cut the service off its node. */
+  <T> Mono<T> forUser(Mono<T> call) {
+    return call.transformDeferred(TimeLimiterOperator.of(timeLimiter))
+        .onErrorMap(CallGuard::isOutage, this::unavailable);
+  }
+
   /** Measures one attempt of a call, from asking until the node answers or is given up. */
   public <T> Mono<T> timed(String method, Mono<T> attempt) {
     return Mono.defer(() -> {

@@ -8,8 +8,10 @@ import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.MediaType;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.reactive.function.client.WebClientRequestException;
 import org.springframework.web.reactive.function.client.WebClientResponseException;
 import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -64,12 +66,19 @@ public final class JsonRpcClient {
    * @return the result; JSON's null as a null node
    */
   public Mono<JsonNode> call(String method, Object... params) {
-    return guard.repeatable(exchange(method, params));
+    return guard.repeatable(guard.timed(method, exchange(method, params)));
   }
 
   /** Calls a method at most once; after an outage nobody knows whether it was called. */
   public Mono<JsonNode> callOnce(String method, Object... params) {
-    return guard.once(exchange(method, params));
+    return guard.once(guard.timed(method, exchange(method, params)));
+  }
+
+  /** Passes a user's call on. The user chooses the method's name, so it labels no metric. */
+  public Mono<JsonNode> forward(
+      String method, Object... params) { // The node may have closed a connection that was idle.
+    var again = Retry.max(1).filter(WebClientRequestException.class::isInstance);
+    return guard.forUser(guard.timed("forwarded", exchange(method, params)).retryWhen(again));
   }
 
   /**
@@ -91,8 +100,7 @@ public final class JsonRpcClient {
   private Mono<JsonNode> exchange(String method, Object... params) {
     return Mono.defer(() -> {
       var request = request(Call.of(method, params));
-      return guard.timed(
-          method, post(method, request).map(body -> result(request, parse(method, body))));
+      return post(method, request).map(body -> result(request, parse(method, body)));
     });
   }
 

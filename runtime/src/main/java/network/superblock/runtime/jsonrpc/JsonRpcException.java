@@ -2,7 +2,7 @@ package network.superblock.runtime.jsonrpc;
 
 import org.jspecify.annotations.Nullable;
 
-/** The node answered a call with an error. */
+/** A JSON-RPC call ends with an error, at a node or at one of our servers. */
 public final class JsonRpcException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -22,6 +22,32 @@ public final class JsonRpcException extends RuntimeException {
     this.code = code;
     this.nodeMessage = nodeMessage;
     this.data = data;
+  }
+
+  /** Refuses a call with the code that go-ethereum gives to a transaction that it refuses. */
+  public static JsonRpcException refused(String message) {
+    return own(-32000, message);
+  }
+
+  /** Refuses a call that may come again later (EIP-1474). */
+  public static JsonRpcException limitExceeded(String message) {
+    return own(-32005, message);
+  }
+
+  public static JsonRpcException methodNotFound(String method) {
+    return own(-32601, "the method " + method + " does not exist/is not available");
+  }
+
+  public static JsonRpcException invalidParams(String message) {
+    return own(-32602, message);
+  }
+
+  public static JsonRpcException internal(String message) {
+    return own(-32603, message);
+  }
+
+  static JsonRpcException own(int code, String message) {
+    return new JsonRpcException("JSON-RPC", code, message, null);
   }
 
   public int code() {

@@ -22,8 +22,6 @@ final class ClientSettings {
 
   private static final int LARGEST_RECORD = Topic.BLOCK.maxMessageBytes();
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
-  // After that the other replicas read what one that is gone for good has left.
-  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
   private final KafkaProperties properties;
   private final KafkaConnectionDetails connection;
@@ -84,17 +82,6 @@ final class ClientSettings {
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * LARGEST_RECORD);
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, LARGEST_RECORD);
-    return settings;
-  }
-
-  /** Settings of a group's member, which is known there by the service's name. */
-  Map<String, Object> member(String purpose, String group) {
-    var settings = consumer(purpose);
-    settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
-    settings.put(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, sender.id().replace('/', '-'));
-    settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-    settings.putIfAbsent(
-        ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, (int) SESSION_TIMEOUT.toMillis());
     return settings;
   }
 

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import network.superblock.protocol.Bytes;
 import network.superblock.runtime.lifecycle.UnavailableException;
@@ -54,28 +53,24 @@ final class RecordOpener {
     this.verified = verified;
   }
 
-  /** The records that are believed, in order. */
-  record Opened(List<Received> records, CompletableFuture<Void> deadLetters) {}
-
   /**
    * Opens records.
    *
    * @throws UnavailableException if a record of the slot topic cannot be judged now
    */
-  Opened open(List<ConsumerRecord<byte[], byte[]>> records) {
+  List<Received> open(List<ConsumerRecord<byte[], byte[]>> records) {
     var received = new ArrayList<Received>(records.size());
-    var letters = new ArrayList<CompletableFuture<?>>();
+
     for (var each : records)
-      open(each, letters)
+      open(each)
           .ifPresent(one -> {
             received.add(one);
             verified.accept(one);
           });
-    return new Opened(received, CompletableFuture.allOf(letters.toArray(CompletableFuture[]::new)));
+    return received;
   }
 
-  private Optional<Received> open(
-      ConsumerRecord<byte[], byte[]> read, List<CompletableFuture<?>> letters) {
+  private Optional<Received> open(ConsumerRecord<byte[], byte[]> read) {
     var topic = Topic.named(read.topic()).orElseThrow();
     return switch (verify(topic, read)) {
       case Verified believed -> {
@@ -84,7 +79,7 @@ final class RecordOpener {
         yield Optional.of(received);
       }
       case Refused refused -> {
-        letters.add(deadLetters.put(topic, read, refused));
+        var _ = deadLetters.put(topic, read, refused);
         if (isSlotStart(read)) refusedASlotStart = true;
         yield Optional.empty();
       }

@@ -113,24 +113,6 @@ public final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Opens a reader that shares some topics with the other replicas of this service. A sequencer is
-   * alone in its group. Replicas need names of their own: who comes later has the name, and what
-   * the name was reading.
-   */
-  public GroupReader readAsGroup(String purpose, Set<Topic> topics, Receiver receiver) {
-    requireNoSlotTopic(topics);
-    requireReader(topics);
-    var members = new GroupMembers(settings.member(purpose, group(purpose)));
-    var names = topics.stream().map(Topic::topicName).toList();
-    var name = settings.clientId(purpose);
-    var delivery = new Delivery(name, receiver, observers.serviceStop());
-    var reader =
-        new GroupReader(name, names, measured(members), opener(verifier(), _ -> {}), delivery);
-    reader.start();
-    return reader;
-  }
-
-  /**
    * Opens a reader of the slot topic.
    *
    * @throws UnavailableException if Kafka does not answer, or has lost what stood before {@code

@@ -108,7 +108,7 @@ public final class TopicReader implements AutoCloseable {
   private void receive(List<ConsumerRecord<byte[], byte[]>> records) {
     if (records.isEmpty()) return;
     // Nobody waits for a dead letter: it is written again whenever the record is read again.
-    if (!delivery.deliver(() -> opener.open(records).records())) return;
+    if (!delivery.deliver(() -> opener.open(records))) return;
     synchronized (next) {
       for (var each : records)
         next.put(Partitions.name(each.topic(), each.partition()), each.offset() + 1);

@@ -1,5 +1,6 @@
 package network.superblock.runtime.security;
 
+import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.github.resilience4j.ratelimiter.internal.AtomicRateLimiter;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import reactor.core.publisher.Mono;
  * Counts what each caller writes, by its key or else by its address: also those who try keys. It
  * keeps a bounded number of counts.
  */
-final class RateLimits implements WebFilter {
+public final class RateLimits implements WebFilter {
 
   static final Set<HttpMethod> READING =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
@@ -57,6 +58,7 @@ final class RateLimits implements WebFilter {
 
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+    exchange.getAttributes().put(RateLimits.class.getName(), this);
     if (READING.contains(exchange.getRequest().getMethod())) return chain.filter(exchange);
     var count = countOf(exchange);
     if (count.acquirePermission()) return chain.filter(exchange);
@@ -71,6 +73,11 @@ final class RateLimits implements WebFilter {
                     count.getRateLimiterConfig().getLimitForPeriod(),
                     count.getRateLimiterConfig().getLimitRefreshPeriod(),
                     seconds)));
+  }
+
+  /** Gives the caller's own limiter, named after the caller, for requests that hold many calls. */
+  public static RateLimiter of(ServerWebExchange exchange) {
+    return exchange.<RateLimits>getRequiredAttribute(RateLimits.class.getName()).countOf(exchange);
   }
 
   int size() {

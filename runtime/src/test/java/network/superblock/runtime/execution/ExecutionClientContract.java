@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** What a sequencer and a verifying client rely on. Each test begins on the head of the last. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -223,7 +224,7 @@ public abstract class ExecutionClientContract {
   @Test
   void namesTheSenderAndTheCauseOfATransactionThatCannotStandThere() {
     SignedTransaction fine = node.pay(ALICE, SOMEBODY);
-    SignedTransaction used =
+    SignedTransaction early =
         TestClient.sign(BOB, node.nonce(BOB) + 5, Optional.of(SOMEBODY), Bytes.EMPTY, 1, 21_000);
 
     assertThat(refused(fine, node.pay(PAUPER, SOMEBODY)))
@@ -232,11 +233,14 @@ public abstract class ExecutionClientContract {
           assertThat(refused.sender()).contains(PAUPER.address());
           assertThat(refused.reason()).contains("insufficient funds");
         });
-    assertThat(refused(fine, used))
+    assertThat(refused(fine, early))
         .satisfies(refused -> {
-          assertThat(refused.cause()).isEqualTo(Cause.INVALID);
+          assertThat(refused.cause()).isEqualTo(Cause.NONCE_TOO_HIGH);
           assertThat(refused.sender()).contains(BOB.address());
         });
+    assertThat(client.read("eth_getTransactionByHash", early.hash().toString()).isNull())
+        .as("a refused leg stays secret")
+        .isTrue();
     assertThat(refused(thatBurn(ALICE, 3).toArray(SignedTransaction[]::new)).cause())
         .isEqualTo(Cause.BLOCK_FULL);
     assertThat(client.execute(build(List.of(fine)))).isEqualTo(new Valid());
@@ -355,6 +359,40 @@ public abstract class ExecutionClientContract {
     assertThatExceptionOfType(JsonRpcException.class)
         .isThrownBy(() -> client.submit(paid.raw()))
         .withMessageContaining("nonce too low");
+  }
+
+  @Test
+  void showsUsersNothingOfABlockThatIsNotAdopted() {
+    var blocks = client.read("eth_newBlockFilter");
+    var leg = node.pay(ALICE, SOMEBODY);
+    assertThat(client.execute(build(List.of(leg)))).isEqualTo(new Valid());
+
+    assertThat(client.read("eth_getTransactionReceipt", leg.hash().toString()).isNull()).isTrue();
+    var adopted = adopt(List.of());
+    assertThat(
+            await()
+                .until(
+                    () -> client.read("eth_getFilterChanges", blocks), hashes -> !hashes.isEmpty()))
+        .map(JsonNode::asString)
+        .containsExactly(adopted.hash().toString());
+    adopt(List.of(leg));
+  }
+
+  @Test
+  void showsAnAcceptedTransactionAsPending() {
+    var payee = Address.fromHex("b2".repeat(20));
+    var payment = node.pay(ALICE, payee);
+    client.submit(payment.raw());
+
+    await()
+        .untilAsserted(() -> {
+          assertThat(client.read("eth_getBalance", payee.toString(), "pending").asString())
+              .isNotEqualTo("0x0");
+          assertThat(client.read("eth_getBlockByNumber", "pending", false).toString())
+              .contains(payment.hash().toString());
+          assertThat(client.mempoolNonces(ALICE.address())).contains(payment.nonce());
+        });
+    adopt(List.of(payment));
   }
 
   /** Builds a block of exactly these transactions and adopts it. */

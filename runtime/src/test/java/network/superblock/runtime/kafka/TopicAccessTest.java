@@ -113,9 +113,9 @@ class TopicAccessTest {
 
   @Test
   void aGroupIsItsServicesOwn() throws Exception {
-    assertThat(joins("xt-queue-service", "test-xt-queue-service-requests")).isTrue();
+
     assertThat(joins("slot-service", "test-slot-service-slots")).isTrue();
-    assertThat(joins("xt-queue-service", "test-block-store-service-blocks")).isFalse();
+    assertThat(joins("slot-service", "test-block-store-service-blocks")).isFalse();
   }
 
   @Test

@@ -21,9 +21,8 @@ import org.apache.kafka.common.resource.ResourceType;
 /** The ACLs that the operators' handbook asks for, made of who writes and reads which topic. */
 final class TopicAcls {
 
-  /** Each shares partitions among its replicas, or keeps a place, as a consumer group. */
-  private static final Set<Role> SHARING =
-      Set.of(Role.SLOT_SERVICE, Role.XT_QUEUE_SERVICE, Role.SEQUENCER);
+  /** Each keeps its place in the slot topic as a consumer group. */
+  private static final Set<Role> SHARING = Set.of(Role.SLOT_SERVICE, Role.SEQUENCER);
 
   private TopicAcls() {}
 

@@ -186,6 +186,7 @@ public final class BlockBuilder {
     var cause =
         switch (refused.cause()) {
           case BLOCK_FULL -> VoteRefusal.Cause.BLOCK_FULL;
+          case NONCE_TOO_HIGH -> VoteRefusal.Cause.NONCE_TOO_HIGH;
           case UNFUNDED, INVALID -> VoteRefusal.Cause.INVALID_TRANSACTION;
         };
     // The xTs before it were in a block that the client has built.

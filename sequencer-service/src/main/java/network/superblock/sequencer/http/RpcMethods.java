@@ -1,114 +1,157 @@
 package network.superblock.sequencer.http;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.Bytes;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.runtime.execution.ExecutionClient;
+import network.superblock.runtime.execution.rpc.Hex;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.jsonrpc.MalformedResponseException;
-import network.superblock.runtime.kafka.Outgoing;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.Availability;
-import network.superblock.runtime.lifecycle.DependencyWatch;
-import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.Reason;
-import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.runtime.simulation.LegQuestion;
 import network.superblock.runtime.simulation.SimulationJson;
+import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.building.LegTrials;
-import network.superblock.wire.Topic;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.StringNode;
+import tools.jackson.databind.node.ObjectNode;
 
-/** What each method does: our own, those that the execution client answers, and no others. */
+/** Answers the calls that the sequencer knows better, and passes the others to the client. */
+@Component
 final class RpcMethods {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  private static final List<String> SETTLED_TAGS = List.of("safe", "finalized");
+
+  /** Other methods sign with the client's keys, steer the client, or can keep it busy for long. */
+  private static final Pattern PUBLIC =
+      Pattern.compile("(eth|net|web3)_(?!sign|send|resend|submit)\\w+");
 
   private final ExecutionClient client;
   private final LegTrials trials;
-  private final TopicWriter requests;
-  private final DependencyWatch kafka;
+  private final PublisherApi publisher;
+  private final Set<String> extraMethods;
 
   RpcMethods(
-      ExecutionClient client, LegTrials trials, TopicWriter requests, DependencyWatch kafka) {
+      ExecutionClient client,
+      LegTrials trials,
+      PublisherApi publisher,
+      SequencerProperties settings) {
     this.client = client;
     this.trials = trials;
-    this.requests = requests;
-    this.kafka = kafka;
+    this.publisher = publisher;
+    this.extraMethods = settings.extraMethods();
+  }
+
+  /** Gives the result of a call, or fails with a {@link JsonRpcException}. */
+  Mono<JsonNode> call(String method, ArrayNode given) {
+    return switch (method) {
+      case "eth_sendRawTransaction" -> blocking(() -> send(bytes(given)));
+      case "eth_sendXTransaction" ->
+          publisher.submit(given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
+      case LegQuestion.METHOD -> blocking(() -> simulate(given));
+      case "eth_accounts", "eth_requestAccounts" -> Mono.just(NODES.arrayNode());
+      case "eth_getTransactionCount" ->
+          given.path(1).equals(NODES.stringNode("pending"))
+              ? pendingNonce(given)
+              : forward(method, given);
+      case "eth_fillTransaction" ->
+          fillNonce(given.path(0)).then(Mono.defer(() -> forward(method, given)));
+      default -> forward(method, given);
+    };
+  }
+
+  private Mono<JsonNode> forward(String method, ArrayNode given) {
+    if (!PUBLIC.matcher(method).matches() && !extraMethods.contains(method))
+      throw JsonRpcException.methodNotFound(method);
+    // A filter would keep the number that the tag has now, and never report anything.
+    if (method.equals("eth_newFilter")
+        && SETTLED_TAGS.contains(given.at("/0/toBlock").asString("")))
+      throw JsonRpcException.invalidParams("a filter cannot end at this tag; use eth_getLogs");
+    // The client knows nothing of L1. Tags stand at many places, and no other value looks like one.
+    var text = Mono.just(given.toString());
+    for (var tag : SETTLED_TAGS) text = text.flatMap(json -> resolve(tag, json));
+    return text.map(JsonMapper.shared()::readTree)
+        .flatMap(resolved -> blocking(() -> client.read(method, resolved.values().toArray())));
+  }
+
+  private Mono<String> resolve(String tag, String json) {
+    var quoted = Pattern.compile("(?i)(?<=\")" + tag + "(?=\")").matcher(json);
+    if (!quoted.find()) return Mono.just(json);
+    return publisher
+        .settledHead(tag)
+        // A rollup that was cut off for long may have another block at that height.
+        .filterWhen(head ->
+            blocking(() ->
+                client.block(head.number()).filter(own -> own.ref().equals(head)).isPresent()))
+        .map(head -> quoted.replaceAll(Hex.of(head.number().value())))
+        .switchIfEmpty(Mono.error(() -> JsonRpcException.refused(tag + " block not found")));
   }
 
   /**
-   * The result of a call.
-   *
-   * @return fails with an {@link RpcException}
+   * Counts on from the client's answer, through legs of xTs and transactions that wait for them.
    */
-  Mono<JsonNode> call(String method, JsonNode parameters) {
-    var given = new RpcParameters(parameters);
-    return answer(method, given).onErrorMap(RpcMethods::asRpcError);
+  private Mono<JsonNode> pendingNonce(ArrayNode given) {
+    var account = parsed(() -> new Address(bytes(given)));
+    return forward("eth_getTransactionCount", given)
+        .map(Hex::quantity)
+        .zipWhen(first -> publisher.nonces(account, first))
+        .flatMap(known -> blocking(() -> firstFree(account, known.getT1(), known.getT2())));
   }
 
-  private Mono<JsonNode> answer(String method, RpcParameters given) {
-    return switch (method) {
-      case "eth_sendRawTransaction" -> blocking(() -> sendRawTransaction(given));
-      case "eth_sendXTransaction" -> blocking(() -> sendXTransaction(given));
-      case LegQuestion.METHOD -> blocking(() -> simulate(given));
-      case "eth_accounts" -> Mono.just(NODES.arrayNode());
-      default ->
-          ReadMethods.contain(method)
-              ? blocking(() -> client.read(method, given.array().values().toArray()))
-              : Mono.error(RpcException.methodNotFound(method));
-    };
+  /** viem takes its nonce from this method, and the client would not count the legs of xTs. */
+  private Mono<?> fillNonce(JsonNode given) {
+    if (!(given instanceof ObjectNode call) || call.hasNonNull("nonce") || !call.hasNonNull("from"))
+      return Mono.empty();
+    return pendingNonce(NODES.arrayNode().add(call.get("from")).add("pending"))
+        .map(nonce -> call.set("nonce", nonce));
   }
 
-  private JsonNode sendRawTransaction(RpcParameters given) {
-    var transaction = given.bytes(0);
+  private JsonNode firstFree(Address account, long first, List<Long> legs) {
+    var taken = new HashSet<>(legs);
+    if (!legs.isEmpty()) taken.addAll(client.mempoolNonces(account));
+    var nonce = first;
+    while (taken.contains(nonce)) nonce++;
+    return NODES.stringNode(Hex.of(nonce));
+  }
+
+  private JsonNode send(Bytes transaction) {
     client.submit(transaction);
-    return StringNode.valueOf(Keccak256.hash(transaction).toString());
+    return NODES.stringNode(Keccak256.hash(transaction).toString());
   }
 
-  private JsonNode sendXTransaction(RpcParameters given) {
-    var request = XtReader.read(given.required(0));
-    // Callers that wait for Kafka would take the threads of those who send local transactions.
-    if (!(kafka.availability() instanceof Availability.Available))
-      throw RpcException.internal("Kafka does not answer: no xT is taken now");
-    requests.append(Outgoing.of(Topic.XT, request)).join();
-    return StringNode.valueOf(request.id().toString());
-  }
-
-  private JsonNode simulate(RpcParameters given) {
+  private JsonNode simulate(ArrayNode given) {
     return trials
-        .run(question(given))
+        .run(parsed(() -> SimulationJson.question(given.path(0))))
         .map(SimulationJson::write)
-        .orElseThrow(() -> RpcException.limitExceeded("too many simulations are running"));
+        .orElseThrow(() -> JsonRpcException.limitExceeded("too many simulations are running"));
   }
 
-  private static LegQuestion question(RpcParameters given) {
+  private static Bytes bytes(ArrayNode given) {
+    var value = given.path(0);
+    if (!value.isString() || !value.stringValue().startsWith("0x"))
+      throw JsonRpcException.invalidParams("invalid argument 0: expected a 0x-prefixed hex string");
+    return parsed(() -> Bytes.fromHex(value.stringValue()));
+  }
+
+  private static <T> T parsed(Supplier<T> firstParameter) {
     try {
-      return SimulationJson.question(given.required(0));
+      return firstParameter.get();
     } catch (IllegalArgumentException e) {
-      throw RpcParameters.invalid(0, String.valueOf(e.getMessage()));
+      throw JsonRpcException.invalidParams("invalid argument 0: " + e.getMessage());
     }
   }
 
-  /** Our own methods wait for the execution client or for Kafka. */
-  private static Mono<JsonNode> blocking(Callable<JsonNode> call) {
+  private static <T> Mono<T> blocking(Callable<T> call) {
     return Mono.fromCallable(call).subscribeOn(Schedulers.boundedElastic());
-  }
-
-  private static Throwable asRpcError(Throwable failure) {
-    return switch (Reason.unwrapped(failure)) {
-      case RpcException known -> known;
-      // The client's own error keeps its code and words.
-      case JsonRpcException error -> RpcException.ofNode(error.code(), error.nodeMessage());
-      case UnavailableException _, MalformedResponseException _ ->
-          RpcException.internal("the execution client does not answer");
-      default ->
-          Outage.is(failure)
-              ? RpcException.internal("something that the sequencer depends on does not answer")
-              : failure;
-    };
   }
 }

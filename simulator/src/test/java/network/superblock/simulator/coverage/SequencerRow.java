@@ -118,7 +118,7 @@ public enum SequencerRow {
       case RECOVERING -> List.of(Q4_RECOVERING);
       case NODE_UNAVAILABLE -> List.of(Q4_NODE_UNAVAILABLE);
       case HEAD_MOVED -> List.of(Q4_HEAD_MOVED);
-      case MESSAGE_MISSING, BLOCK_FULL -> List.of();
+      case MESSAGE_MISSING, BLOCK_FULL, NONCE_TOO_HIGH -> List.of();
     };
   }
 }

@@ -1,6 +1,7 @@
 package network.superblock.superblock.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import java.util.List;
 import java.util.TreeMap;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
@@ -16,6 +17,7 @@ import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemException;
 import network.superblock.runtime.http.ProblemType;
 import network.superblock.runtime.l1.L1Properties;
+import network.superblock.superblock.SuperblockState;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
@@ -67,9 +69,25 @@ class SuperblockController {
   @GetMapping("/{id}/proofs/{chainId}")
   @Operation(summary = "The Merkle proof that the superblock holds the rollup's block")
   Mono<BlockProof> proof(@PathVariable String id, @PathVariable long chainId) {
-    if (chainId <= 0)
-      throw ProblemType.INVALID_PARAMETER.exception("chainId must be positive: " + chainId);
-    return superblock(id).map(superblock -> proof(superblock, new ChainId(chainId)));
+    var chain = chain(chainId);
+    return superblock(id).map(superblock -> proof(superblock, chain));
+  }
+
+  @GetMapping("/heads/{chainId}/{tag}")
+  @Operation(summary = "A rollup's newest block that L1 has included (safe) or finalized")
+  Mono<BlockRef> head(@PathVariable long chainId, @PathVariable String tag) {
+    var states =
+        switch (tag) {
+          case "safe" -> List.of(SuperblockState.INCLUDED, SuperblockState.FINALIZED);
+          case "finalized" -> List.of(SuperblockState.FINALIZED);
+          default -> throw ProblemType.INVALID_PARAMETER.exception("The tag is safe or finalized");
+        };
+    return archive
+        .head(chain(chainId), states)
+        .switchIfEmpty(
+            Mono.error(() ->
+                ProblemType.NOT_FOUND.exception(
+                    "Chain %d has no %s block yet".formatted(chainId, tag))));
   }
 
   @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
@@ -86,6 +104,12 @@ class SuperblockController {
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))
         .flatMapMany(after -> streams.after(after, archive.events(), news));
+  }
+
+  private static ChainId chain(long chainId) {
+    if (chainId <= 0)
+      throw ProblemType.INVALID_PARAMETER.exception("chainId must be positive: " + chainId);
+    return new ChainId(chainId);
   }
 
   private BlockProof proof(SuperblockReport superblock, ChainId chain) {

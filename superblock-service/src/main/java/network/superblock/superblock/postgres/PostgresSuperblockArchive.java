@@ -9,6 +9,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockRef;
 import network.superblock.runtime.http.Cursor;
 import network.superblock.runtime.http.EventHistory;
 import network.superblock.runtime.http.PageRequest;
@@ -49,6 +50,12 @@ class PostgresSuperblockArchive implements SuperblockArchive {
   @Override
   public Mono<SuperblockReport> latest() {
     return rows.latest().flatMap(this::report);
+  }
+
+  @Override
+  public Mono<BlockRef> head(ChainId chain, List<SuperblockState> states) {
+    return rows.headOf(chain.value(), states.stream().map(SuperblockState::name).toList())
+        .map(block -> new BlockRef(new BlockNumber(block.number()), read(block.hash())));
   }
 
   @Override

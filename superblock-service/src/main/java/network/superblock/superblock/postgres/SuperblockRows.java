@@ -1,5 +1,6 @@
 package network.superblock.superblock.postgres;
 
+import java.util.List;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
@@ -53,4 +54,11 @@ interface SuperblockRows extends Repository<SuperblockRow, Long> {
   /** Up to which event none is kept any more. */
   @Query("SELECT events_gone FROM settlement")
   Mono<Long> eventsGone();
+
+  @Query(
+      """
+      SELECT b.chain_id, b.number, b.hash FROM superblock_block b JOIN superblock s USING (slot)
+      WHERE b.chain_id = :chain AND s.status IN (:states) ORDER BY b.slot DESC LIMIT 1
+      """)
+  Mono<BlockRow> headOf(long chain, List<String> states);
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.Address;
+import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.Refusal;
@@ -25,6 +26,7 @@ public sealed interface Examination {
       XtRequest xt,
       XtId id,
       List<Address> signers,
+      List<LegNonce> nonces,
       BigInteger lowestTip,
       Instant receivedAt,
       Instant expiresAt,
@@ -33,8 +35,12 @@ public sealed interface Examination {
 
     public Passed {
       signers = List.copyOf(signers);
+      nonces = List.copyOf(nonces);
     }
   }
+
+  /** The nonce that one transaction of an xT uses. */
+  record LegNonce(ChainId chain, Address signer, long nonce) {}
 
   /** It is none. */
   record Failed(Refused why) implements Examination {}

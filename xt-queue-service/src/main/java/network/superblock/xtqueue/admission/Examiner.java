@@ -2,6 +2,7 @@ package network.superblock.xtqueue.admission;
 
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -56,6 +57,7 @@ public final class Examiner {
 
   private Examination readLegs(Submission submission, Instant now, Instant expiresAt) {
     var signers = new TreeSet<Address>();
+    var nonces = new ArrayList<Examination.LegNonce>();
     var tips = new TreeSet<BigInteger>();
     for (var leg : submission.legs()) {
       var decoder = new TransactionDecoder(leg.chain());
@@ -63,6 +65,7 @@ public final class Examiner {
         switch (decoder.decode(leg.transactions().get(i))) {
           case Decoded(var signed) -> {
             signers.add(signed.sender());
+            nonces.add(new Examination.LegNonce(leg.chain(), signed.sender(), signed.nonce()));
             tips.add(signed.body().highestTip().amount());
           }
           case WrongChain wrong -> {
@@ -77,7 +80,14 @@ public final class Examiner {
     }
     var xt = new XtRequest(submission.legs().stream().map(Examiner::toRequest).toList());
     return new Examination.Passed(
-        xt, xt.id(), List.copyOf(signers), tips.first(), now, expiresAt, standing(xt.chains()));
+        xt,
+        xt.id(),
+        List.copyOf(signers),
+        nonces,
+        tips.first(),
+        now,
+        expiresAt,
+        standing(xt.chains()));
   }
 
   /** What is wrong with its shape. */
@@ -115,6 +125,9 @@ public final class Examiner {
   }
 
   private Optional<Refused> standing(SortedSet<ChainId> chains) {
+    if (rollups.traffic() == Rollups.Traffic.HALTED)
+      return refuse(
+          Refusal.ADMISSION_PAUSED, "An operator has halted all cross-chain transactions");
     for (var chain : chains)
       switch (rollups.registrationOf(chain)) {
         case ACTIVE -> {}

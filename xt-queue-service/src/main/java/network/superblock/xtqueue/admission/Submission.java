@@ -26,7 +26,7 @@ public record Submission(List<Leg> legs, Optional<Duration> expiresIn) {
     legs = List.copyOf(legs);
   }
 
-  /** A request that a sequencer passed on. */
+  /** Takes the legs of a request that came as protobuf. */
   public static Submission of(XtRequest xt) {
     return new Submission(
         xt.transactions().stream().map(leg -> new Leg(leg.chain(), leg.transactions())).toList(),

@@ -1,6 +1,7 @@
 package network.superblock.xtqueue.fold;
 
 import java.time.Instant;
+import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.runtime.kafka.SlotPlace;
@@ -23,4 +24,13 @@ public sealed interface LogRecord {
    */
   record OfTopic(ProtocolMessage message, String partition, long offset, Instant at)
       implements LogRecord {}
+
+  /** Says whether it is a heartbeat of the publisher, or a verdict that puts no xT in a block. */
+  default boolean changesNothing() {
+    return switch (this) {
+      case OfSlot r -> r.record() instanceof SlotRecord.LeaderClaim;
+      case OfTopic(BlockVerdict.Accepted block, _, _, _) -> block.xts().isEmpty();
+      case OfTopic r -> r.message() instanceof BlockVerdict;
+    };
+  }
 }

@@ -3,6 +3,7 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.Optional;
+import network.superblock.xtqueue.Rollups;
 import network.superblock.xtqueue.XtQueue;
 import network.superblock.xtqueue.postgres.XtReader;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -18,8 +19,10 @@ class AdmissionController {
 
   private final XtQueue queue;
   private final XtReader reader;
+  private final Rollups rollups;
 
-  AdmissionController(XtQueue queue, XtReader reader) {
+  AdmissionController(XtQueue queue, XtReader reader, Rollups rollups) {
+    this.rollups = rollups;
     this.queue = queue;
     this.reader = reader;
   }
@@ -28,16 +31,18 @@ class AdmissionController {
    * Whether xTs enter.
    *
    * @param pausedSince absent while the admission is open
+   * @param traffic whether the registry on L1 halts all xTs, also those that wait
    */
-  record AdmissionReport(boolean paused, Optional<Instant> pausedSince) {}
+  record AdmissionReport(boolean paused, Optional<Instant> pausedSince, Rollups.Traffic traffic) {}
 
   @GetMapping
   @Operation(summary = "Whether new xTs enter")
   Mono<AdmissionReport> admission() {
+    var traffic = rollups.traffic();
     return reader
         .pausedSince()
-        .map(since -> new AdmissionReport(true, Optional.of(since)))
-        .defaultIfEmpty(new AdmissionReport(false, Optional.empty()));
+        .map(since -> new AdmissionReport(true, Optional.of(since), traffic))
+        .defaultIfEmpty(new AdmissionReport(false, Optional.empty(), traffic));
   }
 
   @PostMapping("/pause")

@@ -3,6 +3,7 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
@@ -56,10 +57,9 @@ class XtController {
   @PostMapping(consumes = "application/json")
   @Operation(
       summary = "Submit a cross-chain transaction",
-      description =
-          "202 when it is queued, durably; 200 when it was known before, whatever became of it.")
+      description = "An xT that has ended without being committed may be submitted again.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
-  @ApiResponse(responseCode = "200", description = "It was known before")
+  @ApiResponse(responseCode = "200", description = "It is under way or committed already")
   Mono<ResponseEntity<Receipt>> submit(@RequestBody XtSubmission body) {
     return submit(body.toSubmission());
   }
@@ -67,7 +67,7 @@ class XtController {
   @PostMapping(consumes = "application/x-protobuf")
   @Operation(summary = "Submit a cross-chain transaction as an XTRequest")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
-  @ApiResponse(responseCode = "200", description = "It was known before")
+  @ApiResponse(responseCode = "200", description = "It is under way or committed already")
   Mono<ResponseEntity<Receipt>> submitProtobuf(@RequestBody byte[] body) {
     return submit(XtRequestBody.read(body));
   }
@@ -92,13 +92,21 @@ class XtController {
 
   @GetMapping("/{xtId}")
   @Operation(summary = "All about one xT")
-  Mono<?> xt(@PathVariable String xtId) {
+  Mono<XtReport> xt(@PathVariable String xtId) {
     var id = parse(xtId);
+    return reader.report(id).switchIfEmpty(Mono.error(() -> unknown(id)));
+  }
+
+  @GetMapping("/nonces")
+  @Operation(summary = "List an account's nonces in xTs that wait, run or are committed")
+  Mono<List<Long>> nonces(
+      @RequestParam long chain,
+      @RequestParam String signer,
+      @RequestParam(defaultValue = "0") long from) {
+    var account = filter(null, chain, signer);
     return reader
-        .report(id)
-        .cast(Object.class)
-        .switchIfEmpty(reader.refusal(id).map(refusal -> RefusedReport.of(id, refusal)))
-        .switchIfEmpty(Mono.error(() -> unknown(id)));
+        .nonces(account.chain().orElseThrow(), account.signer().orElseThrow(), from)
+        .collectList();
   }
 
   @GetMapping

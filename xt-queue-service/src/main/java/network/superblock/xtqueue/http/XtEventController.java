@@ -43,17 +43,16 @@ class XtEventController {
   }
 
   @GetMapping("/{xtId}/events")
-  @Operation(summary = "All that happened to one xT, and what happens to it")
+  @Operation(summary = "Follow one xT from its last submission on")
   Flux<ServerSentEvent<EventReport>> events(
       @PathVariable String xtId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var id = XtController.parse(xtId);
-    var from = EventStreams.lastEventId(lastEventId, 0);
+    // A reader would take the end of an earlier submission for the end of this one.
     return reader
-        .isKnown(id)
-        .flatMapMany(known ->
-            known
-                ? streams.after(from, reader.historyOf(id), news)
-                : Flux.error(XtController.unknown(id)));
+        .lastAdmission(id)
+        .switchIfEmpty(Mono.error(() -> XtController.unknown(id)))
+        .map(admission -> EventStreams.lastEventId(lastEventId, admission - 1))
+        .flatMapMany(from -> streams.after(from, reader.historyOf(id), news));
   }
 }

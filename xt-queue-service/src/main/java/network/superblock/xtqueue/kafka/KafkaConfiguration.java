@@ -2,7 +2,6 @@ package network.superblock.xtqueue.kafka;
 
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.xtqueue.NetworkLog;
-import network.superblock.xtqueue.XtQueue;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -18,10 +17,5 @@ class KafkaConfiguration {
   @Bean
   KafkaOffers offerTopic(TopicClients clients) {
     return new KafkaOffers(clients);
-  }
-
-  @Bean
-  ForwardedRequests forwardedRequests(TopicClients clients, XtQueue queue) {
-    return new ForwardedRequests(clients, queue);
   }
 }

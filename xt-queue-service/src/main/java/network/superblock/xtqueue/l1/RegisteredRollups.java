@@ -13,8 +13,11 @@ final class RegisteredRollups implements Rollups {
   private final RegistryReader registry;
   private final SlotSchedule schedule;
   private final InstantSource clock;
+  private final HaltSwitch halt;
 
-  RegisteredRollups(RegistryReader registry, SlotSchedule schedule, InstantSource clock) {
+  RegisteredRollups(
+      RegistryReader registry, SlotSchedule schedule, InstantSource clock, HaltSwitch halt) {
+    this.halt = halt;
     this.registry = registry;
     this.schedule = schedule;
     this.clock = clock;
@@ -26,5 +29,10 @@ final class RegisteredRollups implements Rollups {
     if (view.rollup(chain).isEmpty()) return Registration.UNKNOWN;
     var slot = schedule.slotAt(clock.instant());
     return view.activeIn(slot).containsKey(chain) ? Registration.ACTIVE : Registration.INACTIVE;
+  }
+
+  @Override
+  public Traffic traffic() {
+    return halt.traffic();
   }
 }

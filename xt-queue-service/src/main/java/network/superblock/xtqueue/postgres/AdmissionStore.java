@@ -22,11 +22,12 @@ import network.superblock.xtqueue.admission.Examination.Passed;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Lets requests into the queue, a batch with one transaction: one disk write serves them all. */
 public final class AdmissionStore {
 
-  // Each column of the batch is one array.
+  // Each column of the batch is one array. An xT that has failed enters again in its old row.
   private static final String ENTER =
       """
       WITH input AS (
@@ -39,18 +40,29 @@ public final class AdmissionStore {
         INSERT INTO xt
             (id, request, chains, signers, rank, queued_at, expires_at, status, attempts)
           SELECT id, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0 FROM input
-          RETURNING seq, chains, signers, rank, queued_at
+          ON CONFLICT (id) DO UPDATE
+        SET status = 'QUEUED', attempts = 0, earlier_attempts = xt.earlier_attempts + xt.attempts,
+            rank = excluded.rank, queued_at = excluded.queued_at, expires_at = excluded.expires_at,
+            slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
+            nonce_gap_on = NULL
+        RETURNING seq, id, chains, signers, rank, queued_at
       ), told AS (
         INSERT INTO event (xt, at, name, status, attempts)
           SELECT seq, queued_at, 'QUEUED', 'QUEUED', 0 FROM entered ORDER BY seq
       ), chain AS (
         INSERT INTO xt_chain (chain, xt) SELECT unnest(chains), seq FROM entered
+        ON CONFLICT DO NOTHING
       ), signer AS (
         INSERT INTO xt_signer (signer, xt) SELECT unnest(signers), seq FROM entered
+        ON CONFLICT DO NOTHING
       ), candidate AS (
         INSERT INTO candidate (chain, rank, xt) SELECT unnest(chains), rank, seq FROM entered
-      ), refused_before AS (
-        DELETE FROM refusal WHERE id IN (SELECT id FROM input)
+      ), nonce AS (
+        INSERT INTO xt_nonce (chain, signer, nonce, xt)
+        SELECT n.chain, decode(n.signer, 'hex'), n.nonce, entered.seq
+        FROM jsonb_to_recordset($8::jsonb) AS n(id text, chain bigint, signer text, nonce bigint)
+        JOIN entered ON entered.id = decode(n.id, 'hex')
+        ON CONFLICT DO NOTHING
       ), waiting_signer AS (
         INSERT INTO waiting_signer (signer, xt) SELECT unnest(signers), seq FROM entered
       )
@@ -111,8 +123,9 @@ public final class AdmissionStore {
   private Mono<Map<XtId, String>> known(Collection<XtId> ids) {
     return database()
         .sql(
-            "SELECT id, status FROM xt"
-                + " WHERE id = ANY (ARRAY(SELECT decode(i, 'hex') FROM unnest($1::text[]) i))")
+            "SELECT id, status FROM xt WHERE status NOT IN "
+                + EntryTable.FAILED
+                + " AND id = ANY (ARRAY(SELECT decode(i, 'hex') FROM unnest($1::text[]) i))")
         .bind(0, Columns.hex(ids))
         .map(row ->
             Map.entry(Columns.xtId(row, "id"), Columns.required(row, "status", String.class)))
@@ -159,8 +172,21 @@ public final class AdmissionStore {
         .bind(4, entered.stream().map(each -> each.terms().rank()).toArray(Long[]::new))
         .bind(5, column(entered, each -> each.terms().queuedAt().toString()))
         .bind(6, column(entered, each -> each.terms().expiresAt().toString()))
+        .bind(7, nonces(entered))
         .fetch()
         .rowsUpdated();
+  }
+
+  private static String nonces(List<Entered> entered) {
+    var rows = JsonNodeFactory.instance.arrayNode();
+    for (var each : entered)
+      for (var leg : each.request().nonces())
+        rows.addObject()
+            .put("id", Columns.hex(each.request().id().hash()))
+            .put("chain", leg.chain().value())
+            .put("signer", leg.signer().bytes().toHex())
+            .put("nonce", leg.nonce());
+    return rows.toString();
   }
 
   private DatabaseClient database() {

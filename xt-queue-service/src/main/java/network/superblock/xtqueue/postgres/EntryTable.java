@@ -9,6 +9,7 @@ import java.util.Optional;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.xtqueue.xt.StatusFacts;
 import network.superblock.xtqueue.xt.XtChange;
@@ -31,6 +32,9 @@ final class EntryTable {
           + " encode(i.hash, 'hex'))) FROM inclusion i"
           + " WHERE i.slot = x.slot AND i.sequence = x.sequence) AS blocks ";
 
+  /** An xT in one of these statuses has ended, and no rollup has executed it. */
+  static final String FAILED = "('ABORTED', 'EXHAUSTED', 'EXPIRED', 'WITHDRAWN')";
+
   static final String IDS = " (SELECT decode(i, 'hex') FROM unnest($1::text[]) AS i) ";
 
   private static final String UPDATE =
@@ -40,13 +44,14 @@ final class EntryTable {
              slot = coalesce(u.slot, x.slot), sequence = coalesce(u.sequence, x.sequence),
              superblock = u.superblock, l1_transaction = decode(u.l1_transaction, 'hex'),
              reason = CASE WHEN u.told THEN u.reason ELSE x.reason END,
-             offered_slot = u.offered_slot,
+             nonce_gap_on = CASE WHEN u.told THEN u.nonce_gap_on ELSE x.nonce_gap_on END,
+          offered_slot = u.offered_slot,
              ended_at = CASE WHEN u.ended THEN coalesce(x.ended_at, u.at::timestamptz) END
         FROM unnest($1::text[], $2::text[], $3::int[], $4::bigint[], $5::bigint[], $6::bigint[],
                     $7::text[], $8::boolean[], $9::text[], $10::bigint[], $11::boolean[],
-                    $12::text[])
+                    $12::text[], $13::bigint[])
              AS u(id, status, attempts, slot, sequence, superblock, l1_transaction, told, reason,
-                  offered_slot, ended, at)
+                  offered_slot, ended, at, nonce_gap_on)
        WHERE x.id = decode(u.id, 'hex')
       """;
 
@@ -145,7 +150,16 @@ final class EntryTable {
   private Mono<Long> update(List<XtEntry> changed, List<XtNews> news) {
     var last = new HashMap<XtId, XtNews>();
     for (var each : news) last.put(each.xt(), each);
-    var facts = changed.stream().map(entry -> StatusFacts.of(entry.status())).toList();
+    // A start and its decision may come in one batch, and the row must still count that start.
+    var starts = new HashMap<XtId, XtStatus>();
+    for (var each : news)
+      if (each.status() instanceof XtStatus.Started) starts.put(each.xt(), each.status());
+    var facts =
+        changed.stream()
+            .map(entry ->
+                StatusFacts.of(entry.status())
+                    .withRunOf(starts.getOrDefault(entry.id(), entry.status())))
+            .toList();
     return StatusColumns.bind(database.sql(UPDATE), 1, facts)
         .bind(0, Columns.hex(changed.stream().map(XtEntry::id).toList()))
         .bind(7, Columns.array(Boolean[]::new, changed, entry -> last.containsKey(entry.id())))
@@ -156,6 +170,7 @@ final class EntryTable {
                 Long[]::new, changed, entry -> entry.offeredIn().map(Slot::value).orElse(null)))
         .bind(10, Columns.array(Boolean[]::new, changed, entry -> entry.status().isEnd()))
         .bind(11, Columns.array(String[]::new, changed, entry -> at(last.get(entry.id()))))
+        .bind(12, Columns.array(Long[]::new, changed, entry -> nonceGapOn(last.get(entry.id()))))
         .fetch()
         .rowsUpdated();
   }
@@ -211,6 +226,14 @@ final class EntryTable {
 
   private @Nullable String reasonText(@Nullable XtNews news) {
     return news == null ? null : newsTable.reasonText(news);
+  }
+
+  private static @Nullable Long nonceGapOn(@Nullable XtNews news) {
+    return Optional.ofNullable(news)
+        .flatMap(XtNews::reason)
+        .filter(reason -> reason.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH)
+        .map(reason -> reason.chains().getFirst().value())
+        .orElse(null);
   }
 
   private static @Nullable String at(@Nullable XtNews news) {

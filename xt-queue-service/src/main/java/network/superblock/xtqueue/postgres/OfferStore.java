@@ -25,6 +25,9 @@ public final class OfferStore {
   // The best of each chain that has room, as far as all their chains may run.
   // What was aborted twice runs once a slot from then on: a rollup that is away for some seconds
   // would use up all attempts in a moment.
+  // An xT whose nonce was too high waits for the xT with the nonce before, and for at least 2, 8,
+  // 32 and 128 s, since that nonce may be an ordinary transaction's. Anybody can put the signer's
+  // old transaction into an xT, so it waits only after a rollup's vote, and for 128 s at most.
   private static final String CANDIDATES =
       """
       SELECT DISTINCT best.id, best.rank, best.chains, best.queued_at
@@ -33,7 +36,15 @@ public final class OfferStore {
              SELECT x.id, x.rank, x.chains, x.queued_at
                FROM candidate c JOIN xt x ON x.seq = c.xt
               WHERE c.chain = room.chain AND x.chains <@ $2::bigint[]
-                AND x.expires_at > $3::timestamptz AND (x.attempts < 2 OR x.slot < $5)
+                AND x.expires_at > $3::timestamptz AND CASE
+            WHEN x.nonce_gap_on IS NOT NULL
+            THEN x.offered_at + interval '0.5 s' * 4 ^ least(x.attempts, 4) <= $3::timestamptz
+              AND (x.offered_at + interval '128 s' <= $3::timestamptz OR NOT EXISTS (
+                SELECT FROM (SELECT signer, min(nonce) - 1 AS nonce FROM xt_nonce
+                             WHERE xt = x.seq AND chain = x.nonce_gap_on GROUP BY signer) AS wanted
+                JOIN xt_nonce n USING (signer, nonce) JOIN xt earlier ON earlier.seq = n.xt
+                WHERE n.chain = x.nonce_gap_on AND earlier.status IN ('QUEUED', 'STARTED')))
+            ELSE x.attempts < 2 OR x.slot < $5 END
               ORDER BY c.rank, c.xt
               LIMIT $4) AS best
       """;
@@ -41,7 +52,8 @@ public final class OfferStore {
   private static final String MARK =
       """
       WITH marked AS (
-        UPDATE xt x SET offered_slot = $2 WHERE x.id IN %s RETURNING x.seq, x.chains, x.rank
+        UPDATE xt x SET offered_slot = $2, offered_at = $3
+        WHERE x.id IN %s RETURNING x.seq, x.chains, x.rank
       )
       DELETE FROM candidate WHERE (chain, rank, xt) IN (
         SELECT unnest(chains), rank, seq FROM marked)
@@ -50,7 +62,7 @@ public final class OfferStore {
 
   private static final String OFFERS =
       "SELECT x.id, x.request, x.rank, x.queued_at, x.expires_at, x.offered_slot,"
-          + " x.attempts FROM xt x WHERE ";
+          + " x.earlier_attempts + x.attempts AS attempts FROM xt x WHERE ";
 
   private final QueueTransactions transactions;
   private final FoldRow row;
@@ -104,7 +116,7 @@ public final class OfferStore {
         row.of(epoch)
             .then(candidates(slot, chains, now).collectList())
             .map(choose)
-            .flatMap(chosen -> mark(slot, chosen.stream().map(Candidate::id).toList())));
+            .flatMap(chosen -> mark(slot, chosen.stream().map(Candidate::id).toList(), now)));
   }
 
   /**
@@ -144,12 +156,13 @@ public final class OfferStore {
         .all();
   }
 
-  private Mono<List<XtOffer>> mark(Slot slot, List<XtId> xts) {
+  private Mono<List<XtOffer>> mark(Slot slot, List<XtId> xts, Instant now) {
     if (xts.isEmpty()) return Mono.just(List.of());
     return database()
         .sql(MARK)
         .bind(0, Columns.hex(xts))
         .bind(1, slot.value())
+        .bind(2, now)
         .fetch()
         .rowsUpdated()
         .then(offersOf(xts).collectList());

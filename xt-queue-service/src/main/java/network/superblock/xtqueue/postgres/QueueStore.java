@@ -3,18 +3,15 @@ package network.superblock.xtqueue.postgres;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.XtEvent.ExpiryPassed;
 import network.superblock.protocol.queue.XtEvent.WithdrawalRequested;
 import network.superblock.protocol.queue.XtLifecycle;
-import network.superblock.xtqueue.admission.Admission.Refused;
 import network.superblock.xtqueue.xt.StatusFacts;
 import network.superblock.xtqueue.xt.Withdrawal;
 import network.superblock.xtqueue.xt.XtChange;
 import network.superblock.xtqueue.xt.XtEntry;
 import org.springframework.r2dbc.core.DatabaseClient;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -23,8 +20,6 @@ public final class QueueStore {
 
   /** How many xTs expire or are forgotten at a time. */
   public static final int PORTION = 500;
-
-  private static final int MAX_REFUSALS = 10_000;
 
   private static final String FORGET =
       """
@@ -65,6 +60,11 @@ public final class QueueStore {
             .defaultIfEmpty(new Withdrawal.Unknown()));
   }
 
+  /** Says whether any xT waits. */
+  public Mono<Boolean> hasWaiting() {
+    return transactions.alone(gate -> Mono.just(gate.waiting() > 0));
+  }
+
   /** Ends what waited too long and stands not offered; returns how many, at most a portion. */
   public Mono<Integer> expire(Instant now) {
     return transactions.alone(_ ->
@@ -93,40 +93,17 @@ public final class QueueStore {
             .one());
   }
 
-  /** Deletes old superblocks, refusals and aborts, which no xT needs any more. */
+  /** Deletes old superblocks and aborts, which no xT needs any more. */
   public Mono<Void> tidy(Instant before, Duration abortMemory, Instant now) {
     return transactions.alone(_ ->
         delete(
                 "DELETE FROM superblock s WHERE s.seen_at < $1::timestamptz AND NOT EXISTS"
                     + " (SELECT FROM xt x WHERE x.superblock = s.number)",
                 before)
-            .then(delete("DELETE FROM refusal WHERE at < $1::timestamptz", before))
             .then(forgetInclusions())
             .then(
                 delete(
                     "DELETE FROM signer_abort WHERE at < $1::timestamptz", now.minus(abortMemory)))
-            .then());
-  }
-
-  /** Notes refusals that nobody was there to hear; the first ones when there are too many. */
-  public Mono<Void> refused(Map<XtId, Refused> refusals, Instant now) {
-    return transactions.alone(_ ->
-        Flux.fromIterable(refusals.entrySet())
-            .concatMap(each ->
-                database()
-                    .sql(
-                        "INSERT INTO refusal (id, at, reason, detail)"
-                            + " SELECT $1, $2::timestamptz, $3, $4"
-                            + " WHERE (SELECT count(*) FROM refusal) < $5"
-                            + " ON CONFLICT (id) DO UPDATE SET at = excluded.at,"
-                            + " reason = excluded.reason, detail = excluded.detail")
-                    .bind(0, each.getKey().hash().toArray())
-                    .bind(1, now.toString())
-                    .bind(2, each.getValue().reason().name())
-                    .bind(3, each.getValue().detail())
-                    .bind(4, MAX_REFUSALS)
-                    .fetch()
-                    .rowsUpdated())
             .then());
   }
 

@@ -4,6 +4,8 @@ import io.r2dbc.spi.Readable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.runtime.http.EventHistory;
 import network.superblock.runtime.http.ProblemType;
@@ -23,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The xTs as their users see them. */
 public final class XtReader {
 
+  private static final int MAX_NONCES = 10_000;
   private static final String REPORT = "SELECT x.seq," + EntryTable.COLUMNS + "FROM xt x";
 
   private static final String EVENT =
@@ -47,9 +50,6 @@ public final class XtReader {
   /** How long the queue is. */
   public record Depth(long waiting, @Nullable Instant oldest) {}
 
-  /** A request that was refused when nobody was there to hear it. */
-  public record RefusalReport(Instant at, String reason, String detail) {}
-
   /** All about one xT; empty when it is not known. */
   public Mono<XtReport> report(XtId xt) {
     var row = database.sql(REPORT + " WHERE x.id = $1").bind(0, xt.hash().toArray());
@@ -60,16 +60,22 @@ public final class XtReader {
                 .map(more -> withMore(report, more.getT1(), more.getT2())));
   }
 
-  public Mono<RefusalReport> refusal(XtId xt) {
+  /** Lists the nonces, from {@code first} on, that an account has in xTs which have not failed. */
+  public Flux<Long> nonces(ChainId chain, Address signer, long first) {
     return database
-        .sql("SELECT at, reason, detail FROM refusal WHERE id = $1")
-        .bind(0, xt.hash().toArray())
-        .map(row ->
-            new RefusalReport(
-                Columns.required(row, "at", Instant.class),
-                Columns.required(row, "reason", String.class),
-                Columns.required(row, "detail", String.class)))
-        .one();
+        .sql(
+            """
+            SELECT DISTINCT n.nonce FROM xt_nonce n JOIN xt x ON x.seq = n.xt
+            WHERE n.chain = $1 AND n.signer = $2 AND n.nonce >= $3 AND x.status NOT IN %s
+            ORDER BY n.nonce LIMIT $4
+            """
+                .formatted(EntryTable.FAILED))
+        .bind(0, chain.value())
+        .bind(1, signer.toArray())
+        .bind(2, first)
+        .bind(3, MAX_NONCES)
+        .map(row -> Columns.required(row, "nonce", Long.class))
+        .all();
   }
 
   /** The last xTs that came before {@code place}, newest first. */
@@ -133,11 +139,12 @@ public final class XtReader {
         .one();
   }
 
-  public Mono<Boolean> isKnown(XtId xt) {
+  /** Finds the event with which an xT last entered the queue; empty if the xT is not known. */
+  public Mono<Long> lastAdmission(XtId xt) {
     return database
-        .sql("SELECT EXISTS (SELECT FROM xt WHERE id = $1) AS known")
+        .sql(EVENT + "WHERE x.id = $1 AND e.name = 'QUEUED' ORDER BY e.id DESC LIMIT 1")
         .bind(0, xt.hash().toArray())
-        .map(row -> Columns.required(row, "known", Boolean.class))
+        .map(row -> Columns.required(row, "id", Long.class))
         .one();
   }
 

@@ -114,6 +114,12 @@ public record StatusFacts(
     return fact;
   }
 
+  /** Takes the number of attempts and the instance from another status. */
+  public StatusFacts withRunOf(XtStatus other) {
+    var run = of(other);
+    return new StatusFacts(name, run.attempts, run.slot, run.sequence, superblock, l1Transaction);
+  }
+
   /** For users. */
   public StatusReport report() {
     return new StatusReport(

@@ -2,6 +2,7 @@ package network.superblock.xtqueue.l1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.time.Duration;
@@ -55,16 +56,18 @@ class RegistryTest {
               rollup(EARLY, new Slot(1), "https://early.example:8545/rpc"),
               rollup(LATE, LATER, "ws://late.example")));
   private final ManualClock clock = new ManualClock(GENESIS);
-  private final RegistryReader registry = reader();
+  private final RegistryReader registry = new RegistryReader(client(), properties(), clock);
+  private final HaltSwitch halt = new HaltSwitch(client(), properties());
 
   @AfterEach
   void stop() {
+    halt.close();
     l1.close();
   }
 
   @Test
   void aRollupIsActiveFromItsFirstSlotUntilItIsDeactivated() {
-    var rollups = new RegisteredRollups(registry, SCHEDULE, clock);
+    var rollups = new RegisteredRollups(registry, SCHEDULE, clock, halt);
     assertThatThrownBy(() -> rollups.registrationOf(EARLY))
         .isInstanceOf(UnavailableException.class);
 
@@ -83,6 +86,15 @@ class RegistryTest {
     l1.mine(2);
     registry.probe();
     assertThat(rollups.registrationOf(EARLY)).isEqualTo(Registration.INACTIVE);
+  }
+
+  @Test
+  void aHaltCountsBeforeItIsFinal() {
+    await().until(halt::traffic, Rollups.Traffic.OPEN::equals);
+    l1.own(RegistryContract.haltXts(true));
+    await().until(halt::traffic, Rollups.Traffic.HALTED::equals);
+    l1.own(RegistryContract.haltXts(false));
+    await().until(halt::traffic, Rollups.Traffic.OPEN::equals);
   }
 
   @Test
@@ -124,25 +136,28 @@ class RegistryTest {
     context.registerBean(RegistryReader.class, () -> registry);
     context.registerBean(SlotSchedule.class, () -> SCHEDULE);
     context.registerBean(InstantSource.class, () -> clock);
+    context.registerBean(L1Client.class, this::client);
+    context.registerBean(L1Properties.class, this::properties);
     context.register(L1Configuration.class);
     context.refresh();
     return context;
   }
 
-  private RegistryReader reader() {
+  private L1Client client() {
     var guard = new CallGuard("l1", Duration.ofSeconds(5), CallGuard.Registries.defaults());
-    var client = new L1Client(Web3j.build(new HttpService(l1.url().toString())), guard);
-    var properties =
-        new L1Properties(
-            List.of(l1.url()),
-            null,
-            l1.registry().toString(),
-            null,
-            0,
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(5),
-            1000);
-    return new RegistryReader(client, properties, clock);
+    return new L1Client(Web3j.build(new HttpService(l1.url().toString())), guard);
+  }
+
+  private L1Properties properties() {
+    return new L1Properties(
+        List.of(l1.url()),
+        null,
+        l1.registry().toString(),
+        null,
+        0,
+        Duration.ofSeconds(1),
+        Duration.ofSeconds(5),
+        1000);
   }
 
   private static RegisteredRollup rollup(ChainId chain, Slot start, String endpoint) {

@@ -17,6 +17,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.BlockHeader;
 import network.superblock.protocol.ethereum.Receipt;
+import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.runtime.execution.AccountProof;
 import network.superblock.runtime.execution.BuildResult;
@@ -42,6 +43,8 @@ import network.superblock.wire.transaction.TransactionDecoder;
 import network.superblock.wire.transaction.TransactionDecoding;
 import network.superblock.wire.transaction.TransactionDecoding.Decoded;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * An anvil that mines on demand only ({@code --no-mining}), in the order of arrival ({@code --order
@@ -56,6 +59,8 @@ public final class AnvilClient implements ExecutionClient {
   private final EthereumRpc rpc;
   private final TransactionDecoder decoder;
   private final Mempool mempool;
+  private final AnvilFilters filters;
+  private final AnvilReads reads;
 
   /** Set while the anvil's newest block may be one that is not adopted. */
   private Optional<Trial> trial = Optional.empty();
@@ -82,6 +87,8 @@ public final class AnvilClient implements ExecutionClient {
     this.rpc = new EthereumRpc(rpc, chain, "is it an anvil?");
     this.decoder = new TransactionDecoder(chain);
     this.mempool = new Mempool(decoder);
+    this.filters = new AnvilFilters(this.rpc);
+    this.reads = new AnvilReads(this.rpc);
   }
 
   /** Also takes back what is not adopted. */
@@ -93,6 +100,8 @@ public final class AnvilClient implements ExecutionClient {
     // An anvil that was started again meanwhile has gone back by itself.
     boolean isOnTrial = newest.parentHash().equals(parent.hash());
     if (isOnTrial) rpc.callOnce("anvil_rollback", 1);
+    // A leg that the anvil has left out still waits there, where users could read it.
+    rpc.call("anvil_dropAllTransactions");
     trial = Optional.empty();
     refill();
     return isOnTrial ? parent : newest;
@@ -118,7 +127,13 @@ public final class AnvilClient implements ExecutionClient {
   @Override
   public synchronized JsonNode read(String method, Object... parameters) {
     endTrial();
-    return rpc.call(method, parameters);
+    ArrayNode given = JsonMapper.shared().valueToTree(parameters);
+    return filters.answer(method, given).orElseGet(() -> reads.answer(method, given));
+  }
+
+  @Override
+  public synchronized List<Long> mempoolNonces(Address sender) {
+    return mempool.noncesOf(sender);
   }
 
   @Override
@@ -169,6 +184,14 @@ public final class AnvilClient implements ExecutionClient {
     if (said != null) return new Refused(Cause.INVALID, sender, said);
     if (without.gasUsed() + signed.body().gasLimit() > without.gasLimit())
       return new Refused(Cause.BLOCK_FULL, sender, "gas limit reached");
+    long next =
+        Hex.quantity(rpc.call("eth_getTransactionCount", signed.sender().toString(), "latest"));
+    if (signed.nonce() > next)
+      return new Refused(
+          Cause.NONCE_TOO_HIGH,
+          sender,
+          "nonce too high: address %s, tx: %d state: %d"
+              .formatted(signed.sender(), signed.nonce(), next));
     BigInteger balance =
         Hex.integer(rpc.call("eth_getBalance", signed.sender().toString(), "latest"));
     return balance.compareTo(signed.body().maxCost().amount()) < 0
@@ -279,6 +302,7 @@ public final class AnvilClient implements ExecutionClient {
     CodeRescue codes = CodeRescue.before(rpc);
     rpc.callOnce("anvil_rollback", depth);
     codes.restore();
+    filters.wentBackTo(number);
     for (Payload old : replaced) old.block().transactions().forEach(mempool::add);
     return replaced;
   }
@@ -330,10 +354,11 @@ public final class AnvilClient implements ExecutionClient {
   @Override
   public synchronized void submit(Bytes transaction) {
     if (decoder.decode(transaction) instanceof TransactionDecoding.Refused refused)
-      throw new JsonRpcException("eth_sendRawTransaction", -32000, refused.message(), null);
+      throw JsonRpcException.refused(refused.message());
     endTrial();
     rpc.callOnce("eth_sendRawTransaction", transaction.toString());
     mempool.add(transaction);
+    filters.submitted(Keccak256.hash(transaction));
   }
 
   /** Shows anvil what waits, so that wallets get the right next nonce from it. */

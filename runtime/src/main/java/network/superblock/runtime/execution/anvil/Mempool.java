@@ -2,6 +2,7 @@ package network.superblock.runtime.execution.anvil;
 
 import java.util.ArrayList;
 import java.util.List;
+import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.wire.transaction.SignedTransaction;
 import network.superblock.wire.transaction.TransactionDecoder;
@@ -24,9 +25,19 @@ final class Mempool {
     return waiting.stream().map(SignedTransaction::raw).toList();
   }
 
+  List<Long> noncesOf(Address sender) {
+    return waiting.stream()
+        .filter(each -> each.sender().equals(sender))
+        .map(SignedTransaction::nonce)
+        .toList();
+  }
+
   void add(Bytes transaction) {
     if (!(decoder.decode(transaction) instanceof Decoded(var signed)) || waiting.contains(signed))
       return;
+    // A wallet speeds a transaction up, or cancels it, by another one with the same nonce.
+    waiting.removeIf(
+        each -> each.sender().equals(signed.sender()) && each.nonce() == signed.nonce());
     waiting.add(signed);
     if (waiting.size() > CAPACITY) waiting.removeFirst();
   }

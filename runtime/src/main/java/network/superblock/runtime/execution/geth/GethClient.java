@@ -155,6 +155,7 @@ public final class GethClient implements ExecutionClient {
 
   private static Cause causeOf(String reason) {
     if (reason.contains("insufficient funds")) return Cause.UNFUNDED;
+    if (reason.contains("nonce too high")) return Cause.NONCE_TOO_HIGH;
     return reason.contains("gas limit reached") ? Cause.BLOCK_FULL : Cause.INVALID;
   }
 
@@ -256,7 +257,16 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public JsonNode read(String method, Object... parameters) {
-    return rpc.call(method, parameters);
+    return rpc.forward(method, parameters);
+  }
+
+  @Override
+  public List<Long> mempoolNonces(Address sender) {
+    return rpc.forward("txpool_contentFrom", sender.toString())
+        .valueStream()
+        .flatMap(JsonNode::valueStream)
+        .map(transaction -> Hex.integer(transaction.path("nonce")).longValue())
+        .toList();
   }
 
   @Override

@@ -62,6 +62,11 @@ public final class EthereumRpc {
     return answer(client.callOnce(method, params));
   }
 
+  /** Passes a user's call on. A method that the client lacks is then the user's mistake. */
+  public JsonNode forward(String method, Object... params) {
+    return client.forward(method, params).blockOptional().orElseThrow();
+  }
+
   /** Several calls in one exchange, which the client may run at the same time. */
   public List<JsonNode> callAll(List<Call> calls) {
     return answer(client.callAll(calls));

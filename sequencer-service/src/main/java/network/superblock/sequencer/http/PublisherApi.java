@@ -1,0 +1,99 @@
+package network.superblock.sequencer.http;
+
+import java.time.Duration;
+import java.util.List;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.message.BlockRef;
+import network.superblock.runtime.jsonrpc.JsonRpcException;
+import network.superblock.sequencer.SequencerProperties;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.stereotype.Component;
+import org.springframework.web.reactive.function.client.ClientResponse;
+import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.reactive.function.client.WebClientResponseException;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Calls the publisher's REST API for wallets. No block and no vote waits for these calls. */
+@Component
+final class PublisherApi {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration NONCE_TIMEOUT = Duration.ofSeconds(2);
+
+  private final WebClient http;
+  private final ChainId chain;
+
+  PublisherApi(WebClient.Builder http, SequencerProperties settings, ChainId chain) {
+    var key = settings.publisherApiKey();
+    if (key != null) http.defaultHeaders(headers -> headers.setBearerAuth(key));
+    this.http = http.baseUrl(settings.publisher().toString()).build();
+    this.chain = chain;
+  }
+
+  /** Submits an xT, given as JSON or as the bytes of an XTRequest, and gives its id. */
+  Mono<JsonNode> submit(Object xt) {
+    // JSON-RPC writes numbers in hex, the REST API does not.
+    if (xt instanceof JsonNode json)
+      for (var leg : json.path("transactions"))
+        if (leg instanceof ObjectNode fields
+            && leg.path("chainId").toString().matches("\"0x\\p{XDigit}{1,15}\""))
+          fields.put("chainId", Long.decode(leg.get("chainId").stringValue()));
+    return http.post()
+        .uri("/api/v1/xts")
+        .header(
+            "Content-Type", xt instanceof byte[] ? "application/x-protobuf" : "application/json")
+        .bodyValue(xt)
+        .retrieve()
+        .onStatus(HttpStatusCode::isError, PublisherApi::refusal)
+        .bodyToMono(JsonNode.class)
+        .single()
+        .map(receipt -> receipt.required("xtId"))
+        .transform(PublisherApi::inTime);
+  }
+
+  /** Lists an account's nonces in xTs. Without the publisher there are none, and wallets go on. */
+  Mono<List<Long>> nonces(Address account, long first) {
+    return http.get()
+        .uri("/api/v1/xts/nonces?chain={chain}&signer={signer}&from={from}", chain, account, first)
+        .retrieve()
+        .bodyToMono(Long[].class)
+        .single()
+        .map(List::of)
+        .timeout(NONCE_TIMEOUT)
+        .onErrorReturn(List.of());
+  }
+
+  /** Finds the rollup's {@code safe} or {@code finalized} block; empty before the first. */
+  Mono<BlockRef> settledHead(String tag) {
+    return http.get()
+        .uri("/api/v1/superblocks/heads/{chain}/{tag}", chain, tag)
+        .retrieve()
+        .bodyToMono(BlockRef.class)
+        .onErrorComplete(WebClientResponseException.NotFound.class)
+        .transform(PublisherApi::inTime);
+  }
+
+  private static Mono<JsonRpcException> refusal(ClientResponse response) {
+    return response
+        .bodyToMono(JsonNode.class)
+        .map(problem -> {
+          var detail = problem.path("detail").asString("the publisher refuses the xT");
+          return switch (response.statusCode().value()) {
+            case 400, 413, 422 -> JsonRpcException.invalidParams(detail);
+            case 429, 503 -> JsonRpcException.limitExceeded(detail);
+            default -> JsonRpcException.refused(detail);
+          };
+        });
+  }
+
+  private static <T> Mono<T> inTime(Mono<T> call) {
+    return call.timeout(TIMEOUT)
+        .onErrorMap(failure ->
+            failure instanceof JsonRpcException
+                ? failure
+                : JsonRpcException.internal("the publisher does not answer; try again later"));
+  }
+}

@@ -1,0 +1,73 @@
+package network.superblock.xtqueue.l1;
+
+import java.time.Duration;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.runtime.jsonrpc.JsonRpcException;
+import network.superblock.runtime.l1.L1Client;
+import network.superblock.runtime.l1.L1Properties;
+import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.xtqueue.Rollups.Traffic;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Follows the registry's switch that halts xTs. The switch is on L1 so that an operator can set it
+ * while any part of the publisher is down. While L1 is away, the last answer holds.
+ */
+final class HaltSwitch implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(HaltSwitch.class);
+
+  private final Disposable polling;
+  private volatile Traffic traffic = Traffic.NOT_READ_YET;
+  private volatile long readAt = -1;
+  private volatile boolean hasWarned;
+
+  HaltSwitch(L1Client l1, L1Properties properties) {
+    this.polling =
+        Flux.interval(Duration.ZERO, properties.poll())
+            .onBackpressureDrop()
+            .concatMap(_ -> read(l1, properties).doOnError(this::report).onErrorComplete())
+            .subscribe(this::set);
+  }
+
+  Traffic traffic() {
+    return traffic;
+  }
+
+  private Mono<Boolean> read(L1Client l1, L1Properties properties) {
+    return l1.latestBlock()
+        // A node that lags must not lift the halt.
+        .filter(block -> block.number() > readAt)
+        .flatMap(block ->
+            l1.read(properties.registryAddress(), RegistryContract.xtsHalted(), block)
+                .onErrorReturn(HaltSwitch::hasNoSwitch, false)
+                .doOnNext(_ -> readAt = block.number()));
+  }
+
+  /** A registry of version 0.1 lacks the function. */
+  private static boolean hasNoSwitch(Throwable failure) {
+    return failure instanceof JsonRpcException error && error.nodeMessage().contains("revert");
+  }
+
+  /** After the first answer, the watch over L1 reports outages. */
+  private void report(Throwable failure) {
+    if (traffic == Traffic.NOT_READ_YET && !hasWarned)
+      log.warn("no xT starts until the registry's halt switch is read: {}", Reason.of(failure));
+    hasWarned = true;
+  }
+
+  private void set(boolean halted) {
+    if (halted && traffic != Traffic.HALTED) log.warn("the registry's owner has halted all xTs");
+    if (!halted && traffic == Traffic.HALTED) log.info("the registry's owner has lifted the halt");
+    traffic = halted ? Traffic.HALTED : Traffic.OPEN;
+  }
+
+  @Override
+  public void close() {
+    polling.dispose();
+  }
+}
