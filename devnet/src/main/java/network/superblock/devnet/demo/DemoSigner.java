@@ -30,7 +30,7 @@ public final class DemoSigner implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(DemoSigner.class);
   private static final String DEMOS = "/api/v1/demos";
-  // Two xTs that are under way need two users; the first ones are left to the command line.
+  // A demo that fails would hold up its user's next one. The command line takes the first users.
   private static final int FIRST_USER = 8;
 
   private final HttpServer server;

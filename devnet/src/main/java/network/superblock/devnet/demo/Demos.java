@@ -36,7 +36,7 @@ public final class Demos implements AutoCloseable {
     return client;
   }
 
-  /** A new xT, signed and not sent. Two that are under way at a time need two users. */
+  /** Signs a new xT with the user's pending nonces, and does not send it. */
   public XtRequest sign(Demo demo, DevKey user, ChainId a, ChainId b) {
     var scene = new Demo.Scene(a, b, user.address(), session());
     return new XtRequest(

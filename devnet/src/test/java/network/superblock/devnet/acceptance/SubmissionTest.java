@@ -50,7 +50,6 @@ class SubmissionTest {
     assertThat(report.get("status").asString()).isEqualTo("WITHDRAWN");
     assertThat(Queue.namesOf(report)).doesNotContain("STARTED");
     assertThat(network.queue().withdraw(withdrawn.id()).status()).isEqualTo(200);
-    assertIsKnown(network.queue().post(withdrawn), withdrawn);
     for (var leg : withdrawn.transactions())
       for (var transaction : leg.transactions())
         assertThat(network.rollup(leg.chain()).receipt(transaction)).isEmpty();

@@ -154,7 +154,7 @@ final class TestNetwork implements AutoCloseable {
     return of(chain, gateways);
   }
 
-  /** Sends a demo xT from A to B. Two that are under way need two users. */
+  /** Sends a demo xT from A to B. */
   Attempt send(Demo demo, DevKey user) {
     return new Attempt(queue, demo, () -> sign(demo, user));
   }
