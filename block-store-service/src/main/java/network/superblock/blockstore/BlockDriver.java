@@ -272,7 +272,7 @@ final class BlockDriver {
     for (var request : requests) {
       var found = patiently(() -> archive.find(request.chain(), request.block()));
       metrics.requested(found.isPresent());
-      if (found.isEmpty()) log.warn("no block to answer {}", request);
+      if (found.isEmpty()) log.warn("no stored block matches the request {}", request);
       found.ifPresent(blocks::add);
     }
     return blocks;

@@ -86,8 +86,8 @@ final class Audit {
   private void found(SuperblockNumber number, Optional<String> fault) {
     observer.verified(fault);
     if (!await(superblocks.verified(number, fault))) return;
-    if (fault.isPresent()) log.error("superblock {} is not what it was: {}", number, fault.get());
-    else log.warn("superblock {} is found sound again", number);
+    if (fault.isPresent()) log.error("superblock {} fails its check: {}", number, fault.get());
+    else log.warn("superblock {} passes its check again", number);
   }
 
   private static <T> T await(Mono<T> mono) {

@@ -80,7 +80,7 @@ class BlockController {
   }
 
   @GetMapping("/chains/{chainId}/blocks/events")
-  @Operation(summary = "What happens to a chain's blocks")
+  @Operation(summary = "Stream a chain's block events")
   Flux<ServerSentEvent<BlockNews>> eventsOf(
       @PathVariable long chainId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
@@ -88,7 +88,7 @@ class BlockController {
   }
 
   @GetMapping("/blocks/events")
-  @Operation(summary = "What happens to all chains' blocks")
+  @Operation(summary = "Stream the block events of all chains")
   Flux<ServerSentEvent<BlockNews>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     return stream(lastEventId, events.all());
@@ -124,7 +124,7 @@ class BlockController {
   }
 
   private static BlockNumber number(long value) {
-    if (value < 0) throw ProblemType.INVALID_PARAMETER.exception("cursor is not one of this list");
+    if (value < 0) throw ProblemType.INVALID_PARAMETER.exception("cursor does not match this list");
     return new BlockNumber(value);
   }
 }

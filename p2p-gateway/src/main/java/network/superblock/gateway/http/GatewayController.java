@@ -159,7 +159,7 @@ class GatewayController {
   }
 
   @GetMapping("/events")
-  @Operation(summary = "What happens on all chains")
+  @Operation(summary = "Stream the events of all chains")
   Flux<ServerSentEvent<GatewayNews>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var from = EventStreams.lastEventId(lastEventId, events.recent().lastId());

@@ -12,9 +12,9 @@ final class SdkProblems {
       new ProblemType(
           "preconfirmation-refused",
           HttpStatus.UNPROCESSABLE_CONTENT,
-          "The preconfirmation is not valid, or must not be said");
+          "The preconfirmation is invalid, or the gateway may not publish it");
   private static final ProblemType NO_PEERS =
-      new ProblemType("no-peers", HttpStatus.SERVICE_UNAVAILABLE, "Nobody is there to hear");
+      new ProblemType("no-peers", HttpStatus.SERVICE_UNAVAILABLE, "No peer is available");
 
   private SdkProblems() {}
 

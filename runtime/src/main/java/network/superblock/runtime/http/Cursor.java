@@ -47,6 +47,6 @@ public record Cursor(String key) {
   }
 
   private static ProblemException invalid() {
-    return ProblemType.INVALID_PARAMETER.exception("cursor is not one that a page has named");
+    return ProblemType.INVALID_PARAMETER.exception("cursor must come from a previous page");
   }
 }

@@ -67,7 +67,7 @@ final class ProblemResponder implements WebExceptionHandler, Ordered {
     var request = exchange.getRequest();
     log.error(
         "{} {} failed, reference {}", request.getMethod(), request.getPath(), reference, failure);
-    var problem = ProblemType.INTERNAL.detail("The operator finds the reason by the reference");
+    var problem = ProblemType.INTERNAL.detail("Give the reference to the network's operator");
     problem.setProperty("reference", reference);
     return problem;
   }

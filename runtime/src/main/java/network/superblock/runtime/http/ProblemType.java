@@ -27,13 +27,13 @@ public record ProblemType(String name, HttpStatus status, String title) {
   public static final ProblemType FORBIDDEN =
       new ProblemType("forbidden", HttpStatus.FORBIDDEN, "The API key may not do this");
   public static final ProblemType NOT_FOUND =
-      new ProblemType("not-found", HttpStatus.NOT_FOUND, "There is no such thing");
+      new ProblemType("not-found", HttpStatus.NOT_FOUND, "The resource does not exist");
   public static final ProblemType METHOD_NOT_ALLOWED =
       new ProblemType(
           "method-not-allowed", HttpStatus.METHOD_NOT_ALLOWED, "The method is not allowed here");
   public static final ProblemType NOT_ACCEPTABLE =
       new ProblemType(
-          "not-acceptable", HttpStatus.NOT_ACCEPTABLE, "There is no such representation");
+          "not-acceptable", HttpStatus.NOT_ACCEPTABLE, "The Accept header is not supported");
   public static final ProblemType EVENTS_GONE =
       new ProblemType("events-gone", HttpStatus.GONE, "These events are not kept any more");
   public static final ProblemType BODY_TOO_LARGE =

@@ -56,7 +56,7 @@ final class DeadLetters implements AutoCloseable {
     counter(topic, why.reason()).increment();
     return send(letter(topic, refused, why, origin))
         .exceptionally(failure -> {
-          log.error("no dead letter of {}: {}", origin, Reason.of(failure));
+          log.error("cannot write the dead letter for {}: {}", origin, Reason.of(failure));
           return null;
         });
   }

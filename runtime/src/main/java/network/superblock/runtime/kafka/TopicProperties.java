@@ -37,7 +37,7 @@ public record TopicProperties(
       throw new IllegalArgumentException(
           "min in-sync replicas must lie between 1 and the replication factor");
     if (slotRetention.toBytes() < 1)
-      throw new IllegalArgumentException("nothing would be kept of the slot topic");
+      throw new IllegalArgumentException("the slot topic's retention must be positive");
     partitions = Map.copyOf(partitions);
     partitions.forEach(TopicProperties::check);
   }

@@ -51,7 +51,7 @@ final class ReplicaSession implements AutoCloseable {
         throw e;
       }
     } catch (RuntimeException e) {
-      throw new UnavailableException("Postgres gives no session", e);
+      throw new UnavailableException("cannot open a Postgres session", e);
     }
   }
 

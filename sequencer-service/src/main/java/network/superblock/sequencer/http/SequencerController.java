@@ -27,13 +27,13 @@ class SequencerController {
   }
 
   @GetMapping
-  @Operation(summary = "Where the sequencer stands")
+  @Operation(summary = "Get the sequencer's status")
   SequencerReport report() {
     return board.report();
   }
 
   @GetMapping("/events")
-  @Operation(summary = "Everything that happens to the sequencer")
+  @Operation(summary = "Stream the sequencer's events")
   Flux<ServerSentEvent<SequencerNews>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var from = EventStreams.lastEventId(lastEventId, board.events().lastId());

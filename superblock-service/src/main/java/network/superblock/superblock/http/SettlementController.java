@@ -39,7 +39,7 @@ class SettlementController {
   record SettlementReport(Address contract, String status, PublishingStatus publishing) {}
 
   @GetMapping
-  @Operation(summary = "How publishing to L1 goes, and why it does not go on")
+  @Operation(summary = "Get the status of publishing to L1, and what blocks it")
   SettlementReport settlement() {
     var publishing = health.status();
     return new SettlementReport(contract, nameOf(publishing), publishing);

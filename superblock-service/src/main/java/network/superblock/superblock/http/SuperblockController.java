@@ -98,7 +98,7 @@ class SuperblockController {
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId,
       @RequestParam(required = false) @Nullable String from) {
     if (from != null && !from.equals("now"))
-      throw ProblemType.INVALID_PARAMETER.exception("from is now, or absent for the first event");
+      throw ProblemType.INVALID_PARAMETER.exception("from must be now; omit it to get all events");
     // A browser cannot name an event when it connects for the first time.
     var start = from == null ? Mono.just(0L) : archive.lastEventId();
     return start

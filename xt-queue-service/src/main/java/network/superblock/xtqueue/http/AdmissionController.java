@@ -36,7 +36,7 @@ class AdmissionController {
   record AdmissionReport(boolean paused, Optional<Instant> pausedSince, Rollups.Traffic traffic) {}
 
   @GetMapping
-  @Operation(summary = "Whether new xTs enter")
+  @Operation(summary = "Show whether the queue admits new xTs")
   Mono<AdmissionReport> admission() {
     var traffic = rollups.traffic();
     return reader
@@ -46,13 +46,13 @@ class AdmissionController {
   }
 
   @PostMapping("/pause")
-  @Operation(summary = "Let no new xT enter, on any replica, until it is resumed")
+  @Operation(summary = "Pause the admission of xTs on all replicas")
   Mono<AdmissionReport> pause() {
     return queue.pause(true).then(Mono.defer(this::admission));
   }
 
   @PostMapping("/resume")
-  @Operation(summary = "Let new xTs enter again")
+  @Operation(summary = "Resume the admission of xTs")
   Mono<AdmissionReport> resume() {
     return queue.pause(false).then(Mono.defer(this::admission));
   }

@@ -31,7 +31,7 @@ class SimulationController {
           "sequencer-silent", HttpStatus.SERVICE_UNAVAILABLE, "A sequencer does not answer");
   static final ProblemType SEQUENCER_DECLINED =
       new ProblemType(
-          "sequencer-declined", HttpStatus.BAD_GATEWAY, "A sequencer does not simulate it");
+          "sequencer-declined", HttpStatus.BAD_GATEWAY, "A sequencer cannot simulate it");
   static final ProblemType TOO_DEEP =
       new ProblemType(
           "simulation-too-deep", HttpStatus.UNPROCESSABLE_CONTENT, "It is too deep to simulate");

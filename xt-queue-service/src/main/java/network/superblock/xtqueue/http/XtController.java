@@ -41,7 +41,7 @@ import reactor.core.publisher.Mono;
 class XtController {
 
   static final ProblemType NOT_QUEUED =
-      new ProblemType("not-queued", HttpStatus.CONFLICT, "The xT waits no more");
+      new ProblemType("not-queued", HttpStatus.CONFLICT, "The xT is no longer queued");
 
   private final XtQueue queue;
   private final XtReader reader;
@@ -91,7 +91,7 @@ class XtController {
   }
 
   @GetMapping("/{xtId}")
-  @Operation(summary = "All about one xT")
+  @Operation(summary = "Get an xT and its status")
   Mono<XtReport> xt(@PathVariable String xtId) {
     var id = parse(xtId);
     return reader.report(id).switchIfEmpty(Mono.error(() -> unknown(id)));
@@ -153,7 +153,7 @@ class XtController {
   private static XtFilter filter(
       @Nullable String status, @Nullable Long chain, @Nullable String signer) {
     if (status != null && !StatusFacts.isName(status))
-      throw ProblemType.INVALID_PARAMETER.exception("status is not one of an xT");
+      throw ProblemType.INVALID_PARAMETER.exception("status is not a known xT status");
     try {
       return new XtFilter(
           Optional.ofNullable(status),
