@@ -286,7 +286,7 @@ class ServicesTest {
         .contains("BAD  clocks cannot be read")
         .contains("ok   L1 " + url() + " block 5")
         .contains("ok   " + file + " is the key of 0x")
-        .contains("BAD  " + directory + "/none is no signing key");
+        .contains("BAD  " + directory + "/none is not a signing key");
   }
 
   @Test

@@ -50,7 +50,7 @@ public final class Doctor {
               Finding.bad(
                   topic.topicName(),
                   "has %d partitions".formatted(found.partitions().size()),
-                  "it is one total order: create it anew with one partition"));
+                  "recreate it with one partition, to keep its order"));
       }
       return findings;
     } catch (UnreachableException e) {
@@ -66,7 +66,7 @@ public final class Doctor {
       service.get("/actuator/health/readiness");
       return Finding.good(place, "is ready");
     } catch (RefusedException e) {
-      return Finding.bad(place, "lacks something", String.valueOf(e.getMessage()));
+      return Finding.bad(place, "is not ready", String.valueOf(e.getMessage()));
     } catch (UnreachableException e) {
       return Finding.bad(place, "does not answer", String.valueOf(e.getMessage()));
     }
@@ -116,7 +116,7 @@ public final class Doctor {
     try {
       var block = node.post("", question).path("result");
       if (!block.isObject())
-        return Finding.bad(place, "has no latest block", "is this a JSON-RPC endpoint?");
+        return Finding.bad(place, "has no latest block", "check the JSON-RPC address");
       var time = Instant.ofEpochSecond(Long.decode(block.path("timestamp").asString("0x0")));
       var ahead = Duration.between(now, time);
       return ahead.compareTo(TOLERATED_OF_BLOCKS) > 0
@@ -155,11 +155,11 @@ public final class Doctor {
           Files.getPosixFilePermissions(file).stream()
               .anyMatch(permission -> !permission.name().startsWith("OWNER"));
       return open
-          ? Finding.bad(file.toString(), "is open to others", "chmod 600 " + file)
+          ? Finding.bad(file.toString(), "is not private", "chmod 600 " + file)
           : Finding.good(file.toString(), "is the key of " + address);
     } catch (IOException | IllegalArgumentException e) {
       return Finding.bad(
-          file.toString(), "is no signing key", "superblock keys generate makes one");
+          file.toString(), "is not a signing key", "run superblock keys generate");
     }
   }
 }

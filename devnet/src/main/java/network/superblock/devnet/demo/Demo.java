@@ -22,7 +22,7 @@ public enum Demo {
   PINGPONG("A sends PING and B answers PONG") {
     @Override
     List<Leg> legs(Scene s) {
-      var contract = CONTRACTS.pingPong();
+      var contract = contracts().pingPong();
       return List.of(
           s.onA(contract, PingPongContract.ping(s.b(), contract, s.session(), text("hi")).input()),
           s.onB(contract, PingPongContract.pong(s.a(), contract, s.session(), text("ho")).input()));
@@ -43,7 +43,7 @@ public enum Demo {
   RELAY("A and B pass a message back and forth in four hops") {
     @Override
     List<Leg> legs(Scene s) {
-      var contract = CONTRACTS.relay();
+      var contract = contracts().relay();
       return List.of(
           s.onA(contract, RelayContract.lead(s.b(), contract, s.session(), HOPS, text("data"))),
           s.onB(contract, RelayContract.follow(s.a(), contract, s.session(), HOPS)));
@@ -53,13 +53,13 @@ public enum Demo {
       "B waits for a message that A never writes, so the network retries and gives up") {
     @Override
     List<Leg> legs(Scene s) {
-      return List.of(s.onA(CONTRACTS.token(), payment()), receiving(s, "one"));
+      return List.of(s.onA(contracts().token(), payment()), receiving(s, "one"));
     }
   },
   UNREAD_WRITE("A writes a message that B does not read, so the xT aborts") {
     @Override
     List<Leg> legs(Scene s) {
-      return List.of(sending(s, s.b(), "one"), s.onB(CONTRACTS.token(), payment()));
+      return List.of(sending(s, s.b(), "one"), s.onB(contracts().token(), payment()));
     }
   },
   OUT_OF_ORDER("B reads A's messages in another order, so the xT aborts") {
@@ -71,7 +71,7 @@ public enum Demo {
   NON_PARTICIPANT("A writes to a chain outside the xT, so the xT aborts") {
     @Override
     List<Leg> legs(Scene s) {
-      return List.of(sending(s, STRANGER, "one"), s.onB(CONTRACTS.token(), payment()));
+      return List.of(sending(s, STRANGER, "one"), s.onB(contracts().token(), payment()));
     }
   };
 
@@ -82,8 +82,6 @@ public enum Demo {
 
   private static final int HOPS = 4;
   private static final ChainId STRANGER = new ChainId(12_345);
-  private static final RollupDeployment CONTRACTS =
-      RollupDeployment.by(Accounts.deployer().address());
 
   private final String description;
 
@@ -141,24 +139,29 @@ public enum Demo {
   }
 
   private static List<Leg> bridging(Scene s, BigInteger amount) {
-    var bridge = CONTRACTS.bridge();
+    var bridge = contracts().bridge();
     return List.of(
         s.onA(bridge, BridgeContract.send(s.b(), s.user(), amount, s.session())),
         s.onB(bridge, BridgeContract.receiveTokens(s.a(), s.session())));
   }
 
   private static Leg sending(Scene s, ChainId to, String... labels) {
-    var contract = CONTRACTS.relay();
+    var contract = contracts().relay();
     return s.onA(
         contract, RelayContract.send(to, contract, s.session(), texts(labels), text("data")));
   }
 
   private static Leg receiving(Scene s, String... labels) {
-    var contract = CONTRACTS.relay();
+    var contract = contracts().relay();
     return s.onB(contract, RelayContract.receiveAll(s.a(), contract, s.session(), texts(labels)));
   }
 
   /** A leg that touches no mailbox. */
+  /** This is not a constant, because deriving the addresses would slow down --help. */
+  private static RollupDeployment contracts() {
+    return RollupDeployment.by(Accounts.deployer().address());
+  }
+
   private static Bytes payment() {
     return BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
   }
