@@ -1,4 +1,4 @@
-/** Decides, without I/O, how a node fetches what it missed. See preconfirmation section 7. */
+/** Decides, without I/O, how a node fetches what it missed. */
 @NullMarked
 package network.superblock.preconfirmation.catchup;
 

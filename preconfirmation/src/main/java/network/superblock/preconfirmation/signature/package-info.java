@@ -1,4 +1,4 @@
-/** Signs commitments and recovers their signers. See preconfirmation section 2. */
+/** Signs commitments and recovers their signers. */
 @NullMarked
 package network.superblock.preconfirmation.signature;
 

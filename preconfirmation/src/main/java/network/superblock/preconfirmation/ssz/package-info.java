@@ -1,4 +1,4 @@
-/** Encodes and strictly decodes the SSZ containers. See preconfirmation section 1. */
+/** Encodes and strictly decodes the SSZ containers. */
 @NullMarked
 package network.superblock.preconfirmation.ssz;
 

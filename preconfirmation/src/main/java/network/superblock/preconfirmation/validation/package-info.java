@@ -1,4 +1,4 @@
-/** Decides if a commitment is valid, invalid or must wait. See preconfirmation section 5. */
+/** Decides if a commitment is valid, invalid or must wait. */
 @NullMarked
 package network.superblock.preconfirmation.validation;
 
