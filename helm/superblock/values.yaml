@@ -17,7 +17,7 @@ network:
   sealCutover: 8s # -- When in a slot the publisher seals it
   scpTimer: 3s # -- How long the publisher waits for votes
 l1:
-  chainId: null # -- If set, the services refuse a node of another chain
+  chainId: null # -- The services refuse a node of another chain
   registry: "" # -- The address of RollupRegistry
   settlement: "" # -- The address of SuperblockSettlement
   deployedAt: 0 # -- The L1 block in which the registry was deployed
@@ -103,7 +103,7 @@ networkPolicy:
   enabled: true # -- Refuses all traffic that the services do not need
   clients: [] # -- Peers that may use HTTP. Empty: the release's namespace
   monitoring: [] # -- Peers that read metrics, on the same port. Empty: the whole cluster
-  egressPorts: [443, 8545, 8551] # -- Of L1, execution clients, signers, trace collectors
+  egressPorts: [443, 8545, 8551, 9000] # -- Of L1, execution clients, signers, trace collectors
 serviceAccount:
   annotations: {} # -- Annotations of the pods' ServiceAccount
 serviceMonitor: { enabled: false, interval: 15s, labels: {} } # -- Metrics for the Prometheus operator

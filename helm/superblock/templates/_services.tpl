@@ -66,7 +66,7 @@ The services of this release by name, in JSON. Each has its values merged over `
 {{- $needed := .database | ternary (list "postgres.url") list }}
 {{- if .network }}
   {{- $needed = concat $needed (list "network.id" "network.genesis" "network.genesisHash") }}
-  {{- $needed = concat $needed (list "l1.registry" "l1.settlement" "kafka.bootstrapServers") }}
+  {{- $needed = concat $needed (list "l1.registry" "l1.settlement" "kafka.bootstrapServers" "l1.chainId") }}
 {{- end }}
 {{- range $path := $needed }}
   {{- $parts := splitList "." $path }}

@@ -1,5 +1,6 @@
 package network.superblock.console;
 
+import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.CacheControl;
@@ -24,8 +25,10 @@ final class PageHeaders implements WebFilter {
     // This runs last, because the handler of static files sets its own caching.
     response.beforeCommit(() ->
         Mono.fromRunnable(() -> {
-          var headers = response.getHeaders();
-          headers.set("Content-Security-Policy", POLICY);
+          // Another team may run the sequencer that answers, so no script of an answer may run.
+var isForwarded = exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR) != null;
+var headers = response.getHeaders();
+          headers.set("Content-Security-Policy", isForwarded ? "sandbox; " + POLICY : POLICY);
           headers.set("X-Content-Type-Options", "nosniff");
           headers.set("X-Frame-Options", "DENY");
           headers.set("Referrer-Policy", "no-referrer");

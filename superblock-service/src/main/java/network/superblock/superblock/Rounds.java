@@ -115,7 +115,7 @@ final class Rounds implements AutoCloseable {
       if (isClosed()) throw new InterruptedException();
       if (!Outage.is(e)) throw e;
       var reason = Reason.of(e);
-      if (failures == 0) log.warn("{} waits, to try again: {}", name, reason);
+      if (failures == 0) log.warn("{} will try again: {}", name, reason);
       onOutage.accept(reason);
       return false;
     }

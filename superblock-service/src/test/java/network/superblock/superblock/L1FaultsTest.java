@@ -96,6 +96,9 @@ class L1FaultsTest {
       line.mend();
       lagging.lagFor(_ -> false);
       awaitUsable(1, 0, 1, 1);
+
+lagging.refuse(request -> !request.matches(".*eth_(blockNumber|chainId).*"));
+network.mineUntil(network.build().number(), "FINALIZED");
     }
   }
 

@@ -93,7 +93,7 @@ public final class AdmissionDesk implements AutoCloseable {
     return CompletableFuture.failedFuture(
         new UnavailableException(
             "requests come faster than they can be stored",
-            new RejectedExecutionException("the admission desk is full")));
+            new RejectedExecutionException("too many xTs wait to be stored")));
   }
 
   private void admitAll(List<Waiting> waiting) {

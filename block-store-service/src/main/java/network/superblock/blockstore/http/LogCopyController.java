@@ -1,5 +1,6 @@
 package network.superblock.blockstore.http;
 
+import org.springframework.web.bind.annotation.PostMapping;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import network.superblock.blockstore.LogCopy;
@@ -31,7 +32,8 @@ class LogCopyController {
     return copy.extent();
   }
 
-  @GetMapping("/records")
+  /** This is a POST so that it needs an API key: the records hold the legs of undecided xTs. */
+  @PostMapping("/records")
   @Operation(summary = "Copied records of the slot topic, in order")
   Flux<CopiedRecord> records(
       @Parameter(description = "the offset to begin at") @RequestParam long from,

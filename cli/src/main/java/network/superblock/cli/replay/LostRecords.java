@@ -97,6 +97,8 @@ public record LostRecords(long from, long next) {
     var copy = blockStore.get(PATH);
     var all = new LostRecords(copy.path("oldest").asLong(0), copy.path("next").asLong(0));
     if (all.next() == 0) throw new RefusedException("block-store-service has copied nothing");
+// A missing API key must show before the topic is deleted.
+var _ = copied(blockStore, all.from(), 1);
     try (var topic = TopicRenewal.of(broker, SlotTopic.PARTITION);
         var producer = producer(broker)) {
       topic.makeAnew();
@@ -142,7 +144,7 @@ public record LostRecords(long from, long next) {
   }
 
   private static List<Record> copied(Service blockStore, long from, int limit) {
-    var page = blockStore.get("%s/records?from=%d&limit=%d".formatted(PATH, from, limit));
+    var page = blockStore.post("%s/records?from=%d&limit=%d".formatted(PATH, from, limit));
     var records = new ArrayList<Record>();
     for (var item : page) {
       var batch = Bytes.fromHex(item.path("record").asString("")).toArray();

@@ -26,7 +26,7 @@ public final class LaggingBalancer implements AutoCloseable {
   private final URI current;
   private final EthereumNode lagging;
   private final HttpServer server;
-  private volatile Predicate<String> toLagging = _ -> false;
+  private volatile Predicate<String> toLagging = _ -> false; private volatile Predicate<String> refused = _ -> false;
 
   /** The second node stays at the block that {@code current} has now. It gets no requests yet. */
   public LaggingBalancer(URI current, long chainId) throws IOException {
@@ -55,7 +55,10 @@ public final class LaggingBalancer implements AutoCloseable {
     staleAnswers.set(0);
   }
 
-  /** Counts the lagging node's answers since {@link #lagFor}. */
+  /** From now on the requests that match get a JSON-RPC error, with HTTP status 200. */
+public void refuse(Predicate<String> requests) { refused = requests; }
+
+/** Counts the lagging node's answers since {@link #lagFor}. */
   public int staleAnswers() {
     return staleAnswers.get();
   }
@@ -70,7 +73,8 @@ public final class LaggingBalancer implements AutoCloseable {
   private void forward(HttpExchange exchange) throws IOException {
     try (exchange) {
       var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-      var isStale = toLagging.test(request);
+      if (refused.test(request)) request = request.replace("eth_", "unknown_");
+var isStale = toLagging.test(request);
       // Anvil refuses a range of logs beyond its head. Other clients cut the range short.
       var answer =
           isStale

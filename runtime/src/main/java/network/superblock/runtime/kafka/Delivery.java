@@ -62,7 +62,7 @@ final class Delivery {
 
   /** Logs why the reader waits, once for each outage. */
   void waits(String reason) {
-    outage.failed(name + " waits, to try again: " + reason);
+    outage.failed(name + " will try again: " + reason);
   }
 
   /** The reader cannot go on. */

@@ -108,7 +108,7 @@ public final class Replica implements Activity {
           serviceStop.because("The replica cannot go on", e);
           return;
         }
-        if (failures++ == 0) log.warn("waits, to try again: {}", Reason.of(e));
+        if (failures++ == 0) log.warn("this replica cannot work and will try again: {}", Reason.of(e));
       }
       if (!paused()) return;
     }
@@ -177,7 +177,7 @@ public final class Replica implements Activity {
     switch (failure) {
       case RuntimeException e -> throw e;
       case Error e -> throw e;
-      default -> throw new IllegalStateException("the lead ended", failure);
+      default -> throw new IllegalStateException("the leader has stopped", failure);
     }
   }
 

@@ -1,5 +1,6 @@
 package network.superblock.runtime.settings;
 
+import org.springframework.web.util.UriComponentsBuilder;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -91,7 +92,9 @@ final class RemoteSigner implements Signer {
 
   private UnavailableException unavailable(
       String what, @org.jspecify.annotations.Nullable Exception e) {
-    var words = "the signer at " + properties.url() + " " + what;
+    // The rest of the URL may hold a token.
+var origin = UriComponentsBuilder.fromUri(endpoint).userInfo(null).replacePath("").replaceQuery("");
+var words = "the signer at " + origin.toUriString() + " " + what;
     // Logs show the innermost cause, which would not name the signer.
     var failure = new UnavailableException(words);
     if (e != null) failure.addSuppressed(e);
