@@ -51,7 +51,12 @@ final class PromiseReader implements AutoCloseable {
         .toList();
   }
 
-  /** Waits for the list of that name. */
+  void awaitAgain(SignedCommitment promise) {
+var bytes = promise.encode().toHex();
+await().atMost(PATIENCE).until(() -> read.stream().filter(message -> message instanceof Preconfirmation.Commitment each && each.signed().toHex().equals(bytes)).count() > 1);
+}
+
+/** Waits for the list of that name. */
   void awaitList(Hash32 hash) {
     await()
         .atMost(PATIENCE)

@@ -1,5 +1,7 @@
 package network.superblock.sequencer;
 
+import network.superblock.protocol.message.BlockVerdict;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
@@ -41,6 +43,10 @@ class PromisesTest {
         reader.awaitList(promised.rawTxListHash());
         parent = promised.hash();
       }
+
+// This verdict shows that readers have dropped records of the rollup.
+publisher.tell(List.of(new BlockVerdict.Rejected(rollup.chain(), rollup.client().head().ref(), "wrong_parent", "")));
+reader.awaitAgain(made.getLast());
     }
   }
 }

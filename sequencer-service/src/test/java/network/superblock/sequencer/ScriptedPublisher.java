@@ -300,7 +300,7 @@ final class ScriptedPublisher implements AutoCloseable {
     for (var judged : rollups.values()) tell(judged.judge(new ChainInput.LogRead(record)));
   }
 
-  private void tell(List<BlockVerdict> told) {
+  void tell(List<BlockVerdict> told) {
     for (var verdict : told) verdicts.append(Outgoing.of(Topic.BLOCK_VERDICT, verdict)).join();
   }
 

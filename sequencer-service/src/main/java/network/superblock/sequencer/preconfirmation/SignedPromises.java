@@ -1,5 +1,10 @@
 package network.superblock.sequencer.preconfirmation;
 
+import network.superblock.protocol.BlockNumber;
+import network.superblock.protocol.block.BlockFault;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +41,7 @@ import org.slf4j.LoggerFactory;
 final class SignedPromises implements BlockPromises {
 
   private static final Logger log = LoggerFactory.getLogger(SignedPromises.class);
-  private static final int REMEMBERED = 256;
+  private static final int REMEMBERED = 256; private static final int SENT_AGAIN = 64;
 
   private final ChainId chain;
   private final SlotSchedule schedule;
@@ -56,6 +61,11 @@ final class SignedPromises implements BlockPromises {
   private CompletionStage<?> sent = CompletableFuture.completedStage(null);
 
   private volatile boolean isCaughtUp;
+
+/** A gateway takes no promise without the one before it, so lost ones must be sent again. */
+private final Deque<Runnable> lastWrites = new ArrayDeque<>();
+
+private final AtomicBoolean mayHaveLost = new AtomicBoolean();
 
   /** Forgets the oldest entry when it has too many. */
   private static final class Recent<K, V> extends LinkedHashMap<K, V> {
@@ -90,7 +100,9 @@ final class SignedPromises implements BlockPromises {
       case CandidateBlock(_, _, var block) when block.chain().equals(chain) ->
           blocks.put(block.hash(), block);
       case BlockVerdict.Accepted verdict -> accepted.put(verdict.hash(), verdict);
-      case Preconfirmation.Commitment commitment when commitment.chain().equals(chain) ->
+      // Readers have refused the rollup's key for a while (Q10), and so perhaps its promises too.
+case BlockVerdict.Rejected verdict when verdict.chain().equals(chain) && verdict.reason().equals(BlockFault.WRONG_PARENT.label()) -> mayHaveLost.set(true);
+case Preconfirmation.Commitment commitment when commitment.chain().equals(chain) ->
           note(commitment);
       default -> {}
     }
@@ -134,12 +146,16 @@ final class SignedPromises implements BlockPromises {
     var commitment = new PreconfCommitment(promised.preconfirmation(parent, windowEnd), slasher);
     var signed = signatures.sign(commitment, signer);
     made.put(signed.preconfirmation().blockNumber(), signed.preconfirmation().hash());
-    send(block, promised, signed);
-  }
+    if (mayHaveLost.getAndSet(false)) lastWrites.forEach(Runnable::run);
+var number = block.number();
+var list = promised.txList();
+lastWrites.add(() -> send(number, list, signed));
+lastWrites.getLast().run();
+if (lastWrites.size() > SENT_AGAIN) lastWrites.removeFirst();
+}
 
   /** The list first: whoever has the commitment looks for it. One block after the other. */
-  private void send(L2Block block, PromisedBlock promised, SignedCommitment signed) {
-    var list = promised.txList();
+  private void send(BlockNumber number, RawTxList list, SignedCommitment signed) {
     var txList = new Preconfirmation.TxList(chain, list.hash(), copy(list.txList().unsafeArray()));
     var commitment = new Preconfirmation.Commitment(chain, copy(signed.encode().unsafeArray()));
     // Not on the producer's own thread, which must not wait for its own work.
@@ -149,8 +165,7 @@ final class SignedPromises implements BlockPromises {
             .thenComposeAsync(
                 _ -> writer.append(Outgoing.of(Topic.PRECONF_COMMITMENT, commitment)), thread)
             .handle((_, failure) -> {
-              if (failure != null)
-                log.warn("the promise of block {} is lost: {}", block.number(), Reason.of(failure));
+              if (failure != null && !mayHaveLost.getAndSet(true)) log.warn("will send the promise of block {} again: {}", number, Reason.of(failure));
               return null;
             });
   }
