@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import network.superblock.blockstore.ChainArchive.Change;
 import network.superblock.blockstore.ChainArchive.Judgement;
 import network.superblock.blockstore.ChainArchive.Settlement;
-import network.superblock.blockstore.ChainArchive.Takeover;
+import network.superblock.blockstore.ChainArchive.Checkpoint;
 import network.superblock.blockstore.ChainArchive.Update;
 import network.superblock.blockstore.StoreInput.Answered;
 import network.superblock.blockstore.StoreInput.ReadingOn;
@@ -90,7 +90,7 @@ final class BlockDriver {
   }
 
   BlockDriver(
-      Takeover takeover,
+      Checkpoint takeover,
       ChainArchive archive,
       BlockTopics topics,
       VerifyingClients clients,

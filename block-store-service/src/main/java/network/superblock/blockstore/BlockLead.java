@@ -3,7 +3,7 @@ package network.superblock.blockstore;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import network.superblock.blockstore.ChainArchive.Takeover;
+import network.superblock.blockstore.ChainArchive.Checkpoint;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.inbox.InboxOptions;
 import network.superblock.runtime.inbox.InboxStoppedException;
@@ -28,7 +28,7 @@ final class BlockLead implements Replica.Lead {
    *
    * @throws network.superblock.runtime.lifecycle.UnavailableException if Kafka does not answer
    */
-  BlockLead(Takeover takeover, BlockDriver driver, BlockTopics topics, InstantSource clock) {
+  BlockLead(Checkpoint takeover, BlockDriver driver, BlockTopics topics, InstantSource clock) {
     log.info("leads in epoch {}, from {}", takeover.epoch(), takeover.position());
     var inboxLater = new CompletableFuture<Inbox<StoreInput>>();
     var readingLater = new CompletableFuture<BlockTopics.Reading>();

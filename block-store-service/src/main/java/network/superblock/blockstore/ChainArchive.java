@@ -21,14 +21,14 @@ import reactor.core.publisher.Mono;
 public interface ChainArchive {
 
   /** Begins a new epoch: whoever led before writes nothing any more. */
-  Mono<Takeover> takeOver();
+  Mono<Checkpoint> takeOver();
 
   /**
    * Where a replica finds everything when it begins to lead.
    *
    * @param untold verdicts that may not stand in the verdict topic yet
    */
-  record Takeover(
+  record Checkpoint(
       long epoch,
       LogPosition position,
       SortedMap<ChainId, ChainState> chains,

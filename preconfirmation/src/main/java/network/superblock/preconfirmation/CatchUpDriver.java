@@ -43,7 +43,7 @@ final class CatchUpDriver implements AutoCloseable, P2pNode.PeerWatch {
   private static final long PAUSE_WHEN_FULL = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final SdkParts parts;
-  private final GossipDesk desk;
+  private final GossipValidator validator;
   private final PeerRequests requests;
   private final Runnable afterPage;
   private final CatchUp rules;
@@ -63,9 +63,9 @@ final class CatchUpDriver implements AutoCloseable, P2pNode.PeerWatch {
    *
    * @param afterPage runs when a page of commitments is judged, their lists not being there yet
    */
-  CatchUpDriver(SdkParts parts, GossipDesk desk, PeerRequests requests, Runnable afterPage) {
+  CatchUpDriver(SdkParts parts, GossipValidator validator, PeerRequests requests, Runnable afterPage) {
     this.parts = parts;
-    this.desk = desk;
+    this.validator = validator;
     this.requests = requests;
     this.afterPage = afterPage;
     var timeouts = parts.config().timeouts();
@@ -254,13 +254,13 @@ final class CatchUpDriver implements AutoCloseable, P2pNode.PeerWatch {
    * it was valid and not known.
    */
   private boolean judge(PeerId peer, CommitmentsPage page) {
-    var read = page.commitments().parallelStream().map(it -> desk.read(it, peer)).toList();
+    var read = page.commitments().parallelStream().map(it -> validator.read(it, peer)).toList();
     var judgements = read.stream().map(CatchUpDriver::untilThereIsRoom).toList();
     var isNews = false;
     for (var judgement : judgements) {
       var outcome = judgement.join();
       if (outcome.reason() == Reason.DUPLICATE) continue;
-      desk.conclude(peer, outcome);
+      validator.conclude(peer, outcome);
       isNews |= outcome.isValid();
     }
     return isNews;

@@ -49,7 +49,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
   private static final int QUIET_TICKS = 8;
 
   private final SdkParts parts;
-  private final GossipDesk desk;
+  private final GossipValidator validator;
   private final PeerRequests requests;
   private final PeerAnswers answers;
   private final Publisher publisher;
@@ -62,11 +62,11 @@ public final class PreconfirmationSdk implements AutoCloseable {
 
   private PreconfirmationSdk(SdkParts parts) {
     this.parts = parts;
-    this.desk = new GossipDesk(parts);
+    this.validator = new GossipValidator(parts);
     this.requests = new PeerRequests(parts.node(), parts.config(), parts.metrics());
     this.answers = new PeerAnswers(parts);
-    this.publisher = new Publisher(parts, desk);
-    this.catchUp = new CatchUpDriver(parts, desk, requests, this::fetchTxLists);
+    this.publisher = new Publisher(parts, validator);
+    this.catchUp = new CatchUpDriver(parts, validator, requests, this::fetchTxLists);
     this.txLists = new TxListFetcher(parts, requests, catchUp::helpers);
   }
 
@@ -98,8 +98,8 @@ public final class PreconfirmationSdk implements AutoCloseable {
     parts.events().listen(this::follow);
     var gossip = parts.node().host().gossip();
     var protocols = parts.config().protocols();
-    gossip.subscribe(protocols.commitmentTopic(), desk::commitment);
-    gossip.subscribe(protocols.txListTopic(), desk::txList);
+    gossip.subscribe(protocols.commitmentTopic(), validator::commitment);
+    gossip.subscribe(protocols.txListTopic(), validator::txList);
     answers.serve();
     parts.node().watch(catchUp);
     watch();

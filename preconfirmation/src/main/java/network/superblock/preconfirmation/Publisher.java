@@ -23,12 +23,12 @@ import network.superblock.preconfirmation.validation.ValidationOutcome;
 final class Publisher {
 
   private final SdkParts parts;
-  private final GossipDesk desk;
+  private final GossipValidator validator;
   private final ChainProtocols protocols;
 
-  Publisher(SdkParts parts, GossipDesk desk) {
+  Publisher(SdkParts parts, GossipValidator validator) {
     this.parts = parts;
-    this.desk = desk;
+    this.validator = validator;
     this.protocols = parts.config().protocols();
   }
 
@@ -59,7 +59,7 @@ final class Publisher {
 
   private CompletableFuture<ValidationOutcome> keep(
       SignedCommitment signed, Optional<RawTxList> list) {
-    return desk.publish(signed, list).thenApply(Publisher::required);
+    return validator.publish(signed, list).thenApply(Publisher::required);
   }
 
   /** What others would only ignore or keep waiting was refused and not kept. */

@@ -34,7 +34,7 @@ class MessageSpansTest {
   private static final String LISTS = "rawTxLists";
   private static final String COMMITMENTS = "preconfirmationCommitments";
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger(GossipDesk.class);
+  private final Logger logger = (Logger) LoggerFactory.getLogger(GossipValidator.class);
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
   private final TestNode a = TestNode.start();
   private final TestNode b = TestNode.start().connect(a);

@@ -11,7 +11,7 @@ import network.superblock.superblock.PublishingStatus.Stuck;
 import network.superblock.superblock.SettlementStore.StoredAttempt;
 import network.superblock.superblock.SuperblockObserver.Sending;
 import network.superblock.superblock.l1.GasAnswer;
-import network.superblock.superblock.l1.Receipt;
+import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.l1.SendAnswer;
 import network.superblock.superblock.l1.SettlementWriter;
 import network.superblock.superblock.publishing.L1View;
@@ -70,7 +70,7 @@ final class LaneSender {
   }
 
   /** What a transaction came to; empty while it is in no block. */
-  Optional<Receipt> receipt(Hash32 transaction) {
+  Optional<L1Receipt> receipt(Hash32 transaction) {
     return l1.receipt(transaction);
   }
 

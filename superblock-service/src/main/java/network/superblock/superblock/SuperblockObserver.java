@@ -5,7 +5,7 @@ import java.util.Optional;
 import network.superblock.superblock.SettlementStore.Applied;
 import network.superblock.superblock.SlotStore.Kept;
 import network.superblock.superblock.assembly.ClosedSlot;
-import network.superblock.superblock.l1.Receipt;
+import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.publishing.L1View;
 import network.superblock.superblock.publishing.Standing;
 
@@ -42,7 +42,7 @@ public interface SuperblockObserver {
   default void sending(Sending outcome) {}
 
   /** A transaction of ours was mined. */
-  default void mined(Receipt receipt) {}
+  default void mined(L1Receipt receipt) {}
 
   /** A superblock on L1 was verified again; {@code fault} is what is wrong with it, if anything. */
   default void verified(Optional<String> fault) {}

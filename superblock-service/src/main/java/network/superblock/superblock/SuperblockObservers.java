@@ -7,7 +7,7 @@ import network.superblock.superblock.SettlementStore.Applied;
 import network.superblock.superblock.SlotStore.Kept;
 import network.superblock.superblock.SuperblockObserver.Sending;
 import network.superblock.superblock.assembly.ClosedSlot;
-import network.superblock.superblock.l1.Receipt;
+import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.publishing.L1View;
 import network.superblock.superblock.publishing.Standing;
 
@@ -46,7 +46,7 @@ final class SuperblockObservers implements SuperblockObserver {
   }
 
   @Override
-  public void mined(Receipt receipt) {
+  public void mined(L1Receipt receipt) {
     all.forEach(observer -> observer.mined(receipt));
   }
 

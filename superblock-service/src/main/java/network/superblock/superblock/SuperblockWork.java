@@ -62,23 +62,23 @@ final class SuperblockWork implements Activity {
   public synchronized void start() {
     try {
       stores.open().run();
-      var bell = new Bell(outside.news());
-      var watched = new SuperblockObservers(List.of(observer, bell));
+      var notifier = new ChangeNotifier(outside.news());
+      var watched = new SuperblockObservers(List.of(observer, notifier));
       var driver = driver(watched);
-      bell.announcing(opened(announcing()));
-      bell.settling(
+      notifier.announcing(opened(announcing()));
+      notifier.settling(
           opened(
-              Rounds.start(
+              PollingLoop.start(
                   "settlement",
                   settings.publishing().poll(),
                   () -> {
                     // What L1 holds is compared with all that the log says, not with half of it.
-                    if (bell.hasCaughtUp()) driver.look();
+                    if (notifier.hasCaughtUp()) driver.look();
                   },
                   driver::away,
                   outside.serviceStop())));
       opened(pruning());
-      follow(watched, bell);
+      follow(watched, notifier);
     } catch (RuntimeException e) {
       stop();
       if (Outage.is(e)) throw new UnavailableException("not ready to start: " + Reason.of(e), e);
@@ -92,15 +92,15 @@ final class SuperblockWork implements Activity {
     open.clear();
   }
 
-  private Rounds announcing() {
+  private PollingLoop announcing() {
     var topic = opened(outside.topics().writer("superblocks"));
     var announcer = new Announcer(stores.announcements(), topic);
-    return Rounds.start(
+    return PollingLoop.start(
         "announcer", settings.publishing().poll(), announcer::tell, _ -> {}, outside.serviceStop());
   }
 
-  private Rounds pruning() {
-    return Rounds.start(
+  private PollingLoop pruning() {
+    return PollingLoop.start(
         "pruning",
         BETWEEN_PRUNINGS,
         () -> stores.settlement().prune(settings.publishing().retention()).block(),
@@ -127,14 +127,14 @@ final class SuperblockWork implements Activity {
         new PublishingLane(settings.publishing().lane()));
   }
 
-  private void follow(SuperblockObserver watched, Bell bell) {
+  private void follow(SuperblockObserver watched, ChangeNotifier notifier) {
     var resume = stores.slots().resume().blockOptional().orElseThrow();
     var from = resume.orElse(SlotPlace.BEGINNING);
     var settled =
         resume.isPresent()
             ? Optional.<SettledState>empty()
             : Optional.of(settings.network().genesisState());
-    var follower = new SlotFollower(from, settled, stores.slots(), watched, bell::caughtUp);
+    var follower = new SlotFollower(from, settled, stores.slots(), watched, notifier::caughtUp);
     opened(outside.topics().readSlots("slots", from, follower));
   }
 

@@ -19,7 +19,7 @@ import network.superblock.xtqueue.QueueInput.WriteFailed;
 import network.superblock.xtqueue.fold.Epoch;
 import network.superblock.xtqueue.fold.Fold;
 import network.superblock.xtqueue.fold.LogRecord;
-import network.superblock.xtqueue.fold.Takeover;
+import network.superblock.xtqueue.fold.FoldCheckpoint;
 import network.superblock.xtqueue.postgres.FoldStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +39,7 @@ final class QueueDriver {
 
   private final Epoch epoch;
   private final FoldStore store;
-  private final OfferDesk offers;
+  private final OfferWriter offers;
   private final Housekeeping housekeeping;
   private final InstantSource clock;
   private final QueueMeters meters;
@@ -49,22 +49,21 @@ final class QueueDriver {
   private volatile boolean stopped;
 
   QueueDriver(
-      Takeover takeover,
+      FoldCheckpoint takeover,
       FoldStore store,
-      OfferDesk offers,
+      OfferWriter offers,
       Housekeeping housekeeping,
-      Surroundings surroundings) {
+      InstantSource clock, QueueMeters meters) {
     this.epoch = takeover.epoch();
     this.store = store;
     this.offers = offers;
     this.housekeeping = housekeeping;
-    this.clock = surroundings.clock();
-    this.meters = surroundings.meters();
+    this.clock = clock;
+    this.meters = meters;
     offers.begin(takeover.slot());
   }
 
-  /** What everything here uses. */
-  record Surroundings(InstantSource clock, QueueMeters meters) {}
+  
 
   /**
    * Takes what came in.

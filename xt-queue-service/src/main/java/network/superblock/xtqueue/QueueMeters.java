@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import org.springframework.stereotype.Component;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import network.superblock.xtqueue.simulation.Simulation;
 import network.superblock.xtqueue.xt.XtNews;
 
 /** What operators watch of the queue. Safe for many threads. */
+@Component
 public final class QueueMeters {
 
   private final MeterRegistry meters;

@@ -1,10 +1,12 @@
 package network.superblock.xtqueue;
 
+import org.springframework.stereotype.Component;
 import network.superblock.runtime.http.News;
 import network.superblock.runtime.postgres.Replica;
 import network.superblock.xtqueue.postgres.XtReader;
 
 /** Tells readers of new events, and operators how the queue stands. */
+@Component
 record QueueObserver(News news, XtReader reader, QueueMeters meters) implements Replica.Observer {
 
   @Override

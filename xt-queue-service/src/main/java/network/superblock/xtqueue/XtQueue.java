@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import org.springframework.stereotype.Component;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -14,21 +15,21 @@ import network.superblock.xtqueue.xt.Withdrawal;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** What people ask of the queue. Safe for many threads. */
+/** Submits and withdraws xTs for the REST API. Safe for many threads. */
+@Component
 public final class XtQueue {
 
   private final Examiner examiner;
-  private final Stores stores;
-  private final AdmissionDesk desk;
+  private final AdmissionStore admissions; private final QueueStore queue;
+  private final AdmissionBatcher batcher;
   private final InstantSource clock;
 
-  /** What is kept. */
-  record Stores(AdmissionStore admissions, QueueStore queue) {}
+  
 
-  XtQueue(Examiner examiner, Stores stores, AdmissionDesk desk, InstantSource clock) {
+  XtQueue(Examiner examiner, AdmissionStore admissions, QueueStore queue, AdmissionBatcher batcher, InstantSource clock) {
     this.examiner = examiner;
-    this.stores = stores;
-    this.desk = desk;
+    this.admissions = admissions; this.queue = queue;
+    this.batcher = batcher;
     this.clock = clock;
   }
 
@@ -39,9 +40,9 @@ public final class XtQueue {
         .subscribeOn(Schedulers.parallel())
         .flatMap(examination ->
             switch (examination) {
-              case Examination.Passed passed -> Mono.fromFuture(() -> desk.admit(passed));
+              case Examination.Passed passed -> Mono.fromFuture(() -> batcher.admit(passed));
               case Examination.Failed failed -> {
-                desk.refused(failed.why());
+                batcher.refused(failed.why());
                 yield Mono.just(failed.why());
               }
             });
@@ -49,12 +50,12 @@ public final class XtQueue {
 
   /** Takes an xT back for its user. */
   public Mono<Withdrawal> withdraw(XtId xt) {
-    return stores.queue().withdraw(xt, now());
+    return queue.withdraw(xt, now());
   }
 
   /** Closes the admission on all replicas, or opens it. */
   public Mono<Void> pause(boolean paused) {
-    return stores.admissions().pause(paused, now());
+    return admissions.pause(paused, now());
   }
 
   // What is stored must read back as it was.

@@ -28,10 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Configuration(proxyBeanMethods = false)
 class XtQueueConfiguration {
 
-  @Bean
-  QueueMeters queueMeters(MeterRegistry meters, InstantSource clock) {
-    return new QueueMeters(meters, clock);
-  }
+  
 
   @Bean
   News xtNews() {
@@ -43,44 +40,7 @@ class XtQueueConfiguration {
     return new Examiner(queue.admissionRules(), rollups);
   }
 
-  @Bean
-  AdmissionDesk admissionDesk(
-      AdmissionStore store,
-      Inboxes inboxes,
-      InstantSource clock,
-      AdmissionDesk.Observers observers) {
-    return new AdmissionDesk(store, inboxes, clock, observers);
-  }
-
-  @Bean
-  AdmissionDesk.Observers admissionObservers(QueueMeters meters, XtTracer tracer) {
-    return new AdmissionDesk.Observers(meters, tracer);
-  }
-
-  @Bean
-  XtQueue xtQueue(
-      Examiner examiner, XtQueue.Stores stores, AdmissionDesk desk, InstantSource clock) {
-    return new XtQueue(examiner, stores, desk, clock);
-  }
-
-  @Bean
-  XtQueue.Stores xtQueueStores(AdmissionStore admissions, QueueStore queue) {
-    return new XtQueue.Stores(admissions, queue);
-  }
-
-  @Bean
-  SequencerClients sequencerClients(
-      SequencerEndpoints endpoints,
-      WebClient.Builder http,
-      JsonMapper json,
-      CallGuard.Registries guards) {
-    return new SequencerClients(endpoints, http, json, guards);
-  }
-
-  @Bean
-  Simulator simulator(Examiner examiner, SequencerClients sequencers) {
-    return new Simulator(examiner, sequencers);
-  }
+  
 
   @Bean
   Housekeeping housekeeping(XtQueueProperties queue, QueueStore store, QueueMeters meters) {
@@ -88,48 +48,7 @@ class XtQueueConfiguration {
   }
 
   @Bean
-  Leading.Stores leadingStores(FoldStore fold, OfferStore offers) {
-    return new Leading.Stores(fold, offers);
-  }
-
-  @Bean
-  Leading.Topics leadingTopics(NetworkLog log, OfferTopic offers) {
-    return new Leading.Topics(log, offers);
-  }
-
-  @Bean
-  OfferRules offerRules(XtQueueProperties queue) {
-    return queue.offerRules();
-  }
-
-  @Bean
-  QueueDriver.Surroundings surroundings(InstantSource clock, QueueMeters meters) {
-    return new QueueDriver.Surroundings(clock, meters);
-  }
-
-  @Bean
-  Supplier<Leading> leads(
-      Leading.Stores stores,
-      Leading.Topics topics,
-      OfferRules offers,
-      Rollups rollups,
-      Housekeeping housekeeping,
-      QueueDriver.Surroundings surroundings) {
-    var means = new Leading.Means(stores, topics, offers, rollups, housekeeping, surroundings);
-    return () -> new Leading(means);
-  }
-
-  @Bean
-  Replica queueReplica(
-      ConnectionFactory connections,
-      Supplier<Leading> leads,
-      QueueObserver observer,
-      ServiceStop serviceStop) {
-    return new Replica(connections, leads, observer, serviceStop);
-  }
-
-  @Bean
-  QueueObserver queueObserver(News news, XtReader reader, QueueMeters meters) {
-    return new QueueObserver(news, reader, meters);
-  }
+Replica queueReplica(ConnectionFactory connections, FoldStore fold, NetworkLog topics, OfferStore store, OfferTopic topic, XtQueueProperties queue, Rollups rollups, Housekeeping housekeeping, InstantSource clock, QueueMeters meters, QueueObserver observer, ServiceStop serviceStop) {
+return new Replica(connections, () -> new QueueLeader(fold, topics, new OfferWriter(store, topic, queue.offerRules(), rollups, meters), housekeeping, clock, meters), observer, serviceStop);
+}
 }

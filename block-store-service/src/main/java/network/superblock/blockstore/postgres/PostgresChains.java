@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import network.superblock.blockstore.ChainArchive;
 import network.superblock.blockstore.ChainArchive.Judgement;
-import network.superblock.blockstore.ChainArchive.Takeover;
+import network.superblock.blockstore.ChainArchive.Checkpoint;
 import network.superblock.blockstore.ChainArchive.Update;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -53,7 +53,7 @@ final class PostgresChains implements ChainArchive {
   }
 
   @Override
-  public Mono<Takeover> takeOver() {
+  public Mono<Checkpoint> takeOver() {
     return transactions.transactional(
         database
             .sql(TAKE_OVER)
@@ -62,7 +62,7 @@ final class PostgresChains implements ChainArchive {
             .flatMap(row ->
                 Mono.zip(chains.all(), untold())
                     .map(rest ->
-                        new Takeover(row.getT1(), row.getT2(), rest.getT1(), rest.getT2()))));
+                        new Checkpoint(row.getT1(), row.getT2(), rest.getT1(), rest.getT2()))));
   }
 
   @Override

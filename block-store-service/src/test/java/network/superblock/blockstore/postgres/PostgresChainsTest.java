@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import network.superblock.blockstore.ChainArchive.Change;
-import network.superblock.blockstore.ChainArchive.Takeover;
+import network.superblock.blockstore.ChainArchive.Checkpoint;
 import network.superblock.blockstore.ChainArchive.Update;
 import network.superblock.embedded.junit.SharedPostgres;
 import network.superblock.protocol.BlockNumber;
@@ -76,7 +76,7 @@ class PostgresChainsTest {
         .isInstanceOf(DeposedException.class);
   }
 
-  private Takeover takeOver() {
+  private Checkpoint takeOver() {
     return database.chains.takeOver().blockOptional().orElseThrow();
   }
 

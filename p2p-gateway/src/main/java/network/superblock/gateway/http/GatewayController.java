@@ -52,7 +52,7 @@ class GatewayController {
   record Publication(@Nullable String commitment, @Nullable String txList) {}
 
   /** How many peers it was sent to. */
-  record Receipt(int peers) {}
+  record PublishResponse(int peers) {}
 
   private final GatewayNode gateway;
   private final GatewayEvents events;
@@ -140,7 +140,7 @@ class GatewayController {
   @PostMapping("/chains/{chainId}/preconfirmations")
   @ResponseStatus(HttpStatus.ACCEPTED)
   @Operation(summary = "Checks, keeps and publishes a commitment, its list, or both")
-  Mono<Receipt> publish(@PathVariable long chainId, @RequestBody Publication publication) {
+  Mono<PublishResponse> publish(@PathVariable long chainId, @RequestBody Publication publication) {
     var sdk = chain(chainId);
     var commitment = publication.commitment();
     var txList = publication.txList();
@@ -154,7 +154,7 @@ class GatewayController {
         });
     return published
         .subscribeOn(Schedulers.boundedElastic())
-        .map(receipt -> new Receipt(receipt.peers()))
+        .map(receipt -> new PublishResponse(receipt.peers()))
         .onErrorMap(SdkProblems::of);
   }
 

@@ -104,10 +104,10 @@ public final class SettlementWriter {
   }
 
   /** What the transaction came to; empty while it is in no block. */
-  public Optional<Receipt> receipt(Hash32 transaction) {
+  public Optional<L1Receipt> receipt(Hash32 transaction) {
     return rpc.find(web3 -> web3.ethGetTransactionReceipt(transaction.toString()))
         .map(receipt ->
-            new Receipt(
+            new L1Receipt(
                 receipt.isStatusOK(),
                 receipt.getGasUsed().longValueExact(),
                 Numeric.decodeQuantity(receipt.getEffectiveGasPrice()).longValueExact()));

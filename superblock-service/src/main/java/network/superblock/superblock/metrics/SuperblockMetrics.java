@@ -17,7 +17,7 @@ import network.superblock.superblock.SlotStore.Kept;
 import network.superblock.superblock.SuperblockObserver;
 import network.superblock.superblock.SuperblockObserver.Sending;
 import network.superblock.superblock.assembly.ClosedSlot;
-import network.superblock.superblock.l1.Receipt;
+import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.publishing.Change.Finalized;
 import network.superblock.superblock.publishing.Change.Followed;
 import network.superblock.superblock.publishing.Change.Included;
@@ -115,7 +115,7 @@ public final class SuperblockMetrics implements SuperblockObserver {
   }
 
   @Override
-  public void mined(Receipt receipt) {
+  public void mined(L1Receipt receipt) {
     meters
         .counter(
             "superblock.l1.transactions", "outcome", receipt.succeeded() ? "included" : "reverted")

@@ -52,7 +52,7 @@ class XtController {
   }
 
   /** Where an xT stands. */
-  record Receipt(XtId xtId, String status) {}
+  record StatusResponse(XtId xtId, String status) {}
 
   @PostMapping(consumes = "application/json")
   @Operation(
@@ -60,7 +60,7 @@ class XtController {
       description = "An xT that has ended without being committed may be submitted again.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
-  Mono<ResponseEntity<Receipt>> submit(@RequestBody XtSubmission body) {
+  Mono<ResponseEntity<StatusResponse>> submit(@RequestBody XtSubmission body) {
     return submit(body.toSubmission());
   }
 
@@ -68,7 +68,7 @@ class XtController {
   @Operation(summary = "Submit a cross-chain transaction as an XTRequest")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
-  Mono<ResponseEntity<Receipt>> submitProtobuf(@RequestBody byte[] body) {
+  Mono<ResponseEntity<StatusResponse>> submitProtobuf(@RequestBody byte[] body) {
     return submit(XtRequestBody.read(body));
   }
 
@@ -77,13 +77,13 @@ class XtController {
       summary = "Take a queued xT back",
       description =
           "WITHDRAWN when it is; WITHDRAWING while the slot in progress may still start it.")
-  Mono<Receipt> withdraw(@PathVariable String xtId) {
+  Mono<StatusResponse> withdraw(@PathVariable String xtId) {
     var id = parse(xtId);
     return queue
         .withdraw(id)
         .map(withdrawal ->
             switch (withdrawal) {
-              case Withdrawal.Taken taken -> new Receipt(id, taken.status());
+              case Withdrawal.Taken taken -> new StatusResponse(id, taken.status());
               case Withdrawal.TooLate late ->
                   throw NOT_QUEUED.exception("It is " + late.status() + " by now");
               case Withdrawal.Unknown _ -> throw unknown(id);
@@ -127,7 +127,7 @@ class XtController {
         .map(XtController::reports);
   }
 
-  private Mono<ResponseEntity<Receipt>> submit(Submission submission) {
+  private Mono<ResponseEntity<StatusResponse>> submit(Submission submission) {
     return queue
         .submit(submission)
         .map(admission ->
@@ -140,10 +140,10 @@ class XtController {
             });
   }
 
-  private static ResponseEntity<Receipt> answer(HttpStatus status, XtId xt, String xtStatus) {
+  private static ResponseEntity<StatusResponse> answer(HttpStatus status, XtId xt, String xtStatus) {
     return ResponseEntity.status(status)
         .location(URI.create("/api/v1/xts/" + xt))
-        .body(new Receipt(xt, xtStatus));
+        .body(new StatusResponse(xt, xtStatus));
   }
 
   private static Page<XtReport> reports(Page<Listed> page) {

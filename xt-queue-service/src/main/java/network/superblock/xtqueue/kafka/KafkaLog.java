@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.kafka;
 
+import org.springframework.stereotype.Component;
 import java.util.List;
 import java.util.Set;
 import network.superblock.runtime.kafka.ReadFrom;
@@ -16,6 +17,7 @@ import network.superblock.xtqueue.fold.LogRecord;
 import network.superblock.xtqueue.fold.Position;
 
 /** Reads the slot topic beside the verdicts on blocks and what L1 makes of superblocks. */
+@Component
 final class KafkaLog implements NetworkLog {
 
   private final TopicClients clients;

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.kafka;
 
+import org.springframework.stereotype.Component;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -10,6 +11,7 @@ import network.superblock.wire.Topic;
 import network.superblock.xtqueue.OfferTopic;
 
 /** Writes offers and withdrawals to the xT topic. */
+@Component
 final class KafkaOffers implements OfferTopic, AutoCloseable {
 
   private final TopicWriter writer;

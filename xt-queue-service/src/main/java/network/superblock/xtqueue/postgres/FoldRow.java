@@ -7,7 +7,7 @@ import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.xtqueue.fold.Epoch;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.Position;
-import network.superblock.xtqueue.fold.Takeover;
+import network.superblock.xtqueue.fold.FoldCheckpoint;
 import org.springframework.r2dbc.core.DatabaseClient;
 import reactor.core.publisher.Mono;
 
@@ -21,12 +21,12 @@ final class FoldRow {
   }
 
   /** Begins a new epoch. */
-  Mono<Takeover> takeOver() {
+  Mono<FoldCheckpoint> takeOver() {
     return database.sql("UPDATE fold SET epoch = epoch + 1 RETURNING *").map(FoldRow::read).one();
   }
 
   /** The row; fails with a {@link DeposedException} when it is of another epoch. */
-  Mono<Takeover> of(Epoch epoch) {
+  Mono<FoldCheckpoint> of(Epoch epoch) {
     return database
         .sql("SELECT * FROM fold FOR UPDATE")
         .map(FoldRow::read)
@@ -47,9 +47,9 @@ final class FoldRow {
         .then();
   }
 
-  private static Takeover read(Readable row) {
+  private static FoldCheckpoint read(Readable row) {
     var position = LogPosition.read(row);
-    return new Takeover(
+    return new FoldCheckpoint(
         new Epoch(Columns.required(row, "epoch", Long.class)),
         new Position(position.slot(), position.others()),
         new OpenSlot(

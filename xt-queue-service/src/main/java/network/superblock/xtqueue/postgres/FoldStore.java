@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
+import org.springframework.stereotype.Component;
 import java.time.Instant;
 import java.util.List;
 import network.superblock.protocol.SuperblockNumber;
@@ -8,7 +9,7 @@ import network.superblock.xtqueue.fold.Affected;
 import network.superblock.xtqueue.fold.Epoch;
 import network.superblock.xtqueue.fold.Fold;
 import network.superblock.xtqueue.fold.LogRecord;
-import network.superblock.xtqueue.fold.Takeover;
+import network.superblock.xtqueue.fold.FoldCheckpoint;
 import network.superblock.xtqueue.xt.XtEntry;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
@@ -17,6 +18,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Folds the log into the tables: the effects and the position after them are one transaction. */
+@Component
 public final class FoldStore {
 
   private final QueueTransactions transactions;
@@ -36,7 +38,7 @@ public final class FoldStore {
   }
 
   /** Begins a new epoch: whoever led before writes nothing any more. */
-  public Mono<Takeover> takeOver() {
+  public Mono<FoldCheckpoint> takeOver() {
     return transactions.alone(_ -> recount().then(row.takeOver()));
   }
 
@@ -50,7 +52,7 @@ public final class FoldStore {
     return transactions.alone(_ -> row.of(epoch).flatMap(before -> fold(before, records, now)));
   }
 
-  private Mono<Fold.Result> fold(Takeover before, List<LogRecord> records, Instant now) {
+  private Mono<Fold.Result> fold(FoldCheckpoint before, List<LogRecord> records, Instant now) {
     var unread = before.position().unread(records);
     var affected = Affected.by(unread);
     var after = before.position().after(unread);

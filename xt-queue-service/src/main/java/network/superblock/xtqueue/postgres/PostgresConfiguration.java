@@ -12,10 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Configuration(proxyBeanMethods = false)
 class PostgresConfiguration {
 
-  @Bean
-  QueueTransactions queueTransactions(DatabaseClient database, TransactionalOperator transactions) {
-    return new QueueTransactions(database, transactions);
-  }
+  
 
   @Bean
   XtLifecycle xtLifecycle(XtQueueProperties queue) {
@@ -27,23 +24,14 @@ class PostgresConfiguration {
     return new AdmissionStore(transactions, queue.admissionRules());
   }
 
-  @Bean
-  QueueStore queueStore(QueueTransactions transactions, XtLifecycle lifecycle, JsonMapper json) {
-    return new QueueStore(transactions, lifecycle, json);
-  }
+  
 
-  @Bean
-  FoldStore foldStore(QueueTransactions transactions, XtLifecycle lifecycle, JsonMapper json) {
-    return new FoldStore(transactions, lifecycle, json);
-  }
+  
 
   @Bean
   OfferStore offerStore(QueueTransactions transactions, XtQueueProperties queue) {
     return new OfferStore(transactions, queue.offerRules().maxPerChain());
   }
 
-  @Bean
-  XtReader xtReader(DatabaseClient database, JsonMapper json) {
-    return new XtReader(database, json);
-  }
+  
 }

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
+import org.springframework.stereotype.Component;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What happens to xTs beside the log: withdrawal, expiry, and the end of their keeping. */
+@Component
 public final class QueueStore {
 
   /** How many xTs expire or are forgotten at a time. */

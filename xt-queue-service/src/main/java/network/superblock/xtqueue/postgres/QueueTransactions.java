@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
+import org.springframework.stereotype.Component;
 import java.time.Duration;
 import java.util.function.Function;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -7,6 +8,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /** Transactions that write: one at a time, over all replicas. */
+@Component
 final class QueueTransactions {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);

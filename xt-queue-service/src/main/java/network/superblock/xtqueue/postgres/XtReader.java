@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
+import org.springframework.stereotype.Component;
 import io.r2dbc.spi.Readable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The xTs as their users see them. */
+@Component
 public final class XtReader {
 
   private static final int MAX_NONCES = 10_000;

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.sequencer;
 
+import org.springframework.stereotype.Component;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Asks sequencers where the registry says they are. One that moves is asked at its new place. Safe
  * for many threads.
  */
+@Component
 public final class SequencerClients {
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.simulation;
 
+import org.springframework.stereotype.Component;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -24,6 +25,7 @@ import reactor.core.scheduler.Schedulers;
  * Says whether a request would commit: it plays the instance through on the rollups' heads as they
  * are, a round of simulations at a time. Nothing of it is kept anywhere. Safe for many threads.
  */
+@Component
 public final class Simulator {
 
   private static final int AT_A_TIME = 16;

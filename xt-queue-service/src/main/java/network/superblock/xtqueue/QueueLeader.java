@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import java.time.InstantSource;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,16 +11,16 @@ import network.superblock.runtime.inbox.InboxOptions;
 import network.superblock.runtime.inbox.InboxStoppedException;
 import network.superblock.runtime.postgres.Replica;
 import network.superblock.xtqueue.fold.LogRecord;
-import network.superblock.xtqueue.fold.Takeover;
+import network.superblock.xtqueue.fold.FoldCheckpoint;
 import network.superblock.xtqueue.postgres.FoldStore;
 import network.superblock.xtqueue.postgres.OfferStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One time of leading: from the takeover until it is closed or cannot go on. */
-final class Leading implements Replica.Lead {
+/** Runs the driver while this replica leads, until it is closed or fails. */
+final class QueueLeader implements Replica.Lead {
 
-  private static final Logger log = LoggerFactory.getLogger(Leading.class);
+  private static final Logger log = LoggerFactory.getLogger(QueueLeader.class);
   private static final InboxOptions INBOX = new InboxOptions("queue", 4096, 512);
 
   private final QueueDriver driver;
@@ -29,30 +30,17 @@ final class Leading implements Replica.Lead {
   // One notice that something changed is enough until it is taken.
   private final AtomicBoolean noticed;
 
-  /** What it takes to lead. */
-  record Means(
-      Stores stores,
-      Topics topics,
-      OfferRules offers,
-      Rollups rollups,
-      Housekeeping housekeeping,
-      QueueDriver.Surroundings surroundings) {}
-
-  /** What is written to Postgres. */
-  record Stores(FoldStore fold, OfferStore offers) {}
-
-  /** What is read and written in Kafka. */
-  record Topics(NetworkLog log, OfferTopic offers) {}
+  
 
   /**
    * Takes over and begins.
    *
    * @throws network.superblock.runtime.lifecycle.UnavailableException if Kafka does not answer
    */
-  Leading(Means means) {
-    var takeover = means.stores().fold().takeOver().blockOptional().orElseThrow();
+  QueueLeader(FoldStore fold, NetworkLog topics, OfferWriter offers, Housekeeping housekeeping, InstantSource clock, QueueMeters meters) {
+    var takeover = fold.takeOver().blockOptional().orElseThrow();
     log.info("leads in epoch {}, from {}", takeover.epoch().value(), takeover.position());
-    var made = driver(means, takeover);
+    var made = new QueueDriver(takeover, fold, offers, housekeeping, clock, meters);
     var notice = new AtomicBoolean();
     var later = new LaterInInbox();
     this.driver = made;
@@ -60,7 +48,7 @@ final class Leading implements Replica.Lead {
     this.inbox =
         Inbox.start(
             INBOX,
-            means.surroundings().clock(),
+            clock,
             batch -> {
               notice.set(false);
               made.accept(batch, later);
@@ -68,7 +56,7 @@ final class Leading implements Replica.Lead {
     this.ended = inbox.ended().toCompletableFuture();
     later.inbox.complete(inbox);
     try {
-      this.reading = means.topics().log().read(takeover.position(), sink(inbox));
+      this.reading = topics.read(takeover.position(), sink(inbox));
     } catch (RuntimeException e) {
       inbox.close();
       throw e;
@@ -99,17 +87,7 @@ final class Leading implements Replica.Lead {
     log.info("leads no more");
   }
 
-  private static QueueDriver driver(Means means, Takeover takeover) {
-    var desk =
-        new OfferDesk(
-            means.stores().offers(),
-            means.topics().offers(),
-            means.offers(),
-            means.rollups(),
-            means.surroundings().meters());
-    return new QueueDriver(
-        takeover, means.stores().fold(), desk, means.housekeeping(), means.surroundings());
-  }
+  
 
   private static NetworkLog.Sink sink(Inbox<QueueInput> inbox) {
     return record -> put(inbox, record);

@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * Judges gossip before it is forwarded. What costs processor time happens on the validator's own
  * thread, what needs order on the worker's.
  */
-final class GossipDesk {
+final class GossipValidator {
 
-  private static final Logger log = LoggerFactory.getLogger(GossipDesk.class);
+  private static final Logger log = LoggerFactory.getLogger(GossipValidator.class);
 
   /** A gossiped list may have the most bytes, its hash and its offset. */
   private static final int MAX_TXLIST_MESSAGE = RawTxList.MAX_TXLIST + 36;
@@ -49,7 +49,7 @@ final class GossipDesk {
   private final InstantSource clock;
   private final SdkMetrics metrics;
 
-  GossipDesk(SdkParts parts) {
+  GossipValidator(SdkParts parts) {
     this.config = parts.config();
     this.node = parts.node();
     this.rules = parts.rules();
@@ -112,7 +112,7 @@ final class GossipDesk {
     var span = metrics.spans().begin(message.source(), nameOf(message.topic()), id);
     var known = deduplicate(message, id);
     return outcomeOf(message, id, known, reading)
-        .exceptionally(GossipDesk::withoutJudgement)
+        .exceptionally(GossipValidator::withoutJudgement)
         .thenApply(outcome -> {
           var isKept = known == Deduplication.NEW && outcome.reason() == Reason.DUPLICATE;
           var deduplication = isKept ? Deduplication.CONTENT_KNOWN : known;

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import org.springframework.stereotype.Component;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -20,11 +21,11 @@ import network.superblock.xtqueue.admission.Examination.Passed;
 import network.superblock.xtqueue.postgres.AdmissionStore;
 
 /**
- * Where requests wait for the disk. While one batch is being written the next one gathers, so that
- * many requests share a transaction and none waits for another one's company. Safe for many
+ * Stores requests in batches. The next batch gathers while one is being written, so many requests share a transaction. Safe for many
  * threads.
  */
-public final class AdmissionDesk implements AutoCloseable {
+@Component
+public final class AdmissionBatcher implements AutoCloseable {
 
   private static final int ROOM = 8192;
   private static final int BATCH = 256;
@@ -34,25 +35,24 @@ public final class AdmissionDesk implements AutoCloseable {
   private record Waiting(
       Passed request, long bytes, Instant since, CompletableFuture<Admission> answer) {}
 
-  /** Who is told of every answer. */
-  record Observers(QueueMeters meters, XtTracer tracer) {}
+  
 
   private final AdmissionStore store;
   private final InstantSource clock;
-  private final Observers observers;
+  private final QueueMeters meters; private final XtTracer tracer;
   private final AtomicLong bytesWaiting = new AtomicLong();
   private final Inbox<Waiting> inbox;
 
-  AdmissionDesk(AdmissionStore store, Inboxes inboxes, InstantSource clock, Observers observers) {
+  AdmissionBatcher(AdmissionStore store, Inboxes inboxes, InstantSource clock, QueueMeters meters, XtTracer tracer) {
     this.store = store;
     this.clock = clock;
-    this.observers = observers;
+    this.meters = meters; this.tracer = tracer;
     this.inbox = inboxes.open(new InboxOptions("admission", ROOM, BATCH), this::admitAll);
   }
 
   /**
    * Lets a request in, or says why not; what is queued is durable. Fails with an {@link
-   * UnavailableException} when the desk is overrun, and with the store's own failure when it does
+   * UnavailableException} when too many requests wait, and with the store's own failure when it does
    * not answer: nobody knows then whether the request is in, and asking again is safe.
    */
   public CompletableFuture<Admission> admit(Passed request) {
@@ -74,7 +74,7 @@ public final class AdmissionDesk implements AutoCloseable {
 
   /** Counts a request that never came as far as here. */
   void refused(Admission.Refused why) {
-    observers.meters().answered(why);
+    meters.answered(why);
   }
 
   /** Answers what waits, and takes no more. */
@@ -124,9 +124,9 @@ public final class AdmissionDesk implements AutoCloseable {
   }
 
   private void answer(Waiting waiting, Admission admission) {
-    observers.meters().answered(admission);
+    meters.answered(admission);
     if (admission instanceof Admission.Queued(var xt))
-      observers.tracer().admitted(xt, waiting.since());
+      tracer.admitted(xt, waiting.since());
     waiting.answer().complete(admission);
   }
 }

@@ -8,29 +8,29 @@ import network.superblock.superblock.SuperblockObserver.Sending;
 import network.superblock.superblock.assembly.ClosedSlot;
 
 /** Wakes those who wait for what was just stored. */
-final class Bell implements SuperblockObserver {
+final class ChangeNotifier implements SuperblockObserver {
 
   private final News news;
-  private volatile Optional<Rounds> announcing = Optional.empty();
-  private volatile Optional<Rounds> settling = Optional.empty();
+  private volatile Optional<PollingLoop> announcing = Optional.empty();
+  private volatile Optional<PollingLoop> settling = Optional.empty();
   private volatile boolean caughtUp;
 
-  Bell(News news) {
+  ChangeNotifier(News news) {
     this.news = news;
   }
 
-  void announcing(Rounds rounds) {
+  void announcing(PollingLoop rounds) {
     announcing = Optional.of(rounds);
   }
 
-  void settling(Rounds rounds) {
+  void settling(PollingLoop rounds) {
     settling = Optional.of(rounds);
   }
 
   /** The slot topic was read to the end that it had at the start. */
   void caughtUp() {
     caughtUp = true;
-    settling.ifPresent(Rounds::nudge);
+    settling.ifPresent(PollingLoop::nudge);
   }
 
   boolean hasCaughtUp() {
@@ -40,7 +40,7 @@ final class Bell implements SuperblockObserver {
   @Override
   public void kept(ClosedSlot slot, Kept kept) {
     news.tell();
-    if (kept instanceof Kept.Queued) settling.ifPresent(Rounds::nudge);
+    if (kept instanceof Kept.Queued) settling.ifPresent(PollingLoop::nudge);
   }
 
   @Override
@@ -55,6 +55,6 @@ final class Bell implements SuperblockObserver {
 
   private void tellAll() {
     news.tell();
-    announcing.ifPresent(Rounds::nudge);
+    announcing.ifPresent(PollingLoop::nudge);
   }
 }

@@ -8,7 +8,7 @@ import java.math.BigInteger;
  * @param gasUsed in gas
  * @param gasPrice what each gas cost, in wei
  */
-public record Receipt(boolean succeeded, long gasUsed, long gasPrice) {
+public record L1Receipt(boolean succeeded, long gasUsed, long gasPrice) {
 
   /** In wei. */
   public BigInteger cost() {

@@ -1,4 +1,4 @@
 package network.superblock.xtqueue.fold;
 
 /** Where a replica finds the fold when it begins to lead. */
-public record Takeover(Epoch epoch, Position position, OpenSlot slot) {}
+public record FoldCheckpoint(Epoch epoch, Position position, OpenSlot slot) {}

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
  * round that fails because something is away is followed by a longer pause; any other failure stops
  * the service.
  */
-final class Rounds implements AutoCloseable {
+final class PollingLoop implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(Rounds.class);
+  private static final Logger log = LoggerFactory.getLogger(PollingLoop.class);
 
   /** One round. May block; interrupted when the rounds end. */
   @FunctionalInterface
@@ -38,7 +38,7 @@ final class Rounds implements AutoCloseable {
   private boolean nudged;
   private boolean closed;
 
-  private Rounds(
+  private PollingLoop(
       String name,
       Duration interval,
       Round round,
@@ -58,13 +58,13 @@ final class Rounds implements AutoCloseable {
    * @param name names the thread and what failed
    * @param onOutage told why, whenever something is away
    */
-  static Rounds start(
+  static PollingLoop start(
       String name,
       Duration interval,
       Round round,
       Consumer<String> onOutage,
       ServiceStop serviceStop) {
-    var rounds = new Rounds(name, interval, round, onOutage, serviceStop);
+    var rounds = new PollingLoop(name, interval, round, onOutage, serviceStop);
     rounds.thread.start();
     return rounds;
   }

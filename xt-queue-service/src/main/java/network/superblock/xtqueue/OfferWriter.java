@@ -25,7 +25,7 @@ import reactor.core.publisher.Flux;
  * what was marked and perhaps not written is written again, which is harmless to the publisher.
  * Confined to the driver's thread.
  */
-final class OfferDesk {
+final class OfferWriter {
 
   private final OfferStore store;
   private final OfferTopic topic;
@@ -37,7 +37,7 @@ final class OfferDesk {
   private OpenSlot slot = OpenSlot.NONE;
   private boolean isLoaded;
 
-  OfferDesk(
+  OfferWriter(
       OfferStore store, OfferTopic topic, OfferRules rules, Rollups rollups, QueueMeters meters) {
     this.rollups = rollups;
     this.store = store;
