@@ -1,6 +1,5 @@
 package network.superblock.bench;
 
-import network.superblock.bench.network.IdleBenchmark;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -12,6 +11,7 @@ import network.superblock.bench.assembly.AssemblyBenchmark;
 import network.superblock.bench.assembly.ValidationBenchmark;
 import network.superblock.bench.decision.DecisionBenchmark;
 import network.superblock.bench.hotpath.HotPathBenchmark;
+import network.superblock.bench.network.IdleBenchmark;
 import network.superblock.bench.network.NetworkBenchmark;
 import network.superblock.bench.network.RestartBenchmark;
 import network.superblock.bench.preconfirmation.PreconfirmationBenchmark;
@@ -28,7 +28,7 @@ public enum Suite {
   ADMISSION("requests let into the queue over HTTP, durable in Postgres"),
   MEMORY("the idle devnet's memory"),
   IDLE("the idle devnet's processor time"),
-EVM("PingPong xTs decided by two sequencers on real EVMs"),
+  EVM("PingPong xTs decided by two sequencers on real EVMs"),
   ROLLUPS("rollups on geth: how soon xTs are in their blocks, and how late blocks are"),
   RECOVERY("services killed and back, and the publisher's other replica in charge"),
   PRECONFIRMATION("the preconfirmation network beside bare TCP, bare cryptography and js-libp2p"),
@@ -90,7 +90,7 @@ EVM("PingPong xTs decided by two sequencers on real EVMs"),
       benchmarks.add(named(parts, new NetworkBenchmark(network)));
     }
     if (chosen.contains(IDLE)) benchmarks.add(named(EnumSet.of(IDLE), new IdleBenchmark()));
-if (chosen.contains(ROLLUPS))
+    if (chosen.contains(ROLLUPS))
       benchmarks.add(named(EnumSet.of(ROLLUPS), new RollupsBenchmark()));
     if (chosen.contains(RECOVERY)) {
       benchmarks.add(named(EnumSet.of(RECOVERY), new RecoveryBenchmark()));

@@ -26,8 +26,9 @@ final class PageHeaders implements WebFilter {
     response.beforeCommit(() ->
         Mono.fromRunnable(() -> {
           // Another team may run the sequencer that answers, so no script of an answer may run.
-var isForwarded = exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR) != null;
-var headers = response.getHeaders();
+          var isForwarded =
+              exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR) != null;
+          var headers = response.getHeaders();
           headers.set("Content-Security-Policy", isForwarded ? "sandbox; " + POLICY : POLICY);
           headers.set("X-Content-Type-Options", "nosniff");
           headers.set("X-Frame-Options", "DENY");

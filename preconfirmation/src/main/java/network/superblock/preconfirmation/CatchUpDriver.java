@@ -63,7 +63,8 @@ final class CatchUpDriver implements AutoCloseable, P2pNode.PeerWatch {
    *
    * @param afterPage runs when a page of commitments is judged, their lists not being there yet
    */
-  CatchUpDriver(SdkParts parts, GossipValidator validator, PeerRequests requests, Runnable afterPage) {
+  CatchUpDriver(
+      SdkParts parts, GossipValidator validator, PeerRequests requests, Runnable afterPage) {
     this.parts = parts;
     this.validator = validator;
     this.requests = requests;

@@ -52,11 +52,19 @@ final class PromiseReader implements AutoCloseable {
   }
 
   void awaitAgain(SignedCommitment promise) {
-var bytes = promise.encode().toHex();
-await().atMost(PATIENCE).until(() -> read.stream().filter(message -> message instanceof Preconfirmation.Commitment each && each.signed().toHex().equals(bytes)).count() > 1);
-}
+    var bytes = promise.encode().toHex();
+    await()
+        .atMost(PATIENCE)
+        .until(() ->
+            read.stream()
+                    .filter(message ->
+                        message instanceof Preconfirmation.Commitment each
+                            && each.signed().toHex().equals(bytes))
+                    .count()
+                > 1);
+  }
 
-/** Waits for the list of that name. */
+  /** Waits for the list of that name. */
   void awaitList(Hash32 hash) {
     await()
         .atMost(PATIENCE)

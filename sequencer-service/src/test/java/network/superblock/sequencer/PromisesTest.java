@@ -1,12 +1,12 @@
 package network.superblock.sequencer;
 
-import network.superblock.protocol.message.BlockVerdict;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.signature.Recovery;
 import network.superblock.preconfirmation.signature.SigningDomain;
+import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import org.junit.jupiter.api.Test;
@@ -44,9 +44,12 @@ class PromisesTest {
         parent = promised.hash();
       }
 
-// This verdict shows that readers have dropped records of the rollup.
-publisher.tell(List.of(new BlockVerdict.Rejected(rollup.chain(), rollup.client().head().ref(), "wrong_parent", "")));
-reader.awaitAgain(made.getLast());
+      // This verdict shows that readers have dropped records of the rollup.
+      publisher.tell(
+          List.of(
+              new BlockVerdict.Rejected(
+                  rollup.chain(), rollup.client().head().ref(), "wrong_parent", "")));
+      reader.awaitAgain(made.getLast());
     }
   }
 }

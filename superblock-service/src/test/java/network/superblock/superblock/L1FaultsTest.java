@@ -97,8 +97,8 @@ class L1FaultsTest {
       lagging.lagFor(_ -> false);
       awaitUsable(1, 0, 1, 1);
 
-lagging.refuse(request -> !request.matches(".*eth_(blockNumber|chainId).*"));
-network.mineUntil(network.build().number(), "FINALIZED");
+      lagging.refuse(request -> !request.matches(".*eth_(blockNumber|chainId).*"));
+      network.mineUntil(network.build().number(), "FINALIZED");
     }
   }
 

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue;
 
-import org.springframework.stereotype.Component;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,10 +18,11 @@ import network.superblock.runtime.tracing.XtTracer;
 import network.superblock.xtqueue.admission.Admission;
 import network.superblock.xtqueue.admission.Examination.Passed;
 import network.superblock.xtqueue.postgres.AdmissionStore;
+import org.springframework.stereotype.Component;
 
 /**
- * Stores requests in batches. The next batch gathers while one is being written, so many requests share a transaction. Safe for many
- * threads.
+ * Stores requests in batches. The next batch gathers while one is being written, so many requests
+ * share a transaction. Safe for many threads.
  */
 @Component
 public final class AdmissionBatcher implements AutoCloseable {
@@ -35,25 +35,30 @@ public final class AdmissionBatcher implements AutoCloseable {
   private record Waiting(
       Passed request, long bytes, Instant since, CompletableFuture<Admission> answer) {}
 
-  
-
   private final AdmissionStore store;
   private final InstantSource clock;
-  private final QueueMeters meters; private final XtTracer tracer;
+  private final QueueMeters meters;
+  private final XtTracer tracer;
   private final AtomicLong bytesWaiting = new AtomicLong();
   private final Inbox<Waiting> inbox;
 
-  AdmissionBatcher(AdmissionStore store, Inboxes inboxes, InstantSource clock, QueueMeters meters, XtTracer tracer) {
+  AdmissionBatcher(
+      AdmissionStore store,
+      Inboxes inboxes,
+      InstantSource clock,
+      QueueMeters meters,
+      XtTracer tracer) {
     this.store = store;
     this.clock = clock;
-    this.meters = meters; this.tracer = tracer;
+    this.meters = meters;
+    this.tracer = tracer;
     this.inbox = inboxes.open(new InboxOptions("admission", ROOM, BATCH), this::admitAll);
   }
 
   /**
    * Lets a request in, or says why not; what is queued is durable. Fails with an {@link
-   * UnavailableException} when too many requests wait, and with the store's own failure when it does
-   * not answer: nobody knows then whether the request is in, and asking again is safe.
+   * UnavailableException} when too many requests wait, and with the store's own failure when it
+   * does not answer: nobody knows then whether the request is in, and asking again is safe.
    */
   public CompletableFuture<Admission> admit(Passed request) {
     var waiting =
@@ -125,8 +130,7 @@ public final class AdmissionBatcher implements AutoCloseable {
 
   private void answer(Waiting waiting, Admission admission) {
     meters.answered(admission);
-    if (admission instanceof Admission.Queued(var xt))
-      tracer.admitted(xt, waiting.since());
+    if (admission instanceof Admission.Queued(var xt)) tracer.admitted(xt, waiting.since());
     waiting.answer().complete(admission);
   }
 }

@@ -18,8 +18,8 @@ import network.superblock.xtqueue.QueueInput.Ticked;
 import network.superblock.xtqueue.QueueInput.WriteFailed;
 import network.superblock.xtqueue.fold.Epoch;
 import network.superblock.xtqueue.fold.Fold;
-import network.superblock.xtqueue.fold.LogRecord;
 import network.superblock.xtqueue.fold.FoldCheckpoint;
+import network.superblock.xtqueue.fold.LogRecord;
 import network.superblock.xtqueue.postgres.FoldStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,8 @@ final class QueueDriver {
       FoldStore store,
       OfferWriter offers,
       Housekeeping housekeeping,
-      InstantSource clock, QueueMeters meters) {
+      InstantSource clock,
+      QueueMeters meters) {
     this.epoch = takeover.epoch();
     this.store = store;
     this.offers = offers;
@@ -62,8 +63,6 @@ final class QueueDriver {
     this.meters = meters;
     offers.begin(takeover.slot());
   }
-
-  
 
   /**
    * Takes what came in.

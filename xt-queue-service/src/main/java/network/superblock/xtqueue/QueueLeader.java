@@ -1,19 +1,16 @@
 package network.superblock.xtqueue;
 
-import java.time.InstantSource;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.superblock.protocol.queue.OfferRules;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.inbox.InboxOptions;
 import network.superblock.runtime.inbox.InboxStoppedException;
 import network.superblock.runtime.postgres.Replica;
 import network.superblock.xtqueue.fold.LogRecord;
-import network.superblock.xtqueue.fold.FoldCheckpoint;
 import network.superblock.xtqueue.postgres.FoldStore;
-import network.superblock.xtqueue.postgres.OfferStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,14 +27,18 @@ final class QueueLeader implements Replica.Lead {
   // One notice that something changed is enough until it is taken.
   private final AtomicBoolean noticed;
 
-  
-
   /**
    * Takes over and begins.
    *
    * @throws network.superblock.runtime.lifecycle.UnavailableException if Kafka does not answer
    */
-  QueueLeader(FoldStore fold, NetworkLog topics, OfferWriter offers, Housekeeping housekeeping, InstantSource clock, QueueMeters meters) {
+  QueueLeader(
+      FoldStore fold,
+      NetworkLog topics,
+      OfferWriter offers,
+      Housekeeping housekeeping,
+      InstantSource clock,
+      QueueMeters meters) {
     var takeover = fold.takeOver().blockOptional().orElseThrow();
     log.info("leads in epoch {}, from {}", takeover.epoch().value(), takeover.position());
     var made = new QueueDriver(takeover, fold, offers, housekeeping, clock, meters);
@@ -86,8 +87,6 @@ final class QueueLeader implements Replica.Lead {
     inbox.close();
     log.info("leads no more");
   }
-
-  
 
   private static NetworkLog.Sink sink(Inbox<QueueInput> inbox) {
     return record -> put(inbox, record);

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue;
 
-import org.springframework.stereotype.Component;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import network.superblock.xtqueue.admission.Admission;
 import network.superblock.xtqueue.postgres.XtReader.Depth;
 import network.superblock.xtqueue.simulation.Simulation;
 import network.superblock.xtqueue.xt.XtNews;
+import org.springframework.stereotype.Component;
 
 /** What operators watch of the queue. Safe for many threads. */
 @Component

@@ -1,9 +1,9 @@
 package network.superblock.xtqueue;
 
-import org.springframework.stereotype.Component;
 import network.superblock.runtime.http.News;
 import network.superblock.runtime.postgres.Replica;
 import network.superblock.xtqueue.postgres.XtReader;
+import org.springframework.stereotype.Component;
 
 /** Tells readers of new events, and operators how the queue stands. */
 @Component

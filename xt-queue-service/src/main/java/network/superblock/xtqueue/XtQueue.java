@@ -1,6 +1,5 @@
 package network.superblock.xtqueue;
 
-import org.springframework.stereotype.Component;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -12,6 +11,7 @@ import network.superblock.xtqueue.admission.Submission;
 import network.superblock.xtqueue.postgres.AdmissionStore;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.xt.Withdrawal;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -20,15 +20,20 @@ import reactor.core.scheduler.Schedulers;
 public final class XtQueue {
 
   private final Examiner examiner;
-  private final AdmissionStore admissions; private final QueueStore queue;
+  private final AdmissionStore admissions;
+  private final QueueStore queue;
   private final AdmissionBatcher batcher;
   private final InstantSource clock;
 
-  
-
-  XtQueue(Examiner examiner, AdmissionStore admissions, QueueStore queue, AdmissionBatcher batcher, InstantSource clock) {
+  XtQueue(
+      Examiner examiner,
+      AdmissionStore admissions,
+      QueueStore queue,
+      AdmissionBatcher batcher,
+      InstantSource clock) {
     this.examiner = examiner;
-    this.admissions = admissions; this.queue = queue;
+    this.admissions = admissions;
+    this.queue = queue;
     this.batcher = batcher;
     this.clock = clock;
   }

@@ -88,10 +88,9 @@ public final class SoakCommand implements Callable<Integer> {
   private List<String> options() {
     return List.of(
         // Otherwise a full collection leaves some dead objects in place.
-"-XX:MarkSweepDeadRatio=0",
+        "-XX:MarkSweepDeadRatio=0",
         "-D" + DevnetHost.SLOT + "=PT" + slot.strip(),
         "-Dsuperblock.queue.retention=" + retention + "m",
-        
         "-Dsuperblock.publishing.retention=" + retention + "m",
         "-Dblock-store.retention=" + retention + "m");
   }

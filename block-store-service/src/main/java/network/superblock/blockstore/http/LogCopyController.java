@@ -1,6 +1,5 @@
 package network.superblock.blockstore.http;
 
-import org.springframework.web.bind.annotation.PostMapping;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import network.superblock.blockstore.LogCopy;
@@ -9,6 +8,7 @@ import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;

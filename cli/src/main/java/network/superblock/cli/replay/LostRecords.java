@@ -97,8 +97,8 @@ public record LostRecords(long from, long next) {
     var copy = blockStore.get(PATH);
     var all = new LostRecords(copy.path("oldest").asLong(0), copy.path("next").asLong(0));
     if (all.next() == 0) throw new RefusedException("block-store-service has copied nothing");
-// A missing API key must show before the topic is deleted.
-var _ = copied(blockStore, all.from(), 1);
+    // A missing API key must show before the topic is deleted.
+    var _ = copied(blockStore, all.from(), 1);
     try (var topic = TopicRenewal.of(broker, SlotTopic.PARTITION);
         var producer = producer(broker)) {
       topic.makeAnew();

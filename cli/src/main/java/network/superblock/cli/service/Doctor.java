@@ -158,8 +158,7 @@ public final class Doctor {
           ? Finding.bad(file.toString(), "is not private", "chmod 600 " + file)
           : Finding.good(file.toString(), "is the key of " + address);
     } catch (IOException | IllegalArgumentException e) {
-      return Finding.bad(
-          file.toString(), "is not a signing key", "run superblock keys generate");
+      return Finding.bad(file.toString(), "is not a signing key", "run superblock keys generate");
     }
   }
 }

@@ -156,7 +156,6 @@ public enum Demo {
     return s.onB(contract, RelayContract.receiveAll(s.a(), contract, s.session(), texts(labels)));
   }
 
-  /** A leg that touches no mailbox. */
   /** This is not a constant, because deriving the addresses would slow down --help. */
   private static RollupDeployment contracts() {
     return RollupDeployment.by(Accounts.deployer().address());

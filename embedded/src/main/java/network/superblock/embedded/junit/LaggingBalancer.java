@@ -26,7 +26,8 @@ public final class LaggingBalancer implements AutoCloseable {
   private final URI current;
   private final EthereumNode lagging;
   private final HttpServer server;
-  private volatile Predicate<String> toLagging = _ -> false; private volatile Predicate<String> refused = _ -> false;
+  private volatile Predicate<String> toLagging = _ -> false;
+  private volatile Predicate<String> refused = _ -> false;
 
   /** The second node stays at the block that {@code current} has now. It gets no requests yet. */
   public LaggingBalancer(URI current, long chainId) throws IOException {
@@ -56,9 +57,11 @@ public final class LaggingBalancer implements AutoCloseable {
   }
 
   /** From now on the requests that match get a JSON-RPC error, with HTTP status 200. */
-public void refuse(Predicate<String> requests) { refused = requests; }
+  public void refuse(Predicate<String> requests) {
+    refused = requests;
+  }
 
-/** Counts the lagging node's answers since {@link #lagFor}. */
+  /** Counts the lagging node's answers since {@link #lagFor}. */
   public int staleAnswers() {
     return staleAnswers.get();
   }
@@ -74,7 +77,7 @@ public void refuse(Predicate<String> requests) { refused = requests; }
     try (exchange) {
       var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       if (refused.test(request)) request = request.replace("eth_", "unknown_");
-var isStale = toLagging.test(request);
+      var isStale = toLagging.test(request);
       // Anvil refuses a range of logs beyond its head. Other clients cut the range short.
       var answer =
           isStale

@@ -1,15 +1,15 @@
 package network.superblock.runtime.l1;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Comparator;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.runtime.lifecycle.Dependency;
 import network.superblock.runtime.lifecycle.OutageLog;
 import network.superblock.runtime.lifecycle.Reason;
@@ -32,11 +32,13 @@ final class L1Endpoints implements Interceptor {
 
   // Healthy nodes do not get a new block at the same moment.
   private static final int MAX_LAG = 2;
-  private static final long UNKNOWN = -1; private static final int ERROR_BYTES = 512;
+  private static final long UNKNOWN = -1;
+  private static final int ERROR_BYTES = 512;
 
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final L1Properties properties;
-  private final OkHttpClient http; private final AtomicLong errors = new AtomicLong();
+  private final OkHttpClient http;
+  private final AtomicLong errors = new AtomicLong();
 
   L1Endpoints(L1Properties properties, OkHttpClient http, MeterRegistry meters) {
     this.properties = properties;
@@ -98,10 +100,12 @@ final class L1Endpoints implements Interceptor {
     try {
       var response = chain.proceed(chain.request().newBuilder().url(endpoint.url).build());
       if (!response.isSuccessful()) endpoint.leaveOut("it answers " + response.code());
-      // A provider that is out of quota answers 200 with an error. The next call goes to another one.
-var start = response.peekBody(ERROR_BYTES).string();
-if (start.contains("\"error\":") && !start.contains("revert")) endpoint.lastError = errors.incrementAndGet();
-return response;
+      // A provider that is out of quota answers 200 with an error. The next call goes to another
+      // one.
+      var start = response.peekBody(ERROR_BYTES).string();
+      if (start.contains("\"error\":") && !start.contains("revert"))
+        endpoint.lastError = errors.incrementAndGet();
+      return response;
     } catch (IOException e) {
       endpoint.leaveOut(Reason.of(e));
       throw e;
@@ -126,7 +130,8 @@ return response;
     private final HttpUrl url;
     private final OutageLog outage;
     private volatile long head = UNKNOWN;
-    private volatile String fault; private volatile long lastError;
+    private volatile String fault;
+    private volatile long lastError;
 
     Endpoint(String name, URI url) {
       this.name = name;

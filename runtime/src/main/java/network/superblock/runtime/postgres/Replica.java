@@ -108,7 +108,8 @@ public final class Replica implements Activity {
           serviceStop.because("The replica cannot go on", e);
           return;
         }
-        if (failures++ == 0) log.warn("this replica cannot work and will try again: {}", Reason.of(e));
+        if (failures++ == 0)
+          log.warn("this replica cannot work and will try again: {}", Reason.of(e));
       }
       if (!paused()) return;
     }

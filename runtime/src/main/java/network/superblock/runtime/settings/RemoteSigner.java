@@ -1,6 +1,5 @@
 package network.superblock.runtime.settings;
 
-import org.springframework.web.util.UriComponentsBuilder;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,6 +16,7 @@ import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.wire.signature.Signature;
 import network.superblock.wire.signature.Signer;
+import org.springframework.web.util.UriComponentsBuilder;
 
 /** Asks a signer outside for each signature, by Web3Signer's {@code eth1/sign}. Blocks. */
 final class RemoteSigner implements Signer {
@@ -93,8 +93,9 @@ final class RemoteSigner implements Signer {
   private UnavailableException unavailable(
       String what, @org.jspecify.annotations.Nullable Exception e) {
     // The rest of the URL may hold a token.
-var origin = UriComponentsBuilder.fromUri(endpoint).userInfo(null).replacePath("").replaceQuery("");
-var words = "the signer at " + origin.toUriString() + " " + what;
+    var origin =
+        UriComponentsBuilder.fromUri(endpoint).userInfo(null).replacePath("").replaceQuery("");
+    var words = "the signer at " + origin.toUriString() + " " + what;
     // Logs show the innermost cause, which would not name the signer.
     var failure = new UnavailableException(words);
     if (e != null) failure.addSuppressed(e);

@@ -1,8 +1,5 @@
 package network.superblock.sequencer.preconfirmation;
 
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.block.BlockFault;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -10,16 +7,19 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.protocol.Address;
+import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
@@ -41,7 +41,8 @@ import org.slf4j.LoggerFactory;
 final class SignedPromises implements BlockPromises {
 
   private static final Logger log = LoggerFactory.getLogger(SignedPromises.class);
-  private static final int REMEMBERED = 256; private static final int SENT_AGAIN = 64;
+  private static final int REMEMBERED = 256;
+  private static final int SENT_AGAIN = 64;
 
   private final ChainId chain;
   private final SlotSchedule schedule;
@@ -62,10 +63,10 @@ final class SignedPromises implements BlockPromises {
 
   private volatile boolean isCaughtUp;
 
-/** A gateway takes no promise without the one before it, so lost ones must be sent again. */
-private final Deque<Runnable> lastWrites = new ArrayDeque<>();
+  /** A gateway takes no promise without the one before it, so lost ones must be sent again. */
+  private final Deque<Runnable> lastWrites = new ArrayDeque<>();
 
-private final AtomicBoolean mayHaveLost = new AtomicBoolean();
+  private final AtomicBoolean mayHaveLost = new AtomicBoolean();
 
   /** Forgets the oldest entry when it has too many. */
   private static final class Recent<K, V> extends LinkedHashMap<K, V> {
@@ -101,8 +102,11 @@ private final AtomicBoolean mayHaveLost = new AtomicBoolean();
           blocks.put(block.hash(), block);
       case BlockVerdict.Accepted verdict -> accepted.put(verdict.hash(), verdict);
       // Readers have refused the rollup's key for a while (Q10), and so perhaps its promises too.
-case BlockVerdict.Rejected verdict when verdict.chain().equals(chain) && verdict.reason().equals(BlockFault.WRONG_PARENT.label()) -> mayHaveLost.set(true);
-case Preconfirmation.Commitment commitment when commitment.chain().equals(chain) ->
+      case BlockVerdict.Rejected verdict
+          when verdict.chain().equals(chain)
+              && verdict.reason().equals(BlockFault.WRONG_PARENT.label()) ->
+          mayHaveLost.set(true);
+      case Preconfirmation.Commitment commitment when commitment.chain().equals(chain) ->
           note(commitment);
       default -> {}
     }
@@ -147,12 +151,12 @@ case Preconfirmation.Commitment commitment when commitment.chain().equals(chain)
     var signed = signatures.sign(commitment, signer);
     made.put(signed.preconfirmation().blockNumber(), signed.preconfirmation().hash());
     if (mayHaveLost.getAndSet(false)) lastWrites.forEach(Runnable::run);
-var number = block.number();
-var list = promised.txList();
-lastWrites.add(() -> send(number, list, signed));
-lastWrites.getLast().run();
-if (lastWrites.size() > SENT_AGAIN) lastWrites.removeFirst();
-}
+    var number = block.number();
+    var list = promised.txList();
+    lastWrites.add(() -> send(number, list, signed));
+    lastWrites.getLast().run();
+    if (lastWrites.size() > SENT_AGAIN) lastWrites.removeFirst();
+  }
 
   /** The list first: whoever has the commitment looks for it. One block after the other. */
   private void send(BlockNumber number, RawTxList list, SignedCommitment signed) {
@@ -165,7 +169,8 @@ if (lastWrites.size() > SENT_AGAIN) lastWrites.removeFirst();
             .thenComposeAsync(
                 _ -> writer.append(Outgoing.of(Topic.PRECONF_COMMITMENT, commitment)), thread)
             .handle((_, failure) -> {
-              if (failure != null && !mayHaveLost.getAndSet(true)) log.warn("will send the promise of block {} again: {}", number, Reason.of(failure));
+              if (failure != null && !mayHaveLost.getAndSet(true))
+                log.warn("will send the promise of block {} again: {}", number, Reason.of(failure));
               return null;
             });
   }

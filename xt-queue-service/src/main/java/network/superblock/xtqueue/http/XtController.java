@@ -140,7 +140,8 @@ class XtController {
             });
   }
 
-  private static ResponseEntity<StatusResponse> answer(HttpStatus status, XtId xt, String xtStatus) {
+  private static ResponseEntity<StatusResponse> answer(
+      HttpStatus status, XtId xt, String xtStatus) {
     return ResponseEntity.status(status)
         .location(URI.create("/api/v1/xts/" + xt))
         .body(new StatusResponse(xt, xtStatus));

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.kafka;
 
-import org.springframework.stereotype.Component;
 import java.util.List;
 import java.util.Set;
 import network.superblock.runtime.kafka.ReadFrom;
@@ -15,6 +14,7 @@ import network.superblock.xtqueue.NetworkLog.Reading;
 import network.superblock.xtqueue.NetworkLog.Sink;
 import network.superblock.xtqueue.fold.LogRecord;
 import network.superblock.xtqueue.fold.Position;
+import org.springframework.stereotype.Component;
 
 /** Reads the slot topic beside the verdicts on blocks and what L1 makes of superblocks. */
 @Component

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.kafka;
 
-import org.springframework.stereotype.Component;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -9,6 +8,7 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.wire.Topic;
 import network.superblock.xtqueue.OfferTopic;
+import org.springframework.stereotype.Component;
 
 /** Writes offers and withdrawals to the xT topic. */
 @Component

@@ -5,9 +5,9 @@ import network.superblock.protocol.Slot;
 import network.superblock.runtime.postgres.DeposedException;
 import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.xtqueue.fold.Epoch;
+import network.superblock.xtqueue.fold.FoldCheckpoint;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.Position;
-import network.superblock.xtqueue.fold.FoldCheckpoint;
 import org.springframework.r2dbc.core.DatabaseClient;
 import reactor.core.publisher.Mono;
 

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.postgres;
 
-import org.springframework.stereotype.Component;
 import java.time.Instant;
 import java.util.List;
 import network.superblock.protocol.SuperblockNumber;
@@ -8,11 +7,12 @@ import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.xtqueue.fold.Affected;
 import network.superblock.xtqueue.fold.Epoch;
 import network.superblock.xtqueue.fold.Fold;
-import network.superblock.xtqueue.fold.LogRecord;
 import network.superblock.xtqueue.fold.FoldCheckpoint;
+import network.superblock.xtqueue.fold.LogRecord;
 import network.superblock.xtqueue.xt.XtEntry;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;

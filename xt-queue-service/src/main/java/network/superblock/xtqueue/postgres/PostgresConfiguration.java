@@ -4,15 +4,10 @@ import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.xtqueue.XtQueueProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.r2dbc.core.DatabaseClient;
-import org.springframework.transaction.reactive.TransactionalOperator;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What is kept in Postgres. */
 @Configuration(proxyBeanMethods = false)
 class PostgresConfiguration {
-
-  
 
   @Bean
   XtLifecycle xtLifecycle(XtQueueProperties queue) {
@@ -24,14 +19,8 @@ class PostgresConfiguration {
     return new AdmissionStore(transactions, queue.admissionRules());
   }
 
-  
-
-  
-
   @Bean
   OfferStore offerStore(QueueTransactions transactions, XtQueueProperties queue) {
     return new OfferStore(transactions, queue.offerRules().maxPerChain());
   }
-
-  
 }

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.postgres;
 
-import org.springframework.stereotype.Component;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +12,7 @@ import network.superblock.xtqueue.xt.Withdrawal;
 import network.superblock.xtqueue.xt.XtChange;
 import network.superblock.xtqueue.xt.XtEntry;
 import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 

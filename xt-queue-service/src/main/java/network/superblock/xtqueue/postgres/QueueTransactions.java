@@ -1,9 +1,9 @@
 package network.superblock.xtqueue.postgres;
 
-import org.springframework.stereotype.Component;
 import java.time.Duration;
 import java.util.function.Function;
 import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 

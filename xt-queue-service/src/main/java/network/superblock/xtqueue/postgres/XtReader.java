@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.postgres;
 
-import org.springframework.stereotype.Component;
 import io.r2dbc.spi.Readable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import network.superblock.xtqueue.xt.XtReport.EventReport;
 import network.superblock.xtqueue.xt.XtReport.LegReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.sequencer;
 
-import org.springframework.stereotype.Component;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -14,6 +13,7 @@ import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.runtime.simulation.LegQuestion;
 import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.xtqueue.SequencerEndpoints;
+import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;

@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.simulation;
 
-import org.springframework.stereotype.Component;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -17,6 +16,7 @@ import network.superblock.xtqueue.admission.Examiner;
 import network.superblock.xtqueue.admission.Submission;
 import network.superblock.xtqueue.sequencer.SequencerAnswer;
 import network.superblock.xtqueue.sequencer.SequencerClients;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
