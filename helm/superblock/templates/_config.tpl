@@ -24,7 +24,7 @@ superblock:
     {{- if hasKey $.all "console" }}
     publisher: http://{{ include "superblock.fullname" $.root }}-console:8080
     {{- else if not (dig "sequencer" "publisher" "" $own) }}
-      {{- fail "Set services.sequencer.config.superblock.sequencer.publisher to the network's HTTP address." }}
+      {{- fail "Set services.sequencer.config.superblock.sequencer.publisher: this release has no console." }}
     {{- end }}
     {{- if not (dig "sequencer" "coordinator-signer" "" $own) }}
     coordinator-key-file: /etc/superblock/keys/{{ $name }}.coordinator.key

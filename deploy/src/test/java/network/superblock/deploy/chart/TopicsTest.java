@@ -81,7 +81,7 @@ class TopicsTest {
         expected.add(user + " Write " + topic.deadLetterTopicName());
       }
     }
-    for (var group : List.of("slot-service", "xt-queue-service", "sequencer-901", "sequencer-902"))
+    for (var group : List.of("slot-service", "sequencer-901", "sequencer-902"))
       expected.add(group + " Read prefixed group example-mainnet-" + group + "-");
     assertThat(acls).isEqualTo(expected);
   }
