@@ -186,6 +186,11 @@ final class ScriptedPublisher implements AutoCloseable {
 
   /** Decides for the xT, as if its peer had voted for it too. */
   void commit(XtRequest xt, Vote vote) {
+    // The real publisher waits for this verdict too (P3). The judge may still lack earlier blocks.
+    var told = judgedOf(vote.from()).orElseThrow().verdicts;
+    Awaitility.await()
+        .atMost(LONG)
+        .until(() -> told.stream().anyMatch(verdict -> verdict.hash().equals(candidateOf(vote))));
     var ballot = (Vote.Ballot.Commit) vote.ballot();
     var counted =
         new TreeMap<>(
