@@ -61,7 +61,7 @@ class FirstAlertsTest {
 
       reorgASuperblock(network, l1);
       awaitAbove(at.superblockService(), "superblock_l1_reorged_total", 0);
-      raw.write(new ProducerRecord<>("sbcp.xt", new byte[] {42}));
+      raw.write(new ProducerRecord<>("sbcp.block-verdict", new byte[] {42}));
       awaitAbove(at.xtQueueService(), "superblock_dead_letters_total", 0);
       l1.control("anvil_setBalance", publisher.toString(), "0xde0b6b3a7640000");
       l1.control("evm_mine");
