@@ -63,6 +63,8 @@ class OutageTest {
 
         toL1.mend();
         service.awaitReady();
+        // The queue looks at the halt switch again each second, but this test's clock stands still.
+        await().atMost(LONG).until(() -> client.text("/api/v1/admission").contains("OPEN"));
         try (var publisher = new TestPublisher(network)) {
           var running = taken(client, 61);
           publisher.awaitStart(running);
