@@ -69,7 +69,7 @@ final class LaneSender {
         + " authority must call setPublisher";
   }
 
-  /** What a transaction came to; empty while it is in no block. */
+  /** Reads the receipt of a transaction; empty while no block holds it. */
   Optional<L1Receipt> receipt(Hash32 transaction) {
     return l1.receipt(transaction);
   }
