@@ -93,11 +93,6 @@
     <dependencies>
       <dependency>
         <groupId>network.superblock</groupId>
-        <artifactId>simulator</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>network.superblock</groupId>
         <artifactId>cli</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -20,11 +20,6 @@
       <groupId>network.superblock</groupId>
       <artifactId>devnet</artifactId>
     </dependency>
-    <!-- The whole network in one thread, for its own numbers. -->
-    <dependency>
-      <groupId>network.superblock</groupId>
-      <artifactId>simulator</artifactId>
-    </dependency>
     <!-- Reads the command line and prints its help. -->
     <dependency>
       <groupId>info.picocli</groupId>

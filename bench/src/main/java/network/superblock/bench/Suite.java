@@ -17,7 +17,6 @@ import network.superblock.bench.network.RestartBenchmark;
 import network.superblock.bench.preconfirmation.PreconfirmationBenchmark;
 import network.superblock.bench.recovery.RecoveryBenchmark;
 import network.superblock.bench.rollups.RollupsBenchmark;
-import network.superblock.bench.simulation.SimulationBenchmark;
 
 /** The benchmarks by their names on the command line. */
 public enum Suite {
@@ -32,8 +31,7 @@ public enum Suite {
   ROLLUPS("rollups on geth: how soon xTs are in their blocks, and how late blocks are"),
   RECOVERY("services killed and back, and the publisher's other replica in charge"),
   PRECONFIRMATION("the preconfirmation network beside bare TCP, bare cryptography and js-libp2p"),
-  JMH("what happens for each of its messages and frames, operation by operation"),
-  SIMULATION("the simulated network: its events per second and seeds per minute");
+  JMH("what happens for each of its messages and frames, operation by operation");
 
   private final String description;
 
@@ -99,8 +97,7 @@ public enum Suite {
     if (chosen.contains(PRECONFIRMATION))
       benchmarks.add(named(EnumSet.of(PRECONFIRMATION), new PreconfirmationBenchmark()));
     if (chosen.contains(JMH)) benchmarks.add(named(EnumSet.of(JMH), new HotPathBenchmark()));
-    if (chosen.contains(SIMULATION))
-      benchmarks.add(named(EnumSet.of(SIMULATION), new SimulationBenchmark()));
+
     return benchmarks;
   }
 
