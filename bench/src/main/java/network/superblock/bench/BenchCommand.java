@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs the benchmarks and tells what came of them. */
+/** Runs the benchmarks and prints their results. */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
@@ -27,8 +27,6 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--only",
       split = ",",
       paramLabel = "<name>",
-      converter = SuiteName.class,
-      completionCandidates = SuiteNames.class,
       description = "some of ${COMPLETION-CANDIDATES}")
   private List<Suite> only = List.of();
 
@@ -49,14 +47,14 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    // Before the first line of a log.
+    // Logback reads this property when it writes its first line.
     var logs = out.toAbsolutePath().resolveSibling("logs");
     System.setProperty("superblock.logs", logs.toString());
     var machine = Machine.thisOne();
     System.out.println(machine.inWords());
     var results = new Results(System.out::println);
     var began = Instant.now();
-    for (var each : Suite.benchmarks(chosen())) measure(each, results);
+    for (var each : chosen()) measure(each, results);
     System.out.println();
     Table.of(results).forEach(System.out::println);
     System.out.println("took " + Duration.between(began, Instant.now()).toSeconds() + " s");
@@ -65,16 +63,16 @@ public final class BenchCommand implements Callable<Integer> {
     return results.failures().isEmpty() ? 0 : 1;
   }
 
-  private void measure(Suite.Named each, Results results) {
-    results.tell(each.name());
+  private void measure(Suite each, Results results) {
+    results.tell(each.toString());
     try {
       each.benchmark().run(brief ? Effort.SHORT : Effort.FULL, results);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      results.failed(each.name(), e);
+      results.failed(each.toString(), e);
     } catch (Exception | LinkageError | AssertionError e) {
-      // One that fails must not hide the others.
-      results.failed(each.name(), e);
+      // A benchmark that fails must not hide the others.
+      results.failed(each.toString(), e);
     }
   }
 

@@ -49,7 +49,7 @@ public final class AdmissionBenchmark implements Benchmark {
       results.add(
           Measurement.of(
                   "admission.rate",
-                  "(f) xTs admitted over HTTP, durable, %d connections".formatted(CONNECTIONS),
+                  "xTs admitted over HTTP, durable, %d connections".formatted(CONNECTIONS),
                   requests.size() / seconds,
                   "/s")
               .against(Target.atLeast(PER_SECOND)));
@@ -59,11 +59,9 @@ public final class AdmissionBenchmark implements Benchmark {
               "    of the JVM's processor time for each, client and service",
               (Processor.millis() - processor) / requests.size(),
               "ms"));
+      results.add(Measurement.of("admission.p50", "one admission, p50", latencies.median(), "ms"));
       results.add(
-          Measurement.of("admission.p50", "(f) one admission, p50", latencies.median(), "ms"));
-      results.add(
-          Measurement.of(
-              "admission.p99", "(f) one admission, p99", latencies.percentile(99), "ms"));
+          Measurement.of("admission.p99", "one admission, p99", latencies.percentile(99), "ms"));
     }
   }
 

@@ -58,7 +58,7 @@ public final class AssemblyBenchmark implements Benchmark {
     all.clear();
     unsigned.clear();
     for (var i = 0; i < effort.of(SLOTS); i++) settled = once(network, settled, all, unsigned);
-    var of = "(e) closing and assembling a slot of %,d rollups".formatted(settled.heads().size());
+    var of = "closing and assembling a slot of %,d rollups".formatted(settled.heads().size());
     results.add(
         Measurement.of("assembly.p50", of + ", p50", all.median(), "ms")
             .against(Target.atMost(MILLIS)));

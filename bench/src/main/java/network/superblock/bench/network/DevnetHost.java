@@ -11,7 +11,6 @@ import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.DevnetOptions.Listening;
 import network.superblock.devnet.network.RollupClient;
-import network.superblock.embedded.Port;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs a devnet until its input ends; tells on its output, in one line, where it listens. */
@@ -32,9 +31,6 @@ public final class DevnetHost {
   /** How the services run, one of {@link Hosting}'s names, unless they share the host's JVM. */
   public static final String HOSTING = "superblock.devnet.hosting";
 
-  /** The name of a second replica of the publisher, if there shall be one. */
-  public static final String REPLICA = "superblock.devnet.replica";
-
   private DevnetHost() {}
 
   /**
@@ -48,9 +44,7 @@ public final class DevnetHost {
     try (var devnet = Devnet.start(options(data), line -> System.out.println("  " + line))) {
       var json = JsonMapper.shared().createObjectNode();
       json.put("kafka", devnet.endpoints().kafka());
-      json.putObject("postgres")
-          .put("port", devnet.database().port().number())
-          .put("database", devnet.database().name());
+
       var services = json.putObject("services");
       services(devnet).forEach((label, uri) -> services.put(label, uri.toString()));
       var nodes = json.putObject("nodes");
@@ -86,9 +80,7 @@ public final class DevnetHost {
     services.put("superblock-service", at.superblockService());
     at.sequencers().forEach((chain, uri) -> services.put("sequencer-" + chain, uri));
     at.gateways().forEach((chain, uri) -> services.put("p2p-gateway-" + chain, uri));
-    var replica = System.getProperty(REPLICA);
-    if (replica != null)
-      services.put("slot-service-" + replica, devnet.replicate(replica, Port.findFree()));
+
     return services;
   }
 }

@@ -19,8 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.superblock.embedded.DataDirectory;
-import network.superblock.embedded.Port;
-import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.ChainId;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,28 +39,18 @@ public final class DevnetProcess implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 300;
 
   private final Path data;
-  private final List<String> options;
-  private Process process;
-  private JsonNode addresses;
+  private final Process process;
+  private final JsonNode addresses;
 
-  private DevnetProcess(Process process, Path data, List<String> options, JsonNode addresses) {
+  private DevnetProcess(Process process, Path data, JsonNode addresses) {
     this.process = process;
     this.data = data;
-    this.options = options;
+
     this.addresses = addresses;
   }
 
   /**
    * Starts it and returns when all its services are ready.
-   *
-   * @param progress gets a line for each step
-   */
-  static DevnetProcess start(Consumer<String> progress) throws IOException {
-    return start(List.of(), progress);
-  }
-
-  /**
-   * The same.
    *
    * @param options of its JVM: settings of the services, or of {@link DevnetHost}
    */
@@ -71,7 +59,7 @@ public final class DevnetProcess implements AutoCloseable {
     var data = Files.createTempDirectory("superblock-bench");
     var process = launch(data, options);
     try {
-      return new DevnetProcess(process, data, options, awaitUp(process, progress));
+      return new DevnetProcess(process, data, awaitUp(process, progress));
     } catch (IOException | RuntimeException e) {
       end(process, data);
       throw e;
@@ -100,20 +88,13 @@ public final class DevnetProcess implements AutoCloseable {
     throw new IOException("the devnet did not start");
   }
 
-  /** To its end: who writes into a pipe that nobody empties waits forever. */
+  /** Keeps reading, because a full pipe would block the devnet. */
   private static void tellTheRest(BufferedReader out, Consumer<String> progress) {
     try (out) {
       out.lines().forEach(progress);
     } catch (IOException | UncheckedIOException e) {
       // It was killed.
     }
-  }
-
-  /** Kills it, so that it can end nothing in good order, and starts it on the same data. */
-  void killAndStartAgain(Consumer<String> progress) throws IOException, InterruptedException {
-    process.destroyForcibly().waitFor();
-    process = launch(data, options);
-    addresses = awaitUp(process, progress);
   }
 
   public ProcessHandle handle() {
@@ -140,13 +121,6 @@ public final class DevnetProcess implements AutoCloseable {
         .properties()
         .forEach(each -> services.put(each.getKey(), URI.create(each.getValue().asString())));
     return services;
-  }
-
-  /** Postgres, for JDBC. */
-  public PostgresDatabase database() {
-    return new PostgresDatabase(
-        new Port(addresses.get("postgres").get("port").asInt()),
-        addresses.get("postgres").get("database").asString());
   }
 
   public SortedMap<ChainId, URI> sequencers() {

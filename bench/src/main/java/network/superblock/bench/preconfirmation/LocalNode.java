@@ -2,6 +2,7 @@ package network.superblock.bench.preconfirmation;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import network.superblock.embedded.Patience;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.Libp2pHost;
 import network.superblock.libp2p.peer.Identity;
@@ -42,15 +43,19 @@ record LocalNode(P2pNode node, PreconfirmationSdk sdk) implements AutoCloseable 
   }
 
   /** Connects, and waits until commitments are gossiped both ways. */
-  void connect(LocalNode other) throws InterruptedException {
+  void connect(LocalNode other) {
     var address = other.host().addresses().getFirst();
     host().dial(address).toCompletableFuture().join();
     var topic = sdk.config().protocols().commitmentTopic();
-    Waiting.until("a mesh", () -> isInMesh(host(), topic, other.host().peerId()));
-    Waiting.until("a mesh", () -> isInMesh(other.host(), topic, host().peerId()));
+    if (!Patience.until(
+        Duration.ofMinutes(1),
+        () ->
+            isInMesh(host(), topic, other.host().peerId())
+                && isInMesh(other.host(), topic, host().peerId())))
+      throw new IllegalStateException("the nodes formed no mesh");
   }
 
-  static boolean isInMesh(Libp2pHost host, String topic, PeerId peer) {
+  private static boolean isInMesh(Libp2pHost host, String topic, PeerId peer) {
     var mesh = host.gossip().stats().toCompletableFuture().join().mesh().get(topic);
     return mesh != null && mesh.contains(peer);
   }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The results for tools. */
+/** Writes the results as JSON. */
 public final class JsonReport {
 
   private JsonReport() {}
@@ -17,7 +17,7 @@ public final class JsonReport {
       throws IOException {
     var json = JsonMapper.shared().createObjectNode();
     json.put("at", at.toString());
-    json.set("machine", JsonMapper.shared().valueToTree(machine.facts()));
+    json.set("machine", JsonMapper.shared().valueToTree(machine));
     var measurements = json.putArray("measurements");
     for (var measured : results.measurements()) write(measured, measurements.addObject());
     var failures = json.putObject("failures");

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was measured so far. A number counts as soon as it is there, also when its benchmark fails
+ * Collects measurements. A number counts as soon as it is there, also when its benchmark fails
  * later.
  */
 public final class Results {
@@ -18,7 +18,7 @@ public final class Results {
   private final Map<String, String> failures = new LinkedHashMap<>();
 
   /**
-   * Empty.
+   * Creates empty results.
    *
    * @param progress gets a line for each number and each step
    */
@@ -49,14 +49,8 @@ public final class Results {
     return List.copyOf(measurements);
   }
 
-  /** Why which benchmark could not be finished. */
+  /** Returns the cause of each failure, by benchmark. */
   public Map<String, String> failures() {
     return Map.copyOf(failures);
-  }
-
-  /** Whether everything was measured and is as it should be. */
-  public boolean isGood() {
-    return failures.isEmpty()
-        && measurements.stream().allMatch(measured -> measured.isMet().orElse(true));
   }
 }

@@ -2,7 +2,7 @@ package network.superblock.bench.report;
 
 import java.util.Optional;
 
-/** What a number should be. */
+/** Sets the bound that a measurement should meet. */
 public sealed interface Target {
 
   /** Nothing is demanded; the number is for the reader. */

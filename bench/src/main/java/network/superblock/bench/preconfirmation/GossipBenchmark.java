@@ -9,13 +9,12 @@ import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.preconfirmation.SdkEvent;
 import network.superblock.preconfirmation.Subscription;
+import network.superblock.preconfirmation.ssz.SignedCommitment;
 
 /**
- * Three whole nodes in a line, and the time from the first one's order to publish a commitment
- * until the last one tells that it is valid and kept. The node between them judges it before it
- * passes it on.
+ * Measures how long a commitment takes through a line of three nodes, each of which validates it.
  */
-final class HopLatency implements Benchmark {
+public final class GossipBenchmark implements Benchmark {
 
   private static final int WARM_UP = 300;
   private static final int MESSAGES = 700;
@@ -26,7 +25,7 @@ final class HopLatency implements Benchmark {
   @Override
   public void run(Effort effort, Results results) throws InterruptedException {
     var warmUp = effort.of(WARM_UP);
-    var blocks = new Promises(32).next(warmUp + effort.of(MESSAGES));
+    var blocks = new Promises().next(warmUp + effort.of(MESSAGES));
     var latencies = new Latencies();
     try (var first = LocalNode.start(LocalNode.HOST, Promises.config());
         var middle = LocalNode.start(LocalNode.HOST, Promises.config());
@@ -53,16 +52,16 @@ final class HopLatency implements Benchmark {
             "ms"));
   }
 
-  private static long send(LocalNode from, Promises.Block block, Subscription events)
+  private static long send(LocalNode from, SignedCommitment commitment, Subscription events)
       throws InterruptedException {
     Thread.sleep(PAUSE);
     var begin = System.nanoTime();
-    var published = from.sdk().publish(block.commitment());
+    var published = from.sdk().publish(commitment);
     while (true) {
       var event = events.nextEvent(PATIENCE);
       if (event.isEmpty()) throw new IllegalStateException("a commitment did not arrive");
       if (event.get() instanceof SdkEvent.CommitmentAccepted(var known, _)
-          && known.signed().equals(block.commitment())) break;
+          && known.signed().equals(commitment)) break;
     }
     var elapsed = System.nanoTime() - begin;
     published.join();

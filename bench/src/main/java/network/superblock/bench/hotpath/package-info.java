@@ -1,2 +1,0 @@
-/** Measures with JMH the operations that run for every message or frame. */
-package network.superblock.bench.hotpath;

@@ -1,2 +1,0 @@
-/** Measures how long a killed service takes to work again. */
-package network.superblock.bench.recovery;
