@@ -7,16 +7,43 @@ import java.util.TreeMap;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.message.InputOffsets;
+import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
 import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
 
 /**
- * How far a service has folded the topics, as a row of its schema says it.
+ * How far a service has read the topics.
  *
  * @param slot the place after the last record of the slot topic
  * @param others the next offset in each partition of the other topics
  */
 public record LogPosition(SlotPlace slot, InputOffsets others) {
+
+  public static final LogPosition START = new LogPosition(SlotPlace.BEGINNING, InputOffsets.NONE);
+
+  /** Says whether the record lies before this position. Readers may deliver a record twice. */
+  public boolean isPast(SlotEntry entry) {
+    return entry.offset() < slot.next();
+  }
+
+  public boolean isPast(Received record) {
+    return record.offset() < others.next().getOrDefault(partition(record), 0L);
+  }
+
+  public LogPosition after(SlotEntry entry) {
+    return new LogPosition(entry.after(), others);
+  }
+
+  public LogPosition after(Received record) {
+    var next = new TreeMap<>(others.next());
+    next.put(partition(record), record.offset() + 1);
+    return new LogPosition(slot, new InputOffsets(next));
+  }
+
+  private static String partition(Received record) {
+    return record.topic().topicName() + "-" + record.partition();
+  }
 
   /** Sets the columns, whose values {@link #bind} gives as {@code $1} to {@code $6}. */
   public static final String COLUMNS =

@@ -8,18 +8,23 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 
 /** Watches over Postgres where a service has it, and migrates the schema once it is there. */
 @AutoConfiguration(
     before = LifecycleAutoConfiguration.class,
-    beforeName =
-        "org.springframework.boot.r2dbc.autoconfigure.R2dbcTransactionManagerAutoConfiguration",
+    beforeName = {
+      "org.springframework.boot.r2dbc.autoconfigure.R2dbcTransactionManagerAutoConfiguration",
+      "org.springframework.boot.data.r2dbc.autoconfigure.DataR2dbcAutoConfiguration"
+    },
     afterName = {
       "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration",
       "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration"
     })
 @ConditionalOnProperty(PostgresSettings.URL)
+@Import(TopicPositions.class)
 public class PostgresAutoConfiguration {
 
   /** A service starts without Postgres; the watch migrates when it comes. */
@@ -36,5 +41,10 @@ public class PostgresAutoConfiguration {
   @Bean
   R2dbcTransactionManager transactionManager(ConnectionFactory connections) {
     return new PostgresTransactions(connections);
+  }
+
+  @Bean
+  R2dbcCustomConversions r2dbcCustomConversions() {
+    return ProtocolConverters.conversions();
   }
 }

@@ -1,0 +1,87 @@
+package network.superblock.runtime.postgres;
+
+import io.r2dbc.postgresql.codec.Json;
+import java.nio.ByteBuffer;
+import java.util.function.Function;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.BlockNumber;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.wire.Decoding;
+import network.superblock.wire.MessageCodec;
+import network.superblock.wire.Role;
+import network.superblock.wire.Sender;
+import org.springframework.data.convert.ConverterBuilder;
+import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
+import org.springframework.data.r2dbc.dialect.PostgresDialect;
+
+/**
+ * Lets repositories use the protocol's values as parameters and as fields of rows. A query that
+ * returns one such value needs a record around it. Numbers are {@code bigint}. Hashes, addresses
+ * and messages are {@code bytea}.
+ */
+public final class ProtocolConverters {
+
+  // The wire format needs a sender, but no reader of a stored message looks at it.
+  private static final Sender STORE = new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "store");
+
+  private ProtocolConverters() {}
+
+  public static R2dbcCustomConversions conversions() {
+    return R2dbcCustomConversions.of(
+        PostgresDialect.INSTANCE,
+        number(ChainId.class, ChainId::new, ChainId::value),
+        number(Slot.class, Slot::new, Slot::value),
+        number(Term.class, Term::new, Term::value),
+        number(BlockNumber.class, BlockNumber::new, BlockNumber::value),
+        number(SequenceNumber.class, SequenceNumber::new, SequenceNumber::value),
+        number(SuperblockNumber.class, SuperblockNumber::new, SuperblockNumber::value),
+        binary(Bytes.class, bytes -> bytes, bytes -> bytes),
+        binary(Hash32.class, Hash32::new, Hash32::bytes),
+        binary(Address.class, Address::new, Address::bytes),
+        binary(XtId.class, bytes -> new XtId(new Hash32(bytes)), id -> id.hash().bytes()),
+        binary(ProtocolMessage.class, ProtocolConverters::decode, ProtocolConverters::encode),
+        ConverterBuilder.writing(JsonRows.class, Json.class, JsonRows::toJson));
+  }
+
+  /** Messages are stored in their wire format, which every later version still reads. */
+  static Bytes encode(ProtocolMessage message) {
+    return MessageCodec.encode(STORE, message);
+  }
+
+  /**
+   * Reads a stored message.
+   *
+   * @throws IllegalStateException if the bytes are damaged
+   */
+  public static ProtocolMessage decode(Bytes stored) {
+    return switch (MessageCodec.decode(stored)) {
+      case Decoding.Decoded(_, var message) -> message;
+      case Decoding.Malformed(var reason) ->
+          throw new IllegalStateException("a stored message cannot be read: " + reason);
+    };
+  }
+
+  private static <T> Object number(Class<T> type, Function<Long, T> read, Function<T, Long> write) {
+    return ConverterBuilder.reading(Long.class, type, read).andWriting(write);
+  }
+
+  private static <T> Object binary(
+      Class<T> type, Function<Bytes, T> read, Function<T, Bytes> write) {
+    return ConverterBuilder.reading(ByteBuffer.class, type, column -> read.apply(bytes(column)))
+        .andWriting(value -> ByteBuffer.wrap(write.apply(value).toArray()));
+  }
+
+  private static Bytes bytes(ByteBuffer column) {
+    var bytes = new byte[column.remaining()];
+    column.duplicate().get(bytes);
+    return Bytes.of(bytes);
+  }
+}
