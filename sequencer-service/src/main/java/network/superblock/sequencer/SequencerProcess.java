@@ -133,15 +133,16 @@ final class SequencerProcess implements SmartLifecycle {
   }
 
   private HeadIs head() throws InterruptedException {
-    for (var failures = 1; ; failures++) {
-      try {
-        return builder.head();
-      } catch (UnavailableException e) {
-        if (failures == 1) log.warn("waits for the execution client: {}", e.getMessage());
-        board.waiting(String.valueOf(e.getMessage()));
-      }
-      Thread.sleep(BackOff.DEFAULT.after(failures));
-    }
+    return BackOff.DEFAULT.retry(
+        "asking the execution client",
+        () -> {
+          try {
+            return builder.head();
+          } catch (UnavailableException e) {
+            board.waiting(String.valueOf(e.getMessage()));
+            throw e;
+          }
+        });
   }
 
   /** What is opened last is closed first. */

@@ -46,7 +46,7 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
-import network.superblock.runtime.kafka.SlotTopicReader;
+import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
@@ -76,7 +76,7 @@ final class Participants implements AutoCloseable {
   private final TopicWriter queue;
   private final TopicWriter store;
   private final TopicWriter superblocks;
-  private final SlotTopicReader reader;
+  private final TopicReader reader;
 
   Participants(TestNetwork network) {
     this.rollups = Stream.of(A, B).map(chain -> new Rollup(chain, network)).toList();

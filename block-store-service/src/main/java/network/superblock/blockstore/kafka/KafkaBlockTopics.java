@@ -14,7 +14,6 @@ import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.ReadFrom;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.runtime.kafka.SlotTopicReader;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.kafka.TopicWriter;
@@ -45,7 +44,7 @@ final class KafkaBlockTopics implements BlockTopics, AutoCloseable {
     private final TopicClients clients;
     private final LogPosition from;
     private final Sink sink;
-    private final SlotTopicReader slots;
+    private final TopicReader slots;
     private @Nullable TopicReader others;
     private boolean closed;
 

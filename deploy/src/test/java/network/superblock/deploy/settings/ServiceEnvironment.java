@@ -2,6 +2,7 @@ package network.superblock.deploy.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import jakarta.validation.Validation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -12,11 +13,11 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -29,9 +30,13 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
+import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
 
 /** What a service finds when it starts: variables before its given file before its own one. */
 public final class ServiceEnvironment {
+
+  private static final SpringValidatorAdapter VALIDATOR =
+      new SpringValidatorAdapter(Validation.buildDefaultValidatorFactory().getValidator());
 
   private final StandardEnvironment environment = new StandardEnvironment();
   private final List<PropertySource<?>> given;
@@ -82,7 +87,9 @@ public final class ServiceEnvironment {
       if (!isGiven(prefix)) continue;
       binderOf(prefix)
           .bindOrCreate(
-              prefix, Bindable.of(type), new NoUnboundElementsBindHandler(BindHandler.DEFAULT));
+              prefix,
+              Bindable.of(type),
+              new NoUnboundElementsBindHandler(new ValidationBindHandler(VALIDATOR)));
       bound.add(prefix);
     }
     return bound;

@@ -2,7 +2,7 @@ package network.superblock.gateway.http;
 
 import network.superblock.runtime.security.AccessRule;
 import network.superblock.runtime.security.AccessRules;
-import network.superblock.runtime.security.Role;
+import network.superblock.runtime.security.ApiRole;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
@@ -15,6 +15,6 @@ class GatewayAccess {
   AccessRules gatewayAccessRules() {
     return AccessRules.of(
         AccessRule.needs(
-            Role.PUBLISH, HttpMethod.POST, "/api/v1/chains/{chainId}/preconfirmations"));
+            ApiRole.PUBLISH, HttpMethod.POST, "/api/v1/chains/{chainId}/preconfirmations"));
   }
 }

@@ -15,7 +15,6 @@ import network.superblock.runtime.kafka.ReadFrom;
 import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
-import network.superblock.runtime.kafka.SlotTopicReader;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.lifecycle.Activity;
@@ -38,7 +37,7 @@ public final class SettlementFollower implements Activity {
   private final TopicClients clients;
   private final Object stepping = new Object();
   private FinalBlocks blocks = new FinalBlocks();
-  private Optional<SlotTopicReader> slots = Optional.empty();
+  private Optional<TopicReader> slots = Optional.empty();
   private Optional<TopicReader> superblocks = Optional.empty();
 
   /**
@@ -77,13 +76,13 @@ public final class SettlementFollower implements Activity {
 
   @Override
   public synchronized void stop() {
-    slots.ifPresent(SlotTopicReader::close);
+    slots.ifPresent(TopicReader::close);
     superblocks.ifPresent(TopicReader::close);
     slots = Optional.empty();
     superblocks = Optional.empty();
   }
 
-  private SlotTopicReader slotsFrom(Optional<SlotPlace> from) {
+  private TopicReader slotsFrom(Optional<SlotPlace> from) {
     try {
       return clients.readSlots(PURPOSE, from.orElse(SlotPlace.BEGINNING), this::receiveSlots);
     } catch (IllegalArgumentException e) {

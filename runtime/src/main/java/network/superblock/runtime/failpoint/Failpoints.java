@@ -1,16 +1,22 @@
 package network.superblock.runtime.failpoint;
 
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
-import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The borders between what a service makes durable and what follows from it, by name. A test that
- * runs the service as a process names a directory; while a file named after a point is in it, the
- * process that comes there ends as by SIGKILL, or stands still; a test that runs the service in its
- * own JVM holds it by {@link HeldPoint}. Nothing else, no settings file and no environment
- * variable, switches them on: without both system properties they are off and cost a comparison.
+ * Named points at which crash tests stop a process. A test writes {@code halt} or {@code pause}
+ * into a file with the point's name. The process renames it to {@code <point>.reached}, and a pause
+ * lasts until the test deletes that file. Only both system properties together turn this on. Tests
+ * in the same JVM use {@link HeldPoint}.
  */
 public final class Failpoints {
 
@@ -20,24 +26,26 @@ public final class Failpoints {
   /** Says that the process is a test's: {@code -Dsuperblock.failpoints.test-only=true}. */
   public static final String TEST_ONLY = "superblock.failpoints.test-only";
 
-  private static final Optional<ArmedPoints> ARMED = configured();
+  private static final int SIGKILL_EXIT_CODE = 137;
+  private static final @Nullable String ARMED =
+      Boolean.getBoolean(TEST_ONLY) ? System.getProperty(DIRECTORY) : null;
 
   private Failpoints() {}
 
   /** Ends or holds the process if a test armed this point. */
   public static void reach(String point) {
-    if (ARMED.isPresent()) ARMED.get().reach(point);
+    if (ARMED != null) obey(Path.of(ARMED, point));
     if (HeldPoint.areAny()) HeldPoint.pass(point);
   }
 
-  /** The same for the points {@code <point>.<kind>}, with the class names of what is under way. */
+  /** Reaches {@code <point>.<class name>} for each of the objects. */
   public static void reach(String point, Collection<?> underWay) {
-    if (ARMED.isEmpty() && !HeldPoint.areAny()) return;
+    if (ARMED == null && !HeldPoint.areAny()) return;
     for (var each : underWay) reach(point + "." + each.getClass().getSimpleName());
   }
 
   /**
-   * To be called when a process starts.
+   * Checks the system properties when a process starts.
    *
    * @throws IllegalStateException if a directory is named in a process that is no test's
    */
@@ -47,9 +55,19 @@ public final class Failpoints {
           DIRECTORY + " is set: failpoints are for tests, which say so with " + TEST_ONLY);
   }
 
-  private static Optional<ArmedPoints> configured() {
-    var directory = System.getProperty(DIRECTORY);
-    if (directory == null || !Boolean.getBoolean(TEST_ONLY)) return Optional.empty();
-    return Optional.of(Path.of(directory)).filter(Files::isDirectory).map(ArmedPoints::new);
+  private static void obey(Path armed) {
+    if (!Files.exists(armed)) return;
+    try {
+      var action = Files.readString(armed).strip();
+      var reached = Files.move(armed, Path.of(armed + ".reached"), ATOMIC_MOVE);
+      if (action.equals("halt")) Runtime.getRuntime().halt(SIGKILL_EXIT_CODE);
+      if (!action.equals("pause")) throw new IllegalStateException("unknown action: " + action);
+      while (Files.exists(reached) && !Thread.currentThread().isInterrupted())
+        LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+    } catch (NoSuchFileException _) {
+      // Another thread was faster.
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read failpoint " + armed, e);
+    }
   }
 }

@@ -57,13 +57,10 @@ public final class HeldPoint implements AutoCloseable {
 
   static void pass(String point) {
     var held = HELD.get(point);
-    if (held != null) held.stand();
-  }
-
-  private void stand() {
-    reached.countDown();
+    if (held == null) return;
+    held.reached.countDown();
     try {
-      released.await();
+      held.released.await();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

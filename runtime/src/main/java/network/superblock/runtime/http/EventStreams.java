@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import network.superblock.runtime.lifecycle.Phases;
 import network.superblock.runtime.lifecycle.Reason;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -22,18 +22,17 @@ import reactor.core.publisher.Sinks;
  * comment goes out at once, and comments keep a silent stream alive. Streams end when the service
  * stops.
  */
-public final class EventStreams implements SmartLifecycle {
+public final class EventStreams {
 
   private static final Logger log = LoggerFactory.getLogger(EventStreams.class);
   private static final int CHUNK = 256;
   private static final Duration RECONNECT = Duration.ofSeconds(1);
 
   private final Duration keepAlive;
-  private volatile Sinks.Empty<Void> end = Sinks.empty();
-  private volatile boolean running;
+  private final Sinks.Empty<Void> end = Sinks.empty();
 
-  EventStreams(Duration keepAlive) {
-    this.keepAlive = keepAlive;
+  EventStreams(HttpProperties properties) {
+    this.keepAlive = properties.keepAlive();
   }
 
   /**
@@ -59,46 +58,35 @@ public final class EventStreams implements SmartLifecycle {
   public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, News news) {
     return Flux.defer(() -> {
       var greeted = new AtomicBoolean();
-      var comments =
-          Flux.interval(keepAlive)
-              .onBackpressureDrop()
-              .map(_ -> EventStreams.<T>comment("keep-alive"));
+      var comment = ServerSentEvent.<T>builder().comment("keep-alive").build();
       return chunks(id, history, news)
           .concatMapIterable(chunk -> frames(chunk, !greeted.getAndSet(true)))
-          .mergeWith(comments)
+          .mergeWith(Flux.interval(keepAlive).onBackpressureDrop().map(_ -> comment))
           .onErrorResume(_ -> greeted.get(), EventStreams::endAfter)
           .takeUntilOther(end.asMono());
     });
   }
 
   private <T> Flux<List<StreamEvent<T>>> chunks(long id, EventHistory<T> history, News news) {
-    return Flux.defer(() -> {
-      var seen = new AtomicLong(id);
-      // Subscribed to the news before the first read: nothing falls between the two.
-      return Flux.merge(news.ticks(), Mono.just(id), Flux.interval(keepAlive).onBackpressureDrop())
-          .onBackpressureLatest()
-          .concatMap(_ -> rest(seen, history), 1);
-    });
-  }
-
-  private static <T> Flux<List<StreamEvent<T>>> rest(AtomicLong seen, EventHistory<T> history) {
-    return chunk(seen, history)
-        .expand(chunk -> chunk.size() < CHUNK ? Mono.empty() : chunk(seen, history));
-  }
-
-  private static <T> Mono<List<StreamEvent<T>>> chunk(AtomicLong seen, EventHistory<T> history) {
-    return Mono.defer(() -> history.after(seen.get(), CHUNK).collectList())
-        .doOnNext(chunk -> {
-          if (!chunk.isEmpty()) seen.set(chunk.getLast().id());
-        });
+    var seen = new AtomicLong(id);
+    var next =
+        Mono.defer(() -> history.after(seen.get(), CHUNK).collectList())
+            .doOnNext(chunk -> chunk.forEach(event -> seen.set(event.id())));
+    // The stream subscribes to the news before its first read, so it misses nothing in between.
+    return Flux.merge(news.ticks(), Mono.just(id), Flux.interval(keepAlive).onBackpressureDrop())
+        .onBackpressureLatest()
+        .concatMap(_ -> next.expand(chunk -> chunk.size() < CHUNK ? Mono.empty() : next), 1);
   }
 
   private static <T> List<ServerSentEvent<T>> frames(List<StreamEvent<T>> chunk, boolean first) {
     var frames = new ArrayList<ServerSentEvent<T>>(chunk.size() + 1);
-    // At once: a client waits for the headers until something is sent.
+    // A client waits for the headers until something is sent.
     if (first)
       frames.add(ServerSentEvent.<T>builder().comment("connected").retry(RECONNECT).build());
-    for (var event : chunk) frames.add(toServerSentEvent(event));
+    for (var event : chunk) {
+      var frame = ServerSentEvent.<T>builder().id(Long.toString(event.id()));
+      frames.add(frame.event(event.type()).data(event.data()).build());
+    }
     return frames;
   }
 
@@ -108,38 +96,9 @@ public final class EventStreams implements SmartLifecycle {
     return Flux.empty();
   }
 
-  private static <T> ServerSentEvent<T> comment(String text) {
-    return ServerSentEvent.<T>builder().comment(text).build();
-  }
-
-  private static <T> ServerSentEvent<T> toServerSentEvent(StreamEvent<T> event) {
-    return ServerSentEvent.<T>builder()
-        .id(Long.toString(event.id()))
-        .event(event.type())
-        .data(event.data())
-        .build();
-  }
-
-  @Override
-  public void start() {
-    end = Sinks.empty();
-    running = true;
-  }
-
-  /** Else a graceful shutdown waits for clients that never leave. */
-  @Override
-  public void stop() {
-    running = false;
+  /** A graceful shutdown would otherwise wait for clients that never leave. */
+  @EventListener(ContextClosedEvent.class)
+  void stop() {
     end.tryEmitEmpty();
-  }
-
-  @Override
-  public boolean isRunning() {
-    return running;
-  }
-
-  @Override
-  public int getPhase() {
-    return Phases.STREAMS;
   }
 }

@@ -5,49 +5,34 @@ import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.web.cors.CorsConfiguration;
 import org.springframework.web.cors.reactive.CorsWebFilter;
 import org.springframework.web.cors.reactive.UrlBasedCorsConfigurationSource;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.web.server.WebFilter;
+import reactor.core.publisher.Mono;
 
 /** Problems, event streams, body limits, CORS and the protocol's values in JSON. */
-@AutoConfiguration(
-    beforeName = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration")
+@AutoConfiguration
+@Import({ProtocolJson.class, ProblemResponder.class, KeepAliveReads.class, EventStreams.class})
 @EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
 public class HttpAutoConfiguration {
 
-  static {
-    ProtocolSchemas.register();
-  }
-
+  /** Refuses a body by its announced length, before reading it. */
   @Bean
-  ProtocolJson protocolJson() {
-    return new ProtocolJson();
+  WebFilter bodyLimit(HttpProperties properties) {
+    var limit = properties.maxBody().toBytes();
+    return (exchange, chain) -> {
+      var length = exchange.getRequest().getHeaders().getContentLength();
+      if (length <= limit) return chain.filter(exchange);
+      var detail = "The body has " + length + " bytes; the limit is " + limit;
+      return Mono.error(ProblemType.BODY_TOO_LARGE.exception(detail));
+    };
   }
 
-  @Bean
-  ProblemResponder problemResponder(JsonMapper json) {
-    return new ProblemResponder(json);
-  }
-
-  @Bean
-  BodyLimit bodyLimit(HttpProperties properties) {
-    return new BodyLimit(properties.maxBody());
-  }
-
-  @Bean
-  KeepAliveReads keepAliveReads() {
-    return new KeepAliveReads();
-  }
-
-  @Bean
-  EventStreams eventStreams(HttpProperties properties) {
-    return new EventStreams(properties.keepAlive());
-  }
-
-  // Before every other filter: a page can read a refusal only if it carries these headers too.
+  // This filter runs first, because a page can read a refusal only if it carries these headers too.
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
   CorsWebFilter corsFilter(CorsProperties properties) {

@@ -1,9 +1,11 @@
 package network.superblock.runtime.http;
 
 import java.time.Duration;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * Limits of the REST surface.
@@ -12,11 +14,8 @@ import org.springframework.util.unit.DataSize;
  * @param keepAlive how often a silent event stream gets a comment, and looks for events that
  *     another replica recorded
  */
+@Validated
 @ConfigurationProperties("superblock.http")
 public record HttpProperties(
-    @DefaultValue("1MB") DataSize maxBody, @DefaultValue("10s") Duration keepAlive) {
-
-  public HttpProperties {
-    if (!keepAlive.isPositive()) throw new IllegalArgumentException("keep-alive must be positive");
-  }
-}
+    @DefaultValue("1MB") DataSize maxBody,
+    @DefaultValue("10s") @DurationMin(nanos = 1) Duration keepAlive) {}

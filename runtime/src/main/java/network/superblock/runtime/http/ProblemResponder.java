@@ -3,9 +3,10 @@ package network.superblock.runtime.http;
 import java.net.URI;
 import java.util.UUID;
 import network.superblock.runtime.lifecycle.Outage;
+import network.superblock.runtime.lifecycle.Reason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -21,21 +22,17 @@ import tools.jackson.databind.json.JsonMapper;
  * Answers every failed request with a problem detail (RFC 9457). The service's own faults are
  * logged under a reference, and the reference is all that the caller gets.
  */
-final class ProblemResponder implements WebExceptionHandler, Ordered {
+@Order(-2) // Spring Boot's own handler has -1.
+final class ProblemResponder implements WebExceptionHandler {
 
   private static final Logger log = LoggerFactory.getLogger(ProblemResponder.class);
 
   private final JsonMapper json;
-  private final Unavailability unavailable = new Unavailability();
+  private String lastOutage = "";
+  private int repeats;
 
   ProblemResponder(JsonMapper json) {
     this.json = json;
-  }
-
-  /** Before Spring Boot's own. */
-  @Override
-  public int getOrder() {
-    return -2;
   }
 
   @Override
@@ -43,7 +40,7 @@ final class ProblemResponder implements WebExceptionHandler, Ordered {
     var response = exchange.getResponse();
     if (response.isCommitted()) return Mono.error(failure);
     var problem = Problems.of(failure).orElseGet(() -> internal(exchange, failure));
-    if (Outage.is(failure)) unavailable.tell(failure);
+    if (Outage.is(failure)) logOutage(failure);
     if (problem.getInstance() == null)
       problem.setInstance(URI.create(exchange.getRequest().getURI().getRawPath()));
     response.setStatusCode(HttpStatusCode.valueOf(problem.getStatus()));
@@ -55,6 +52,15 @@ final class ProblemResponder implements WebExceptionHandler, Ordered {
       headers.setAllow(method.getSupportedMethods());
     var body = response.bufferFactory().wrap(json.writeValueAsBytes(problem));
     return response.writeWith(Mono.just(body));
+  }
+
+  /** Health checks miss some outages, such as a full disk. Logs one in a hundred repeats. */
+  private synchronized void logOutage(Throwable failure) {
+    var reason = Reason.of(failure);
+    var kind = reason.replaceAll("\\d+", "#");
+    if (!kind.equals(lastOutage)) repeats = 0;
+    lastOutage = kind;
+    if (repeats++ % 100 == 0) log.warn("a request cannot be served: {}", reason);
   }
 
   private static boolean mayPass(ProblemDetail problem) {

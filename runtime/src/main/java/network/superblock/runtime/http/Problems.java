@@ -1,8 +1,8 @@
 package network.superblock.runtime.http;
 
-import java.util.Objects;
 import java.util.Optional;
 import network.superblock.runtime.lifecycle.Outage;
+import network.superblock.runtime.lifecycle.Reason;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -13,48 +13,27 @@ import org.springframework.web.server.ContentTooLargeException;
 import org.springframework.web.server.MissingRequestValueException;
 import org.springframework.web.server.ServerWebInputException;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.DatabindException;
 
-/** Which problem a failure is to the caller. Nothing of the failure itself leaks but its reason. */
+/** Turns failures into problem details that name nothing of the service's code. */
 final class Problems {
 
   private Problems() {}
 
-  /** The problem to answer with; empty when the failure is the service's own fault. */
+  /** Returns nothing if the failure is the service's own fault. */
   static Optional<ProblemDetail> of(Throwable failure) {
     if (failure instanceof ProblemException problem) return Optional.of(problem.getBody());
-    if (isTooLarge(failure))
+    if (failure instanceof ContentTooLargeException
+        || Reason.find(failure, DataBufferLimitException.class).isPresent())
       return Optional.of(ProblemType.BODY_TOO_LARGE.detail("The body exceeds the limit"));
     if (Outage.is(failure))
       return Optional.of(ProblemType.UNAVAILABLE.detail("Try again in a moment"));
     if (failure instanceof ServerWebInputException input) return Optional.of(ofInput(input));
-    if (failure instanceof ErrorResponse response) return ofStatus(response);
-    return Optional.empty();
-  }
-
-  private static ProblemDetail ofInput(ServerWebInputException input) {
-    var json = cause(input, JacksonException.class);
-    if (json.isPresent()) return ProblemType.MALFORMED_BODY.detail(BodyReading.explain(json.get()));
-    var parameter = input.getMethodParameter();
-    if (input instanceof MissingRequestValueException missing)
-      return ProblemType.INVALID_PARAMETER.detail(missing.getName() + " is missing");
-    if (parameter == null || parameter.hasParameterAnnotation(RequestBody.class))
-      return ProblemType.MALFORMED_BODY.detail("The body is missing or cannot be read");
-    return ProblemType.INVALID_PARAMETER.detail(
-        parameter.getParameterName() + " is not valid" + ownWords(input));
-  }
-
-  private static String ownWords(Throwable failure) {
-    return cause(failure, IllegalArgumentException.class)
-        .map(Throwable::getMessage)
-        .filter(words -> !words.contains("java.") && !words.contains("network.superblock"))
-        .map(words -> ": " + words)
-        .orElse("");
-  }
-
-  private static Optional<ProblemDetail> ofStatus(ErrorResponse response) {
+    if (!(failure instanceof ErrorResponse response)) return Optional.empty();
+    var detail = response.getBody().getDetail();
     return typeOf(response.getStatusCode())
-        .map(type ->
-            type.detail(Objects.requireNonNullElse(response.getBody().getDetail(), type.title())));
+        .map(type -> type.detail(detail == null ? type.title() : detail));
   }
 
   private static Optional<ProblemType> typeOf(HttpStatusCode status) {
@@ -70,14 +49,40 @@ final class Problems {
     };
   }
 
-  private static boolean isTooLarge(Throwable failure) {
-    return failure instanceof ContentTooLargeException
-        || cause(failure, DataBufferLimitException.class).isPresent();
+  private static ProblemDetail ofInput(ServerWebInputException input) {
+    var json = Reason.find(input, JacksonException.class);
+    if (json.isPresent()) return ProblemType.MALFORMED_BODY.detail(explain(json.get()));
+    if (input instanceof MissingRequestValueException missing)
+      return ProblemType.INVALID_PARAMETER.detail(missing.getName() + " is missing");
+    var parameter = input.getMethodParameter();
+    if (parameter == null || parameter.hasParameterAnnotation(RequestBody.class))
+      return ProblemType.MALFORMED_BODY.detail("The body is missing or cannot be read");
+    return ProblemType.INVALID_PARAMETER.detail(
+        parameter.getParameterName() + whyInvalid(input).orElse(" is not valid"));
   }
 
-  private static <T extends Throwable> Optional<T> cause(Throwable failure, Class<T> kind) {
-    for (var cause = failure; cause != null; cause = cause.getCause())
-      if (kind.isInstance(cause)) return Optional.of(kind.cast(cause));
-    return Optional.empty();
+  private static String explain(JacksonException failure) {
+    var at = failure.getLocation();
+    var place =
+        at == null || at.getLineNr() < 1
+            ? ""
+            : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
+    if (failure instanceof StreamReadException) return "The body is not JSON" + place;
+    if (!(failure instanceof DatabindException)) return "The body cannot be read" + place;
+    var path = new StringBuilder();
+    for (var step : failure.getPath()) {
+      if (step.getPropertyName() == null) path.append("[" + step.getIndex() + "]");
+      else path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
+    }
+    var subject = path.isEmpty() ? "The body" : "The value of " + path;
+    return subject + whyInvalid(failure).orElse(" is missing, unknown or of a wrong kind" + place);
+  }
+
+  /** The constructors of our value types say what is wrong. */
+  private static Optional<String> whyInvalid(Throwable failure) {
+    return Reason.find(failure, IllegalArgumentException.class)
+        .map(Throwable::getMessage)
+        .filter(message -> !message.contains("java.") && !message.contains("network.superblock"))
+        .map(message -> " is not valid: " + message);
   }
 }

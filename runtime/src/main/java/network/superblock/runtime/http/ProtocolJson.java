@@ -1,5 +1,8 @@
 package network.superblock.runtime.http;
 
+import io.swagger.v3.oas.models.media.IntegerSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
@@ -13,26 +16,28 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.XtId;
+import org.springdoc.core.utils.SpringDocUtils;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.deser.std.StdDeserializer;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.module.SimpleModule;
-import tools.jackson.databind.ser.std.StdSerializer;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
-/** The protocol's values in JSON: byte strings as 0x-hex, numbers as numbers. */
+/** Writes the protocol's byte strings as 0x-hex and its numbers as numbers, and tells OpenAPI. */
 public final class ProtocolJson extends SimpleModule {
 
   private static final long serialVersionUID = 1;
 
   public ProtocolJson() {
     super("protocol");
-    hex(Bytes.class, Bytes::fromHex);
-    hex(Hash32.class, Hash32::fromHex);
-    hex(Address.class, Address::fromHex);
-    hex(XtId.class, XtId::fromHex);
+    hex(Bytes.class, "([0-9a-fA-F]{2})*", Bytes::fromHex);
+    hex(Hash32.class, "[0-9a-fA-F]{64}", Hash32::fromHex);
+    hex(Address.class, "[0-9a-fA-F]{40}", Address::fromHex);
+    hex(XtId.class, "[0-9a-fA-F]{64}", XtId::fromHex);
     number(ChainId.class, ChainId::value, ChainId::new);
     number(Slot.class, Slot::value, Slot::new);
     number(BlockNumber.class, BlockNumber::value, BlockNumber::new);
@@ -41,110 +46,58 @@ public final class ProtocolJson extends SimpleModule {
     number(Term.class, Term::value, Term::new);
   }
 
-  private <T> void hex(Class<T> type, Function<String, T> parse) {
-    addSerializer(type, new TextWriter<>(type));
-    addKeySerializer(type, new KeyWriter<>(type));
-    addDeserializer(type, new HexReader<>(type, parse));
+  private <T> void hex(Class<T> type, String digits, Function<String, T> parse) {
+    describe(type, new StringSchema().pattern("^0x" + digits + "$"));
+    addSerializer(type, ToStringSerializer.instance);
+    readWith(type, in -> parse.apply(readHex(in)));
   }
 
   private <T> void number(Class<T> type, ToLongFunction<T> value, LongFunction<T> make) {
-    addSerializer(type, new NumberWriter<>(type, value));
-    addKeySerializer(type, new KeyWriter<>(type));
-    addDeserializer(type, new NumberReader<>(type, make));
+    describe(type, new IntegerSchema().format("int64"));
+    addSerializer(
+        type,
+        new ValueSerializer<T>() {
+          @Override
+          public void serialize(T number, JsonGenerator out, SerializationContext context) {
+            out.writeNumber(value.applyAsLong(number));
+          }
+        });
+    readWith(type, in -> make.apply(readLong(in)));
   }
 
-  private static final class TextWriter<T> extends StdSerializer<T> {
-
-    TextWriter(Class<T> type) {
-      super(type);
-    }
-
-    @Override
-    public void serialize(T value, JsonGenerator out, SerializationContext context) {
-      out.writeString(value.toString());
-    }
+  /** The services in one JVM share springdoc's table, which is not thread-safe. */
+  private static synchronized void describe(Class<?> type, Schema<?> schema) {
+    SpringDocUtils.getConfig().replaceWithSchema(type, schema);
   }
 
-  private static final class KeyWriter<T> extends StdSerializer<T> {
-
-    KeyWriter(Class<T> type) {
-      super(type);
-    }
-
-    @Override
-    public void serialize(T value, JsonGenerator out, SerializationContext context) {
-      out.writeName(value.toString());
-    }
+  private <T> void readWith(Class<T> type, Function<JsonParser, T> read) {
+    addDeserializer(
+        type,
+        new ValueDeserializer<T>() {
+          @Override
+          public T deserialize(JsonParser in, DeserializationContext context) {
+            try {
+              return read.apply(in);
+            } catch (IllegalArgumentException e) {
+              throw context.instantiationException(type, e);
+            }
+          }
+        });
   }
 
-  private static final class NumberWriter<T> extends StdSerializer<T> {
-
-    private final transient ToLongFunction<T> number;
-
-    NumberWriter(Class<T> type, ToLongFunction<T> number) {
-      super(type);
-      this.number = number;
-    }
-
-    @Override
-    public void serialize(T value, JsonGenerator out, SerializationContext context) {
-      out.writeNumber(number.applyAsLong(value));
-    }
+  private static String readHex(JsonParser in) {
+    if (in.currentToken() != JsonToken.VALUE_STRING)
+      throw new IllegalArgumentException("must be 0x-hex in a string");
+    var text = in.getString();
+    if (!text.startsWith("0x")) throw new IllegalArgumentException("hex must start with 0x");
+    return text;
   }
 
-  private static final class HexReader<T> extends StdDeserializer<T> {
-
-    private final transient Function<String, T> parse;
-
-    HexReader(Class<T> type, Function<String, T> parse) {
-      super(type);
-      this.parse = parse;
-    }
-
-    @Override
-    public T deserialize(JsonParser in, DeserializationContext context) {
-      if (in.currentToken() != JsonToken.VALUE_STRING)
-        return refuse(context, "must be 0x-hex in a string");
-      var text = in.getString();
-      if (!text.startsWith("0x")) return refuse(context, "hex must start with 0x");
-      try {
-        return parse.apply(text);
-      } catch (IllegalArgumentException e) {
-        return refuse(context, e);
-      }
-    }
-
-    private T refuse(DeserializationContext context, String reason) {
-      return refuse(context, new IllegalArgumentException(reason));
-    }
-
-    @SuppressWarnings("unchecked")
-    private T refuse(DeserializationContext context, IllegalArgumentException reason) {
-      return (T) context.handleInstantiationProblem(handledType(), null, reason);
-    }
-  }
-
-  private static final class NumberReader<T> extends StdDeserializer<T> {
-
-    private final transient LongFunction<T> make;
-
-    NumberReader(Class<T> type, LongFunction<T> make) {
-      super(type);
-      this.make = make;
-    }
-
-    @Override
-    @SuppressWarnings("unchecked")
-    public T deserialize(JsonParser in, DeserializationContext context) {
-      try {
-        if (in.currentToken() != JsonToken.VALUE_NUMBER_INT)
-          throw new IllegalArgumentException("must be a whole number");
-        if (in.getNumberType() == JsonParser.NumberType.BIG_INTEGER)
-          throw new IllegalArgumentException("must fit 63 bits");
-        return make.apply(in.getLongValue());
-      } catch (IllegalArgumentException e) {
-        return (T) context.handleInstantiationProblem(handledType(), null, e);
-      }
-    }
+  private static long readLong(JsonParser in) {
+    if (in.currentToken() != JsonToken.VALUE_NUMBER_INT)
+      throw new IllegalArgumentException("must be a whole number");
+    if (in.getNumberType() == JsonParser.NumberType.BIG_INTEGER)
+      throw new IllegalArgumentException("must fit 63 bits");
+    return in.getLongValue();
   }
 }

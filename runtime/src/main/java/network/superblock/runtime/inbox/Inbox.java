@@ -3,221 +3,160 @@ package network.superblock.runtime.inbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import network.superblock.runtime.clock.AnnouncedClock;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One bounded queue for messages and timers, and one thread that takes them a step at a time, in
- * the order in which they arrived or fell due. Producers block while it is full. A step that fails
- * stops the inbox for good: a service that cannot know must stop, not guess.
+ * A bounded queue of messages and timers, with one thread that handles them in the order in which
+ * they arrived or fell due. A timer never overtakes a message that arrived in time. Producers block
+ * while the inbox is full. A failed batch stops the inbox for good.
  */
 public final class Inbox<E> implements AutoCloseable {
 
-  // The machine's clock may be set while the inbox waits: it looks again at least this often.
+  // The machine's clock may be set while the inbox waits for a timer.
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+  private static final Comparator<Entry<?>> BY_DUE =
+      Comparator.<Entry<?>, Instant>comparing(Entry::due).thenComparingLong(Entry::order);
 
-  private enum Phase {
-    OPEN,
-    DRAINING,
-    STOPPED
+  /** Handles events on the inbox's thread. */
+  public interface BatchConsumer<E> {
+    /** Takes one or more events, and blocks until their effects are durable. */
+    void accept(List<E> events) throws Exception;
   }
+
+  private record Entry<E>(Instant due, long order, E event) {}
 
   private final InboxOptions options;
   private final InstantSource clock;
-  private final Step<E> step;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-  private final Condition room = lock.newCondition();
-  private final Agenda<E> agenda = new Agenda<>();
+  private final Queue<Entry<E>> messages = new ArrayDeque<>();
+  private final Queue<Entry<E>> timers = new PriorityQueue<>(BY_DUE);
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final Thread thread;
-  private Phase phase = Phase.OPEN;
+  private long order;
+  private boolean closed;
 
-  private Inbox(InboxOptions options, InstantSource clock, Step<E> step) {
+  private Inbox(InboxOptions options, InstantSource clock, BatchConsumer<E> consumer) {
     this.options = options;
     this.clock = clock;
-    this.step = step;
-    this.thread = Thread.ofPlatform().daemon().name(options.name() + "-inbox").unstarted(this::run);
+    this.thread =
+        Thread.ofPlatform().daemon().name(options.name() + "-inbox").unstarted(() -> run(consumer));
   }
 
-  /** Starts the inbox's thread. {@code step} is called by it alone. */
-  public static <E> Inbox<E> start(InboxOptions options, InstantSource clock, Step<E> step) {
-    var inbox = new Inbox<>(options, clock, step);
+  /** Starts the inbox's thread. */
+  public static <E> Inbox<E> start(
+      InboxOptions options, InstantSource clock, BatchConsumer<E> consumer) {
+    var inbox = new Inbox<>(options, clock, consumer);
     if (clock instanceof AnnouncedClock announced) announced.onMove(inbox::wake);
     inbox.thread.start();
     return inbox;
   }
 
   /**
-   * Adds a message; blocks while the inbox is full. The inbox's own thread never blocks: it would
-   * wait for itself.
+   * Adds a message, and blocks while the inbox is full.
    *
    * @throws InboxStoppedException if the inbox is closed or has failed, also while waiting
-   * @throws InterruptedException if interrupted while waiting; the message is not added
    */
-  public void put(E message) throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      while (isFull()) {
-        requireOpen();
-        room.await();
-      }
-      add(message);
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void put(E message) throws InterruptedException {
+    if (Thread.interrupted()) throw new InterruptedException();
+    while (!offer(message)) wait();
   }
 
   /**
-   * Adds a message unless the inbox is full.
+   * Adds a message unless the inbox is full. The inbox's own thread may always add one.
    *
-   * @return whether it was added
    * @throws InboxStoppedException if the inbox is closed or has failed
    */
-  public boolean offer(E message) {
-    lock.lock();
-    try {
-      if (isFull()) return false;
-      add(message);
-      return true;
-    } finally {
-      lock.unlock();
+  public synchronized boolean offer(E message) {
+    if (!Thread.currentThread().equals(thread)) {
+      if (closed) throw new InboxStoppedException(options.name());
+      if (messages.size() >= options.capacity()) return false;
     }
+    messages.add(new Entry<>(clock.instant(), order++, message));
+    notifyAll();
+    return true;
   }
 
   /**
-   * Adds {@code event} when {@code instant} has come; at once if it has passed. Never blocks and
-   * cannot be taken back: the event carries what it was armed for, so that a late one is
-   * recognised. Without effect once the inbox is closed.
+   * Adds an event when its time has come. A timer cannot be cancelled, so the event must say what
+   * it was set for. A closed inbox ignores the call.
    */
-  public void at(Instant instant, E event) {
-    lock.lock();
-    try {
-      if (phase != Phase.OPEN) return;
-      agenda.addTimer(instant, event);
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void at(Instant instant, E event) {
+    if (closed) return;
+    timers.add(new Entry<>(instant, order++, event));
+    notifyAll();
   }
 
-  /** How many messages wait. */
-  public int depth() {
-    lock.lock();
-    try {
-      return agenda.waiting();
-    } finally {
-      lock.unlock();
-    }
+  /** Counts the waiting messages. */
+  public synchronized int depth() {
+    return messages.size();
   }
 
-  /** Completes when the inbox has ended: empty after a close, else with what made a step fail. */
+  /** Completes when the inbox has ended, with the failure if there was one. */
   public CompletionStage<Optional<Throwable>> ended() {
     return ended.minimalCompletionStage();
   }
 
-  /**
-   * Takes no more messages, forgets the timers, steps through what waits, and returns when the last
-   * step is over. Called by a step, it returns at once.
-   */
+  /** Refuses new messages, drops the timers, and waits until the other messages are handled. */
   @Override
   public void close() {
-    lock.lock();
-    try {
-      if (phase == Phase.OPEN) phase = Phase.DRAINING;
-      changed.signalAll();
-      room.signalAll();
-    } finally {
-      lock.unlock();
-    }
-    if (!isOwnThread()) ended.join();
+    refuseMore();
+    if (!Thread.currentThread().equals(thread)) ended.join();
   }
 
-  private void run() {
+  private synchronized void refuseMore() {
+    closed = true;
+    timers.clear();
+    notifyAll();
+  }
+
+  private synchronized void wake() {
+    notifyAll();
+  }
+
+  private void run(BatchConsumer<E> consumer) {
     try {
-      while (true) {
-        var events = next();
-        if (events.isEmpty()) break;
-        step.accept(events);
-      }
-      end(null);
+      for (var batch = awaitBatch(); !batch.isEmpty(); batch = awaitBatch()) consumer.accept(batch);
+      ended.complete(Optional.empty());
     } catch (Exception | Error failure) {
-      end(failure);
+      refuseMore();
+      ended.complete(Optional.of(failure));
     }
   }
 
-  /** Waits for the next events; none means that the inbox is closed and empty. */
-  private List<E> next() throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      while (true) {
-        var events =
-            phase == Phase.DRAINING ? drain() : agenda.take(clock.instant(), options.maxBatch());
-        if (!events.isEmpty() || phase == Phase.DRAINING) {
-          room.signalAll();
-          return events;
-        }
-        var _ = changed.awaitNanos(nanosToNextTimer());
+  /** Returns no events only when the inbox is closed and empty. */
+  private synchronized List<E> awaitBatch() throws InterruptedException {
+    if (Thread.interrupted()) throw new InterruptedException();
+    while (true) {
+      var now = clock.instant();
+      var batch = new ArrayList<E>();
+      while (batch.size() < options.maxBatch()) {
+        var next = (isTimerNext(now) ? timers : messages).poll();
+        if (next == null) break;
+        batch.add(next.event());
       }
-    } finally {
-      lock.unlock();
+      if (!batch.isEmpty() || closed) {
+        notifyAll();
+        return batch;
+      }
+      var timer = timers.peek();
+      if (timer == null) wait();
+      else if (timer.due().isAfter(now.plus(LONGEST_WAIT))) wait(LONGEST_WAIT.toMillis());
+      else TimeUnit.NANOSECONDS.timedWait(this, Duration.between(now, timer.due()).toNanos());
     }
   }
 
-  private List<E> drain() {
-    // No timer is due before time began.
-    return agenda.take(Instant.MIN, options.maxBatch());
-  }
-
-  private long nanosToNextTimer() {
-    var next = agenda.nextTimer();
-    if (next.isEmpty()) return Long.MAX_VALUE;
-    var wait = Duration.between(clock.instant(), next.get());
-    return (wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT).toNanos();
-  }
-
-  private void add(E message) {
-    // What a step adds while the inbox drains belongs to that step.
-    if (!(phase == Phase.DRAINING && isOwnThread())) requireOpen();
-    agenda.addMessage(clock.instant(), message);
-    changed.signal();
-  }
-
-  private boolean isFull() {
-    return agenda.waiting() >= options.capacity() && !isOwnThread();
-  }
-
-  private void requireOpen() {
-    if (phase != Phase.OPEN) throw new InboxStoppedException(options.name());
-  }
-
-  private boolean isOwnThread() {
-    return Thread.currentThread().equals(thread);
-  }
-
-  private void wake() {
-    lock.lock();
-    try {
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void end(@Nullable Throwable failure) {
-    lock.lock();
-    try {
-      phase = Phase.STOPPED;
-      room.signalAll();
-    } finally {
-      lock.unlock();
-    }
-    ended.complete(Optional.ofNullable(failure));
+  private boolean isTimerNext(Instant now) {
+    var timer = timers.peek();
+    if (timer == null || timer.due().isAfter(now)) return false;
+    return messages.isEmpty() || BY_DUE.compare(timer, messages.element()) < 0;
   }
 }

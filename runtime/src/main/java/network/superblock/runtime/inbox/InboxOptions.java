@@ -1,7 +1,7 @@
 package network.superblock.runtime.inbox;
 
 /**
- * An inbox's size and habits.
+ * An inbox's name and limits.
  *
  * @param name names the thread and the metrics
  * @param capacity how many messages may wait before producers block
@@ -12,9 +12,5 @@ public record InboxOptions(String name, int capacity, int maxBatch) {
   public InboxOptions {
     if (capacity < 1) throw new IllegalArgumentException("capacity must be positive: " + capacity);
     if (maxBatch < 1) throw new IllegalArgumentException("batch must be positive: " + maxBatch);
-  }
-
-  public static InboxOptions oneAtATime(String name, int capacity) {
-    return new InboxOptions(name, capacity, 1);
   }
 }

@@ -23,7 +23,7 @@ public final class Inboxes {
   }
 
   /** Opens an inbox; whoever opens it closes it. */
-  public <E> Inbox<E> open(InboxOptions options, Step<E> step) {
+  public <E> Inbox<E> open(InboxOptions options, Inbox.BatchConsumer<E> step) {
     var inbox = Inbox.start(options, clock, measured(options, step));
     Gauge.builder("superblock.inbox.depth", inbox, Inbox::depth)
         .tag("inbox", options.name())
@@ -37,7 +37,7 @@ public final class Inboxes {
     return inbox;
   }
 
-  private <E> Step<E> measured(InboxOptions options, Step<E> step) {
+  private <E> Inbox.BatchConsumer<E> measured(InboxOptions options, Inbox.BatchConsumer<E> step) {
     var duration =
         Timer.builder("superblock.inbox.step")
             .tag("inbox", options.name())

@@ -64,32 +64,22 @@ public final class CallGuard {
   public CallGuard(String name, Duration timeout, Registries registries) {
     this.name = name;
     this.meters = registries.meters();
-    this.timeLimiter =
-        registries
-            .timeLimiters()
-            .timeLimiter(name, TimeLimiterConfig.custom().timeoutDuration(timeout).build());
-    this.circuitBreaker =
-        registries
-            .circuitBreakers()
-            .circuitBreaker(
-                name,
-                CircuitBreakerConfig.custom()
-                    .slidingWindowSize(20)
-                    .minimumNumberOfCalls(5)
-                    .waitDurationInOpenState(LEAVE_ALONE)
-                    .permittedNumberOfCallsInHalfOpenState(2)
-                    .ignoreException(CallGuard::isAnswer)
-                    .build());
-    this.retry =
-        registries
-            .retries()
-            .retry(
-                name,
-                RetryConfig.custom()
-                    .maxAttempts(ATTEMPTS)
-                    .intervalFunction(IntervalFunction.ofExponentialRandomBackoff(FIRST_WAIT))
-                    .retryOnException(CallGuard::mayPass)
-                    .build());
+    var limit = TimeLimiterConfig.custom().timeoutDuration(timeout);
+    var breaker =
+        CircuitBreakerConfig.custom()
+            .slidingWindowSize(20)
+            .minimumNumberOfCalls(5)
+            .waitDurationInOpenState(LEAVE_ALONE)
+            .permittedNumberOfCallsInHalfOpenState(2)
+            .ignoreException(CallGuard::isAnswer);
+    var attempts =
+        RetryConfig.custom()
+            .maxAttempts(ATTEMPTS)
+            .intervalFunction(IntervalFunction.ofExponentialRandomBackoff(FIRST_WAIT))
+            .retryOnException(e -> isOutage(e) && !(e instanceof CallNotPermittedException));
+    this.timeLimiter = registries.timeLimiters().timeLimiter(name, limit.build());
+    this.circuitBreaker = registries.circuitBreakers().circuitBreaker(name, breaker.build());
+    this.retry = registries.retries().retry(name, attempts.build());
   }
 
   /**
@@ -140,10 +130,6 @@ public final class CallGuard {
 
   private UnavailableException unavailable(Throwable failure) {
     return new UnavailableException(name + " does not answer: " + Reason.of(failure), failure);
-  }
-
-  private static boolean mayPass(Throwable failure) {
-    return isOutage(failure) && !(failure instanceof CallNotPermittedException);
   }
 
   private static boolean isOutage(Throwable failure) {

@@ -39,10 +39,6 @@ final class ClientSettings {
     return sender.id().replace('/', '-') + "-" + purpose + "-" + clients.incrementAndGet();
   }
 
-  String servers() {
-    return String.join(",", connection.getBootstrapServers());
-  }
-
   /**
    * A producer's settings.
    *
@@ -50,10 +46,7 @@ final class ClientSettings {
    * @param inFlight how many requests may be on their way at a time
    */
   Map<String, Object> producer(String purpose, Duration deliveryTimeout, int inFlight) {
-    var settings = new HashMap<>(properties.buildProducerProperties());
-    reconnecting(settings);
-    settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, connection.getBootstrapServers());
-    settings.put(ProducerConfig.CLIENT_ID_CONFIG, clientId(purpose));
+    var settings = common(properties.buildProducerProperties(), purpose);
     settings.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
     settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -72,10 +65,7 @@ final class ClientSettings {
   }
 
   Map<String, Object> consumer(String purpose) {
-    var settings = new HashMap<>(properties.buildConsumerProperties());
-    reconnecting(settings);
-    settings.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, connection.getBootstrapServers());
-    settings.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(purpose));
+    var settings = common(properties.buildConsumerProperties(), purpose);
     settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
@@ -86,17 +76,18 @@ final class ClientSettings {
   }
 
   Map<String, Object> admin() {
-    var settings = new HashMap<>(properties.buildAdminProperties());
-    reconnecting(settings);
-    settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, connection.getBootstrapServers());
-    settings.put(AdminClientConfig.CLIENT_ID_CONFIG, clientId("admin"));
+    var settings = common(properties.buildAdminProperties(), "admin");
     settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 2000);
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 3000);
     return settings;
   }
 
-  private static void reconnecting(Map<String, Object> settings) {
+  private Map<String, Object> common(Map<String, Object> configured, String purpose) {
+    var settings = new HashMap<>(configured);
+    settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, connection.getBootstrapServers());
+    settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId(purpose));
     settings.put(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, 50L);
     settings.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, 1000L);
+    return settings;
   }
 }

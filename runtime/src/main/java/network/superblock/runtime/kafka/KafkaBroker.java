@@ -6,29 +6,33 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.runtime.lifecycle.Dependency;
+import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.wire.Topic;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.kafka.config.TopicBuilder;
 
 /** The brokers, with the network's topics in them. */
 final class KafkaBroker implements Dependency, AutoCloseable {
+
+  static final TopicPartition SLOTS = new TopicPartition(Topic.SLOT.topicName(), 0);
 
   private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
   private static final int PROBE_SECONDS = 3;
@@ -71,44 +75,49 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     admin().describeCluster().clusterId().get(PROBE_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** The partitions that each topic has in Kafka. Blocks. */
-  List<TopicPartition> partitionsOf(Collection<Topic> wanted) throws Exception {
+  List<TopicPartition> partitionsOf(Collection<Topic> wanted) {
     var names = wanted.stream().map(Topic::topicName).toList();
     var partitions = new ArrayList<TopicPartition>();
-    admin()
-        .describeTopics(names)
-        .allTopicNames()
-        .get()
-        .forEach((name, topic) -> {
-          for (var partition : topic.partitions())
-            partitions.add(new TopicPartition(name, partition.partition()));
-        });
+    for (var topic : ask(kafka -> kafka.describeTopics(names).allTopicNames()).values())
+      for (var each : topic.partitions())
+        partitions.add(new TopicPartition(topic.name(), each.partition()));
     return partitions;
   }
 
-  /** The offset of each partition at {@code spec}, by {@code topic-partition}. Blocks. */
-  SortedMap<String, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec)
-      throws InterruptedException, ExecutionException {
+  /** Returns the offsets under the names {@code topic-partition}. */
+  SortedMap<String, Long> offsets(List<TopicPartition> partitions, OffsetSpec spec) {
     var query = partitions.stream().collect(toMap(partition -> partition, _ -> spec));
     var offsets = new TreeMap<String, Long>();
-    var found = admin().listOffsets(query).all().get();
-    found.forEach((partition, at) -> offsets.put(Partitions.name(partition), at.offset()));
+    ask(kafka -> kafka.listOffsets(query).all())
+        .forEach((each, at) -> offsets.put(each.topic() + "-" + each.partition(), at.offset()));
     return offsets;
   }
 
-  /**
-   * Makes sure that the slot topic still has what was read of it. Blocks.
-   *
-   * @param next the offset after the last record that was read
-   * @throws UnavailableException if it has lost records: an operator can put them back
-   */
-  void requireSlotsUpTo(long next) throws InterruptedException, ExecutionException {
-    var slots = List.of(new TopicPartition(Topic.SLOT.topicName(), 0));
-    requireSlotsUpTo(next, offsets(slots, OffsetSpec.latest()).lastEntry().getValue());
+  TopicReader.OffsetRange range(List<TopicPartition> partitions, ReadFrom from) {
+    var ends = offsets(partitions, OffsetSpec.latest());
+    var starts = offsets(partitions, from.start());
+    // Kafka answers -1 for a time after the last record.
+    starts.replaceAll((name, offset) -> offset < 0 ? ends.getOrDefault(name, 0L) : offset);
+    starts.replaceAll(
+        (name, offset) -> Math.max(offset, from.next().next().getOrDefault(name, 0L)));
+    return new TopicReader.OffsetRange(starts, ends);
   }
 
-  /** As {@link #requireSlotsUpTo(long)}, of a topic that ends before the offset {@code end}. */
-  static void requireSlotsUpTo(long next, long end) {
+  TopicReader.OffsetRange slotRange(SlotPlace from) {
+    requireSlotsUpTo(from.next());
+    var all = range(List.of(SLOTS), ReadFrom.beginning());
+    if (from.equals(SlotPlace.BEGINNING)) return all;
+    var oldest = all.from().firstEntry();
+    if (from.next() < oldest.getValue())
+      throw new IllegalArgumentException(
+          "the slot topic begins at %d: no %d any more".formatted(oldest.getValue(), from.next()));
+    all.from().put(oldest.getKey(), from.next());
+    return all;
+  }
+
+  /** Lost records count as an outage, because an operator can put them back. */
+  void requireSlotsUpTo(long next) {
+    var end = offsets(List.of(SLOTS), OffsetSpec.latest()).lastEntry().getValue();
     if (next > end)
       throw new UnavailableException(
           "sbcp.slot has lost its last records: it ends at %d, and was read up to %d. ./superblock"
@@ -131,66 +140,51 @@ final class KafkaBroker implements Dependency, AutoCloseable {
         if (!(e.getCause() instanceof TopicExistsException)) throw e;
       }
     }
-    // Of several requests on their way to a new partition it may refuse the first and take the
-    // others, and then it never takes the first: it must have its leader before anybody writes.
+    // A partition without a leader may refuse a producer's first request for good, and accept
+    // later ones. Asking for the offsets waits for the leaders.
     var _ = offsets(partitionsOf(List.of(Topic.values())), OffsetSpec.latest());
     log.info("created {} topics", missing.size());
   }
 
   private Stream<NewTopic> definitions(Topic topic) {
-    var configs = new HashMap<>(retentionOf(topic));
-    configs.putAll(
-        Map.of(
-            TopicConfig.CLEANUP_POLICY_CONFIG,
-            TopicConfig.CLEANUP_POLICY_DELETE,
-            TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
-            bytes(topic.maxMessageBytes()),
-            TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
-            minInsyncReplicas(),
-            TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
-            "false"));
-    var log = definition(topic.topicName(), topics.partitionsOf(topic)).configs(configs);
-    // Every reader of a topic reports the same record under the same key.
+    var records =
+        definition(topic.topicName(), topic.maxMessageBytes(), topics.retention())
+            .partitions(topics.partitionsOf(topic))
+            .config(TopicConfig.CLEANUP_POLICY_CONFIG, "delete")
+            .config(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false");
+    // A limit by age would delete the last slot during a long outage.
+    if (topic == Topic.SLOT)
+      records
+          .config(TopicConfig.RETENTION_MS_CONFIG, "-1")
+          .config(
+              TopicConfig.RETENTION_BYTES_CONFIG, Long.toString(topics.slotRetention().toBytes()));
+    var letterBytes = topic.maxMessageBytes() + DeadLetters.OVERHEAD;
     var deadLetters =
-        definition(topic.deadLetterTopicName(), 1)
-            .configs(
-                Map.of(
-                    TopicConfig.CLEANUP_POLICY_CONFIG, "compact,delete",
-                    TopicConfig.RETENTION_MS_CONFIG, millis(topics.deadLetterRetention()),
-                    TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
-                        bytes(topic.maxMessageBytes() + DeadLetters.OVERHEAD),
-                    TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, minInsyncReplicas()));
-    return Stream.of(log, deadLetters);
+        definition(topic.deadLetterTopicName(), letterBytes, topics.deadLetterRetention())
+            .partitions(1)
+            .config(TopicConfig.CLEANUP_POLICY_CONFIG, "compact,delete");
+    return Stream.of(records.build(), deadLetters.build());
   }
 
-  /** By age the slot topic would lose the last slot's end when no slot follows for long enough. */
-  private Map<String, String> retentionOf(Topic topic) {
-    if (topic != Topic.SLOT)
-      return Map.of(TopicConfig.RETENTION_MS_CONFIG, millis(topics.retention()));
-    return Map.of(
-        TopicConfig.RETENTION_MS_CONFIG,
-        "-1",
-        TopicConfig.RETENTION_BYTES_CONFIG,
-        Long.toString(topics.slotRetention().toBytes()));
+  private TopicBuilder definition(String name, int maxBytes, Duration retention) {
+    return TopicBuilder.name(name)
+        .replicas(topics.replicationFactor())
+        .config(TopicConfig.RETENTION_MS_CONFIG, Long.toString(retention.toMillis()))
+        .config(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(maxBytes))
+        .config(
+            TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(topics.minInsyncReplicas()));
   }
 
-  private NewTopic definition(String name, int partitions) {
-    return new NewTopic(name, partitions, topics.replicationFactor());
+  private <T> T ask(Function<Admin, KafkaFuture<T>> question) {
+    try {
+      return question.apply(admin()).get();
+    } catch (InterruptedException | ExecutionException | RuntimeException e) {
+      if (e instanceof InterruptedException) Thread.currentThread().interrupt();
+      throw new UnavailableException("Kafka does not answer: " + Reason.of(e), Reason.unwrapped(e));
+    }
   }
 
-  private String minInsyncReplicas() {
-    return Integer.toString(topics.minInsyncReplicas());
-  }
-
-  private static String millis(Duration duration) {
-    return Long.toString(duration.toMillis());
-  }
-
-  private static String bytes(int size) {
-    return Integer.toString(size);
-  }
-
-  /** Made when it is needed: a broker's name that cannot be resolved makes it fail. */
+  /** Creates the client on first use, because that fails while no broker's name resolves. */
   synchronized Admin admin() {
     if (closed) throw new IllegalStateException("closed");
     if (admin == null) admin = Admin.create(settings.admin());

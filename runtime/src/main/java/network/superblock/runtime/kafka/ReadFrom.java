@@ -2,35 +2,27 @@ package network.superblock.runtime.kafka;
 
 import java.time.Instant;
 import network.superblock.protocol.message.InputOffsets;
+import org.apache.kafka.clients.admin.OffsetSpec;
 
-/** Where a reader begins. */
-public sealed interface ReadFrom {
+/** A reader starts each partition at {@code start}, or at its offset in {@code next} if later. */
+public record ReadFrom(OffsetSpec start, InputOffsets next) {
 
-  /** The oldest record that is kept. */
-  record Beginning() implements ReadFrom {}
-
-  /** What is written after the reader was opened. */
-  record End() implements ReadFrom {}
-
-  /** The named offsets; the oldest record of a partition that is not named. */
-  record Offsets(InputOffsets next) implements ReadFrom {}
-
-  /** The first record of each partition that was written at this time or later. */
-  record Since(Instant time) implements ReadFrom {}
-
-  static ReadFrom since(Instant time) {
-    return new Since(time);
+  /** Starts at the first record that was written at this time or later. */
+  public static ReadFrom since(Instant time) {
+    // Kafka takes a negative time for a command.
+    var millis = Math.max(0, time.toEpochMilli());
+    return new ReadFrom(OffsetSpec.forTimestamp(millis), InputOffsets.NONE);
   }
 
-  static ReadFrom beginning() {
-    return new Beginning();
+  public static ReadFrom beginning() {
+    return offsets(InputOffsets.NONE);
   }
 
-  static ReadFrom end() {
-    return new End();
+  public static ReadFrom end() {
+    return new ReadFrom(OffsetSpec.latest(), InputOffsets.NONE);
   }
 
-  static ReadFrom offsets(InputOffsets next) {
-    return new Offsets(next);
+  public static ReadFrom offsets(InputOffsets next) {
+    return new ReadFrom(OffsetSpec.earliest(), next);
   }
 }

@@ -1,11 +1,13 @@
 package network.superblock.runtime.kafka;
 
+import jakarta.validation.constraints.Positive;
 import java.time.Duration;
 import java.util.Map;
 import network.superblock.wire.Topic;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * The topics as they are created where they are missing. Where the brokers are, and how to log in,
@@ -21,19 +23,20 @@ import org.springframework.util.unit.DataSize;
  *     finality too
  * @param deadLetterRetention how long the operator has to look into dead letters
  */
+@Validated
 @ConfigurationProperties("superblock.kafka")
 public record TopicProperties(
     @DefaultValue("true") boolean create,
     @DefaultValue("1") short replicationFactor,
-    @DefaultValue("1") int minInsyncReplicas,
+    @DefaultValue("1") @Positive int minInsyncReplicas,
     @DefaultValue Map<String, Integer> partitions,
     @DefaultValue("7d") Duration retention,
     @DefaultValue("16GB") DataSize slotRetention,
     @DefaultValue("30d") Duration deadLetterRetention) {
 
   public TopicProperties {
-    if (replicationFactor < 1) throw new IllegalArgumentException("replication factor below 1");
-    if (minInsyncReplicas < 1 || minInsyncReplicas > replicationFactor)
+
+    if (minInsyncReplicas > replicationFactor)
       throw new IllegalArgumentException(
           "min in-sync replicas must lie between 1 and the replication factor");
     if (slotRetention.toBytes() < 1)

@@ -2,129 +2,231 @@ package network.superblock.runtime.kafka;
 
 import static java.util.function.Predicate.not;
 
-import java.util.Collections;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import network.superblock.protocol.message.InputOffsets;
+import network.superblock.runtime.inbox.InboxStoppedException;
+import network.superblock.runtime.lifecycle.BackOff;
+import network.superblock.runtime.lifecycle.Outage;
+import network.superblock.runtime.lifecycle.OutageLog;
+import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.ServiceStop;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.InvalidOffsetException;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.BatchMessageListener;
+import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.ContainerProperties.AckMode;
 import org.springframework.kafka.listener.KafkaMessageListenerContainer;
+import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.support.TopicPartitionOffset;
 
 /**
- * Reads all partitions of some topics from given offsets until it is closed. It is in no group, so
- * nobody takes partitions from it however long its receiver takes.
+ * Reads partitions from given offsets until it is closed. It joins no consumer group, so a slow
+ * receiver never loses its partitions.
  */
 public final class TopicReader implements AutoCloseable {
 
-  /**
-   * Which offsets are read at first.
-   *
-   * @param from where reading begins, by {@code topic-partition}
-   * @param to where the partitions ended when the reader was opened
-   */
-  record Span(SortedMap<String, Long> from, SortedMap<String, Long> to) {
-    Span {
-      from = Collections.unmodifiableSortedMap(new TreeMap<>(from));
-      to = Collections.unmodifiableSortedMap(new TreeMap<>(to));
-    }
-  }
+  private static final Logger log = LoggerFactory.getLogger(TopicReader.class);
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final int GRACE_SECONDS = 2;
 
-  private final Span span;
-  private final RecordOpener opener;
-  private final Delivery delivery;
+  /** Each partition's first offset, and its end when the reader was opened. */
+  record OffsetRange(SortedMap<String, Long> from, SortedMap<String, Long> to) {}
+
+  private final String name;
+  private final Map<String, Long> ends;
+  private final SortedMap<String, Long> next;
+  private final Function<ConsumerRecord<byte[], byte[]>, Optional<Received>> decoder;
+  private final Receiver receiver;
+  private final ServiceStop serviceStop;
+  private final OutageLog outage;
   private final KafkaMessageListenerContainer<byte[], byte[]> container;
-  private final TreeMap<String, Long> next;
   private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+  private volatile boolean closed;
+  private boolean hasInterrupted;
+  private @Nullable Thread receiving;
 
   TopicReader(
       String name,
-      Span span,
+      OffsetRange range,
       ConsumerFactory<byte[], byte[]> consumers,
-      RecordOpener opener,
-      Delivery delivery) {
-    this.span = span;
-    this.opener = opener;
-    this.delivery = delivery;
-    this.next = new TreeMap<>(span.from());
-    var partitions =
-        span.from().entrySet().stream()
-            .map(from -> Partitions.at(from.getKey(), from.getValue()))
-            .toArray(TopicPartitionOffset[]::new);
-    var properties = new ContainerProperties(partitions);
-    Containers.configure(properties);
+      Function<ConsumerRecord<byte[], byte[]>, Optional<Received>> decoder,
+      Receiver receiver,
+      ServiceStop serviceStop) {
+    this.name = name;
+    this.ends = range.to();
+    this.next = new TreeMap<>(range.from());
+    this.decoder = decoder;
+    this.receiver = receiver;
+    this.serviceStop = serviceStop;
+    this.outage = new OutageLog(log, name + " goes on");
+    var properties = containerProperties(next);
     properties.setMessageListener((BatchMessageListener<byte[], byte[]>) this::read);
     this.container = new KafkaMessageListenerContainer<>(consumers, properties);
     container.setBeanName(name);
-    container.setCommonErrorHandler(new ReaderErrors(delivery));
+    container.setCommonErrorHandler(new ConsumerErrors());
   }
 
-  /** Called once. */
-  void start() {
-    noticeCaughtUp();
+  static ContainerProperties containerProperties(Map<String, Long> from) {
+    var starts = new ArrayList<TopicPartitionOffset>();
+    from.forEach((name, offset) -> {
+      var dash = name.lastIndexOf('-');
+      var partition = Integer.parseInt(name.substring(dash + 1));
+      starts.add(new TopicPartitionOffset(name.substring(0, dash), partition, offset));
+    });
+    var properties = new ContainerProperties(starts.toArray(TopicPartitionOffset[]::new));
+    properties.setAckMode(AckMode.MANUAL);
+    properties.setPollTimeout(POLL.toMillis());
+    properties.setAuthExceptionRetryInterval(Duration.ofSeconds(10));
+    return properties;
+  }
+
+  TopicReader start() {
+    // With nothing to read, the reader has caught up already.
+    read(List.of());
     container.start();
+    return this;
   }
 
-  /**
-   * The offset of each partition's next record, refused ones counted: from here on nothing has been
-   * received. Named {@code topic-partition}.
-   */
-  public InputOffsets next() {
-    synchronized (next) {
-      return new InputOffsets(next);
-    }
+  /** Returns the offset after the last received or refused record of each partition. */
+  public synchronized InputOffsets next() {
+    return new InputOffsets(next);
   }
 
-  /** Completes when all that stood in the topics at the opening has been received. */
+  /** Completes when the receiver has all records that existed when the reader was opened. */
   public CompletionStage<Void> caughtUp() {
     return caughtUp.minimalCompletionStage();
   }
 
-  /** Reads no further and returns when the receiver is not called any more. */
+  /** Stops reading and waits for the receiver. A receiver that takes too long is interrupted. */
   @Override
   public void close() {
-    Containers.stop(container, delivery);
-  }
-
-  /**
-   * One poll may return records from before the opening together with later ones. A receiver may
-   * act on records only once it has caught up, so the later ones must wait for that.
-   */
-  private void read(List<ConsumerRecord<byte[], byte[]>> records) {
-    receive(records.stream().filter(this::stoodAtOpening).toList());
-    receive(records.stream().filter(not(this::stoodAtOpening)).toList());
-  }
-
-  private boolean stoodAtOpening(ConsumerRecord<byte[], byte[]> record) {
-    var end = span.to().get(Partitions.name(record.topic(), record.partition()));
-    return end != null && record.offset() < end;
-  }
-
-  private void receive(List<ConsumerRecord<byte[], byte[]>> records) {
-    if (records.isEmpty()) return;
-    // Nobody waits for a dead letter: it is written again whenever the record is read again.
-    if (!delivery.deliver(() -> opener.open(records))) return;
-    synchronized (next) {
-      for (var each : records)
-        next.put(Partitions.name(each.topic(), each.partition()), each.offset() + 1);
+    closed = true;
+    var stopped = new CountDownLatch(1);
+    container.stop(stopped::countDown);
+    try {
+      if (stopped.await(GRACE_SECONDS, TimeUnit.SECONDS)) return;
+      synchronized (this) {
+        hasInterrupted = true;
+        if (receiving != null) receiving.interrupt();
+      }
+      var _ = stopped.await(GRACE_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
-    noticeCaughtUp();
   }
 
-  private void noticeCaughtUp() {
-    if (caughtUp.isDone() || !isCaughtUp()) return;
-    if (delivery.caughtUp()) caughtUp.complete(null);
+  private void read(List<ConsumerRecord<byte[], byte[]>> records) {
+    setReceiving(Thread.currentThread());
+    try {
+      outage.worked();
+      // A receiver may act only once it has caught up, so newer records of a poll wait for that.
+      deliver(records.stream().filter(this::existedAtOpening).toList());
+      if (!closed && !caughtUp.isDone() && isAtEnds())
+        retry(() -> {
+          receiver.caughtUp();
+          return caughtUp.complete(null);
+        });
+      deliver(records.stream().filter(not(this::existedAtOpening)).toList());
+    } catch (InboxStoppedException _) {
+      closed = true;
+    } catch (InterruptedException _) {
+      closed = true;
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error e) {
+      fail(e);
+    } finally {
+      setReceiving(null);
+    }
   }
 
-  private boolean isCaughtUp() {
-    synchronized (next) {
-      return span.to().entrySet().stream()
-          .allMatch(to -> next.getOrDefault(to.getKey(), 0L) >= to.getValue());
+  private void deliver(List<ConsumerRecord<byte[], byte[]>> records) throws InterruptedException {
+    if (closed || records.isEmpty()) return;
+    var received = retry(() -> records.stream().map(decoder).flatMap(Optional::stream).toList());
+    if (closed) return;
+    if (!received.isEmpty())
+      retry(() -> {
+        receiver.receive(received);
+        return true;
+      });
+    synchronized (this) {
+      for (var record : records) next.put(partitionOf(record), record.offset() + 1);
+    }
+  }
+
+  /** Spring Kafka would repeat the whole poll, and so write its dead letters at each attempt. */
+  private <T> T retry(Callable<T> call) throws InterruptedException {
+    return BackOff.DEFAULT.retry(name, failure -> Outage.is(failure) && !closed, call);
+  }
+
+  private synchronized void setReceiving(@Nullable Thread thread) {
+    receiving = thread;
+    // The interrupt from close() must not reach Kafka's client.
+    if (hasInterrupted) {
+      var _ = Thread.interrupted();
+    }
+  }
+
+  private synchronized boolean isAtEnds() {
+    return ends.entrySet().stream()
+        .allMatch(end -> next.getOrDefault(end.getKey(), 0L) >= end.getValue());
+  }
+
+  private boolean existedAtOpening(ConsumerRecord<?, ?> record) {
+    return record.offset() < ends.getOrDefault(partitionOf(record), 0L);
+  }
+
+  private static String partitionOf(ConsumerRecord<?, ?> record) {
+    return record.topic() + "-" + record.partition();
+  }
+
+  private void fail(Throwable failure) {
+    if (!closed) serviceStop.because("The reader " + name + " failed", failure);
+    closed = true;
+  }
+
+  private final class ConsumerErrors implements CommonErrorHandler {
+
+    @Override
+    public void handleOtherException(
+        Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer source, boolean batch) {
+      switch (thrown) {
+        case OffsetOutOfRangeException e when isBeyondEnd(e, consumer) -> {
+          outage.failed(name + " waits, because a topic has lost its last records: " + e);
+          // Seeking drops the leader epoch, which would make the client refuse the offset for ever.
+          e.offsetOutOfRangePartitions().forEach(consumer::seek);
+          LockSupport.parkNanos(POLL.toNanos());
+        }
+        // Retention has deleted records that the receiver still needs.
+        case InvalidOffsetException _ -> fail(thrown);
+        default -> outage.failed(name + " will try again: " + Reason.of(thrown));
+      }
+    }
+
+    private static boolean isBeyondEnd(OffsetOutOfRangeException thrown, Consumer<?, ?> consumer) {
+      var wanted = thrown.offsetOutOfRangePartitions();
+      var oldest = consumer.beginningOffsets(wanted.keySet());
+      return wanted.entrySet().stream()
+          .allMatch(offset -> offset.getValue() >= oldest.getOrDefault(offset.getKey(), 0L));
     }
   }
 }

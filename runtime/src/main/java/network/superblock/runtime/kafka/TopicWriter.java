@@ -1,5 +1,6 @@
 package network.superblock.runtime.kafka;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import network.superblock.runtime.lifecycle.Reason;
-import network.superblock.runtime.tracing.Sending;
 import network.superblock.runtime.tracing.XtTracer;
 import network.superblock.wire.envelope.EnvelopeSigner;
 import network.superblock.wire.envelope.SignedRecord;
@@ -45,19 +45,21 @@ public final class TopicWriter implements AutoCloseable {
    */
   TopicWriter(
       EnvelopeSigner signer,
-      TopicClients.Observers observers,
+      InstantSource clock,
+      XtTracer tracer,
+      MeterRegistry meters,
       Map<String, Object> settings,
       boolean stopsAtFailure) {
     this.signer = signer;
-    this.clock = observers.clock();
-    this.tracer = observers.tracer();
+    this.clock = clock;
+    this.tracer = tracer;
     this.stopsAtFailure = stopsAtFailure;
     this.producers = new DefaultKafkaProducerFactory<>(settings);
     producers.addPostProcessor(made -> {
       producer = made;
       return made;
     });
-    producers.addListener(new MicrometerProducerListener<>(observers.meters()));
+    producers.addListener(new MicrometerProducerListener<>(meters));
     producers.setPhysicalCloseTimeout(stopsAtFailure ? 0 : 5);
     this.template = new KafkaTemplate<>(producers);
     template.setProducerListener(new FailureListener());
@@ -111,7 +113,8 @@ public final class TopicWriter implements AutoCloseable {
     producers.destroy();
   }
 
-  private CompletableFuture<Appended> send(SignedRecord signed, Sending traced, Instant at) {
+  private CompletableFuture<Appended> send(
+      SignedRecord signed, XtTracer.SendSpans traced, Instant at) {
     var earlier = failure;
     if (stopsAtFailure && earlier != null) return CompletableFuture.failedFuture(earlier);
     try {

@@ -34,15 +34,20 @@ final class L1Endpoints implements Interceptor {
   private static final int MAX_LAG = 2;
   private static final long UNKNOWN = -1;
   private static final int ERROR_BYTES = 512;
+  private static final long LARGEST_RESPONSE = 32 << 20;
 
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final L1Properties properties;
   private final OkHttpClient http;
   private final AtomicLong errors = new AtomicLong();
 
-  L1Endpoints(L1Properties properties, OkHttpClient http, MeterRegistry meters) {
+  L1Endpoints(L1Properties properties, MeterRegistry meters) {
     this.properties = properties;
-    this.http = http;
+    this.http =
+        new OkHttpClient.Builder()
+            .callTimeout(properties.timeout())
+            .addInterceptor(L1Endpoints::bounded)
+            .build();
     if (properties.url().size() == 1) return;
     for (var url : properties.url()) {
       // The position names an endpoint, because its URL may hold a secret.
@@ -109,6 +114,15 @@ final class L1Endpoints implements Interceptor {
     } catch (IOException e) {
       endpoint.leaveOut(Reason.of(e));
       throw e;
+    }
+  }
+
+  private static Response bounded(Chain chain) throws IOException {
+    try (var response = chain.proceed(chain.request())) {
+      var body = response.peekBody(LARGEST_RESPONSE + 1);
+      if (body.contentLength() > LARGEST_RESPONSE)
+        throw new IOException("the response exceeds " + LARGEST_RESPONSE + " bytes");
+      return response.newBuilder().body(body).build();
     }
   }
 

@@ -1,12 +1,16 @@
 package network.superblock.runtime.l1;
 
+import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraints.PositiveOrZero;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.protocol.Address;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * Where L1 is, and the network's contracts on it.
@@ -21,16 +25,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param timeout of one call
  * @param logRange how many blocks one query of events spans at most
  */
+@Validated
 @ConfigurationProperties("superblock.l1")
 public record L1Properties(
     List<URI> url,
     @Nullable Long chainId,
     String registry,
     @Nullable String settlement,
-    @DefaultValue("0") long deployedAt,
-    @DefaultValue("2s") Duration poll,
-    @DefaultValue("5s") Duration timeout,
-    @DefaultValue("10000") long logRange) {
+    @DefaultValue("0") @PositiveOrZero long deployedAt,
+    @DefaultValue("2s") @DurationMin(nanos = 1) Duration poll,
+    @DefaultValue("5s") @DurationMin(nanos = 1) Duration timeout,
+    @DefaultValue("10000") @Positive long logRange) {
 
   public L1Properties {
     if (url == null || url.isEmpty())
@@ -43,10 +48,6 @@ public record L1Properties(
     if (settlement != null) {
       var _ = Address.fromHex(settlement);
     }
-    if (deployedAt < 0) throw new IllegalArgumentException("deployed-at must not be negative");
-    if (logRange < 1) throw new IllegalArgumentException("log-range must be positive");
-    if (!poll.isPositive() || !timeout.isPositive())
-      throw new IllegalArgumentException("poll and timeout must be positive");
   }
 
   public Address registryAddress() {
@@ -66,10 +67,7 @@ public record L1Properties(
   /** Without the URL's secrets. */
   @Override
   public String toString() {
-    return "L1Properties["
-        + url.stream().map(URI::getHost).toList()
-        + ", registry "
-        + registry
-        + "]";
+    var hosts = url.stream().map(URI::getHost).toList();
+    return "L1Properties[" + hosts + ", registry " + registry + "]";
   }
 }

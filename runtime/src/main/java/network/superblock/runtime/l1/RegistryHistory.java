@@ -11,29 +11,17 @@ import network.superblock.contracts.RegistryLog;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.runtime.l1.L1Client.PlacedLog;
-import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 
-/** The registry at every final L1 block, folded from its events. Immutable. */
-final class RegistryHistory {
-
-  private final RegistryView head;
-  // The view after each block that changed it.
-  private final NavigableMap<Long, RegistryView> changes;
-
-  private RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> changes) {
-    this.head = head;
-    this.changes = changes;
-  }
+/**
+ * The registry at every final L1 block, folded from its events. The map holds the registry after
+ * each block that changed it.
+ */
+record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> changes) {
 
   /** The registry before its first event. */
   static RegistryHistory before(L1BlockRef first) {
     return new RegistryHistory(RegistryView.empty(first), new TreeMap<>());
-  }
-
-  /** The registry at the last final block. */
-  RegistryView head() {
-    return head;
   }
 
   /** The registry at a block; at the last final one for a block that is not final yet. */
@@ -70,18 +58,8 @@ final class RegistryHistory {
               .filter(RegisteredRollup::active)
               .map(rollup -> Set.of(rollup.sequencer()))
               .orElse(Set.of());
-      case Sender.Publisher publisher -> view.keysOf(role(publisher.role()));
-    };
-  }
-
-  private static PublisherRole role(Role role) {
-    return switch (role) {
-      case SLOT_SERVICE -> PublisherRole.SLOT_SERVICE;
-      case XT_QUEUE_SERVICE -> PublisherRole.XT_QUEUE_SERVICE;
-      case BLOCK_STORE_SERVICE -> PublisherRole.BLOCK_STORE_SERVICE;
-      case SUPERBLOCK_SERVICE -> PublisherRole.SUPERBLOCK_SERVICE;
-      case P2P_GATEWAY -> PublisherRole.P2P_GATEWAY;
-      case SEQUENCER -> throw new IllegalArgumentException("a sequencer is no publisher service");
+      case Sender.Publisher publisher ->
+          view.keysOf(PublisherRole.valueOf(publisher.role().name()));
     };
   }
 }

@@ -64,9 +64,8 @@ public final class RegistryReader implements Dependency, KeyRing {
       throw new IllegalStateException(
           "the L1 node runs chain %d, not %d: check superblock.l1.url".formatted(chain, expected));
     var registry = properties.registry();
-    if ("0x"
-        .equals(
-            l1.call(web3 -> web3.ethGetCode(registry, DefaultBlockParameterName.LATEST)).block()))
+    var code = l1.call(web3 -> web3.ethGetCode(registry, DefaultBlockParameterName.LATEST));
+    if ("0x".equals(code.block()))
       throw new IllegalStateException(
           "chain %d has no contract at %s: check superblock.l1.url and superblock.l1.registry"
               .formatted(chain, registry));
@@ -120,19 +119,15 @@ public final class RegistryReader implements Dependency, KeyRing {
   @Override
   public synchronized void refresh() {
     if (!clock.instant().isBefore(refreshed.plus(BETWEEN_REFRESHES))) {
-      failure = failureOf(this::extend);
+      try {
+        extend();
+        failure = null;
+      } catch (RuntimeException e) {
+        failure = e;
+      }
       refreshed = clock.instant();
     }
     if (failure != null) throw new UnavailableException("the registry cannot be read", failure);
-  }
-
-  private static @Nullable RuntimeException failureOf(Runnable task) {
-    try {
-      task.run();
-      return null;
-    } catch (RuntimeException e) {
-      return e;
-    }
   }
 
   private synchronized void extend() {
@@ -164,8 +159,6 @@ public final class RegistryReader implements Dependency, KeyRing {
 
   private RegistryHistory known() {
     return Optional.ofNullable(history)
-        .orElseThrow(() ->
-            new UnavailableException(
-                "the registry has not been read yet", new IllegalStateException("no L1 block")));
+        .orElseThrow(() -> new UnavailableException("the registry has not been read yet"));
   }
 }

@@ -7,6 +7,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryLog;
@@ -41,17 +43,13 @@ public record RegistryView(
   }
 
   static RegistryView empty(L1BlockRef at) {
-    return new RegistryView(
-        at,
-        Collections.emptySortedMap(),
-        Collections.emptySortedMap(),
-        Collections.emptySortedSet());
+    return new RegistryView(at, new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
   }
 
   /** The rollups that take part in {@code slot}. */
   public SortedMap<ChainId, RegisteredRollup> activeIn(Slot slot) {
     var active = new TreeMap<>(rollups);
-    active.values().removeIf(rollup -> !isActive(rollup, slot));
+    active.values().removeIf(rollup -> !rollup.active() || rollup.startingSlot().isAfter(slot));
     return Collections.unmodifiableSortedMap(active);
   }
 
@@ -70,43 +68,25 @@ public record RegistryView(
 
   /** The registry after an event of {@code block}. */
   RegistryView after(RegistryLog change, L1BlockRef block) {
-    return switch (change) {
-      case RollupRegistered(var rollup) -> with(rollup, block);
-      case RollupUpdated update -> with(updated(update), block);
-      case RollupDeactivated(var chain) -> with(deactivated(known(chain)), block);
-      case VerificationRequired(var chain, var required) -> {
-        var chains = new TreeSet<>(mustBeVerified);
-        if (required) chains.add(chain);
-        else chains.remove(chain);
-        yield new RegistryView(block, rollups, publisherKeys, chains);
-      }
-      case PublisherKeyAdded(var key) -> {
-        var keys = new TreeSet<>(keysOf(key.role()));
-        keys.add(key.key());
-        yield with(key.role(), keys, block);
-      }
-      case PublisherKeyRemoved(var key) -> {
-        var keys = new TreeSet<>(keysOf(key.role()));
-        keys.remove(key.key());
-        yield with(key.role(), keys, block);
-      }
-    };
+    var chains = new TreeMap<>(rollups);
+    var keys = new TreeMap<>(publisherKeys);
+    var verified = new TreeSet<>(mustBeVerified);
+    switch (change) {
+      case RollupRegistered(var rollup) -> chains.put(rollup.chain(), rollup);
+      case RollupUpdated update -> chains.put(update.chain(), updated(update));
+      case RollupDeactivated(var chain) -> chains.put(chain, deactivated(known(chain)));
+      case VerificationRequired(var chain, var required) when required -> verified.add(chain);
+      case VerificationRequired(var chain, _) -> verified.remove(chain);
+      case PublisherKeyAdded(var key) -> keys.put(key.role(), keysAfter(key, Set::add));
+      case PublisherKeyRemoved(var key) -> keys.put(key.role(), keysAfter(key, Set::remove));
+    }
+    return new RegistryView(block, chains, keys, verified);
   }
 
-  private static boolean isActive(RegisteredRollup rollup, Slot slot) {
-    return rollup.active() && !rollup.startingSlot().isAfter(slot);
-  }
-
-  private RegistryView with(RegisteredRollup rollup, L1BlockRef block) {
-    var changed = new TreeMap<>(rollups);
-    changed.put(rollup.chain(), rollup);
-    return new RegistryView(block, changed, publisherKeys, mustBeVerified);
-  }
-
-  private RegistryView with(PublisherRole role, SortedSet<Address> keys, L1BlockRef block) {
-    var changed = new TreeMap<>(publisherKeys);
-    changed.put(role, Collections.unmodifiableSortedSet(keys));
-    return new RegistryView(block, rollups, changed, mustBeVerified);
+  private SortedSet<Address> keysAfter(PublisherKey key, BiConsumer<Set<Address>, Address> change) {
+    var keys = new TreeSet<>(keysOf(key.role()));
+    change.accept(keys, key.key());
+    return Collections.unmodifiableSortedSet(keys);
   }
 
   private RegisteredRollup updated(RollupUpdated update) {

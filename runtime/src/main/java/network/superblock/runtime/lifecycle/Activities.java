@@ -9,11 +9,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
 
 /**
- * Starts a service's activities, in order, once everything that it depends on has been there, and
- * stops them in the opposite order. The service is not ready before.
+ * Starts a service's activities in order once all its dependencies are open, and stops them in
+ * reverse order. The service is ready when all have started.
  */
+@Component("activitiesHealthIndicator")
 public final class Activities implements SmartLifecycle, HealthIndicator {
 
   private static final Logger log = LoggerFactory.getLogger(Activities.class);
@@ -21,24 +23,18 @@ public final class Activities implements SmartLifecycle, HealthIndicator {
   private final List<Activity> activities;
   private final List<DependencyWatch> dependencies;
   private final ServiceStop serviceStop;
-  private final BackOff backOff;
   private volatile boolean started;
   private volatile @Nullable Thread starter;
 
-  public Activities(
-      List<Activity> activities,
-      List<DependencyWatch> dependencies,
-      ServiceStop serviceStop,
-      BackOff backOff) {
-    this.activities = List.copyOf(activities);
-    this.dependencies = List.copyOf(dependencies);
+  Activities(
+      List<Activity> activities, List<DependencyWatch> dependencies, ServiceStop serviceStop) {
+    this.activities = activities;
+    this.dependencies = dependencies;
     this.serviceStop = serviceStop;
-    this.backOff = backOff;
   }
 
   @Override
-  public synchronized void start() {
-    if (isRunning()) return;
+  public void start() {
     starter = Thread.ofPlatform().daemon().name("activities").start(this::startAll);
   }
 
@@ -49,7 +45,13 @@ public final class Activities implements SmartLifecycle, HealthIndicator {
     started = false;
     if (thread == null) return;
     Threads.stop(thread);
-    activities.reversed().forEach(this::stop);
+    for (var activity : activities.reversed()) {
+      try {
+        activity.stop();
+      } catch (RuntimeException e) {
+        log.warn("{} did not stop cleanly", activity.getClass().getSimpleName(), e);
+      }
+    }
   }
 
   @Override
@@ -65,49 +67,29 @@ public final class Activities implements SmartLifecycle, HealthIndicator {
   @Override
   public Health health() {
     if (started) return Health.up().build();
-    var missing =
-        dependencies.stream()
-            .filter(dependency -> !(dependency.availability() instanceof Availability.Available))
-            .map(DependencyWatch::name)
-            .collect(joining(", "));
-    var reason = missing.isEmpty() ? "starting" : "waiting for " + missing;
+    var missing = dependencies.stream().filter(each -> !each.isAvailable());
+    var names = missing.map(DependencyWatch::name).collect(joining(", "));
+    var reason = names.isEmpty() ? "starting" : "waiting for " + names;
     return Health.outOfService().withDetail("reason", reason).build();
   }
 
   private void startAll() {
     try {
       for (var dependency : dependencies) dependency.opened().toCompletableFuture().get();
-      for (var activity : activities) start(activity);
+      for (var activity : activities)
+        BackOff.DEFAULT.retry(
+            "starting " + activity.getClass().getSimpleName(),
+            UnavailableException.class::isInstance,
+            () -> {
+              activity.start();
+              return true;
+            });
       started = true;
       if (!activities.isEmpty()) log.info("at work");
     } catch (InterruptedException _) {
-      // Stopped before it could start.
-      Thread.currentThread().interrupt();
+      // The service was stopped first.
     } catch (Exception e) {
       serviceStop.because("The service could not start its work", e);
-    }
-  }
-
-  private void start(Activity activity) throws Exception {
-    var name = activity.getClass().getSimpleName();
-    var outage = new OutageLog(log, name + " has started");
-    for (var failures = 1; ; failures++) {
-      try {
-        activity.start();
-        outage.worked();
-        return;
-      } catch (UnavailableException e) {
-        outage.failed(name + " cannot start yet: " + Reason.of(e));
-      }
-      Thread.sleep(backOff.after(failures));
-    }
-  }
-
-  private void stop(Activity activity) {
-    try {
-      activity.stop();
-    } catch (RuntimeException e) {
-      log.warn("{} did not stop in good order", activity.getClass().getSimpleName(), e);
     }
   }
 }

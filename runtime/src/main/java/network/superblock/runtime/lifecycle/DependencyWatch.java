@@ -6,9 +6,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import network.superblock.runtime.lifecycle.Availability.Available;
-import network.superblock.runtime.lifecycle.Availability.Lost;
-import network.superblock.runtime.lifecycle.Availability.Waiting;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +26,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
   private final OutageLog outage;
   private final Duration interval;
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
-  private volatile Availability availability = new Waiting("not tried yet");
+  private volatile @Nullable String fault = "not tried yet";
   private volatile @Nullable Thread thread;
 
   /**
@@ -53,8 +50,8 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
     return dependency.name();
   }
 
-  public Availability availability() {
-    return availability;
+  boolean isAvailable() {
+    return fault == null;
   }
 
   /** Completes once it has been opened; it may be lost again later. */
@@ -80,7 +77,6 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
     return thread != null;
   }
 
-  /** Before everything that uses it. */
   @Override
   public int getPhase() {
     return Phases.DEPENDENCIES;
@@ -88,8 +84,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
 
   @Override
   public void bindTo(MeterRegistry meters) {
-    Gauge.builder(
-            "superblock.dependency.available", () -> availability instanceof Available ? 1 : 0)
+    Gauge.builder("superblock.dependency.available", () -> isAvailable() ? 1 : 0)
         .description("1 while the service can use this dependency")
         .tag("dependency", name())
         .register(meters);
@@ -97,58 +92,43 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
 
   @Override
   public Health health() {
-    return switch (availability) {
-      case Available _ -> Health.up().build();
-      case Waiting(var reason) -> Health.down().withDetail("reason", reason).build();
-      case Lost(var reason) -> Health.down().withDetail("reason", reason).build();
-    };
+    var reason = fault;
+    return (reason == null ? Health.up() : Health.down().withDetail("reason", reason)).build();
   }
 
   private void run() {
     try {
-      open();
+      backOff.retry("opening " + name(), _ -> true, this::open);
+      log.info("{} is there", name());
       while (true) {
         Thread.sleep(interval);
         probe();
       }
     } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+      // The service stops.
     }
   }
 
-  private void open() throws InterruptedException {
-    for (var failures = 1; ; failures++) {
-      try {
-        dependency.open();
-        availability = new Available();
-        if (failures == 1) log.info("{} is there", name());
-        outage.worked();
-        opened.complete(null);
-        return;
-      } catch (InterruptedException e) {
-        throw e;
-      } catch (Exception e) {
-        var reason = Reason.of(e);
-        outage.failed(name() + " cannot be used yet; trying until it can: " + reason);
-        availability = new Waiting(reason);
-      }
-      Thread.sleep(backOff.after(failures));
+  private boolean open() throws Exception {
+    try {
+      dependency.open();
+    } catch (Exception e) {
+      fault = Reason.of(e);
+      throw e;
     }
+    fault = null;
+    return opened.complete(null);
   }
 
   private void probe() throws InterruptedException {
     try {
       dependency.probe();
       outage.worked();
-      availability = new Available();
-    } catch (InterruptedException e) {
-      throw e;
+      fault = null;
     } catch (Exception e) {
-      // A probe that was cut off by the stop tells nothing.
-      if (!isRunning()) return;
-      var reason = Reason.of(e);
-      outage.failed(name() + " cannot be used: " + reason);
-      availability = new Lost(reason);
+      if (!isRunning()) throw new InterruptedException();
+      outage.failed(name() + " cannot be used: " + Reason.of(e));
+      fault = Reason.of(e);
     }
   }
 }

@@ -1,11 +1,17 @@
 package network.superblock.runtime.lifecycle;
 
 import java.time.Duration;
-import org.springframework.beans.factory.ObjectProvider;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.http.client.ReactorResourceFactory;
 
 /** Starts a service's work when its dependencies are there, and stops it in order. */
@@ -14,9 +20,12 @@ import org.springframework.http.client.ReactorResourceFactory;
       "org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration",
       "org.springframework.boot.http.client.autoconfigure.reactive.ReactiveHttpClientAutoConfiguration"
     })
+@Import(Activities.class)
 public class LifecycleAutoConfiguration {
 
-  /** Its own: closing one service must not close the connections of others in the same JVM. */
+  private static final Logger log = LoggerFactory.getLogger(ServiceStop.class);
+
+  /** Closing one service must not close the connections of others in the same JVM. */
   @Bean
   ReactorResourceFactory reactorResourceFactory() {
     var resources = new ReactorResourceFactory();
@@ -30,18 +39,18 @@ public class LifecycleAutoConfiguration {
   ServiceStop serviceStop(
       ConfigurableApplicationContext context,
       @Value("${superblock.own-process:false}") boolean ownProcess) {
-    return new ContextStop(context, ownProcess);
-  }
-
-  @Bean
-  Activities activitiesHealthIndicator(
-      ObjectProvider<Activity> activities,
-      ObjectProvider<DependencyWatch> dependencies,
-      ServiceStop serviceStop) {
-    return new Activities(
-        activities.orderedStream().toList(),
-        dependencies.orderedStream().toList(),
-        serviceStop,
-        BackOff.DEFAULT);
+    var stopped = new AtomicBoolean();
+    Runnable stop =
+        () -> {
+          if (context.isActive()) AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+          var code = SpringApplication.exit(context, () -> 1);
+          if (ownProcess) System.exit(code);
+        };
+    return (what, failure) -> {
+      if (stopped.getAndSet(true)) return;
+      log.error("{}: the service stops", what, failure);
+      // The closing context may wait for the caller's thread.
+      Thread.ofPlatform().name("service-stop").start(stop);
+    };
   }
 }

@@ -9,8 +9,5 @@ public final class Phases {
   /** The service's own work. */
   public static final int ACTIVITIES = 1000;
 
-  /** Event streams end before HTTP waits for its last requests. */
-  public static final int STREAMS = Integer.MAX_VALUE - 512;
-
   private Phases() {}
 }

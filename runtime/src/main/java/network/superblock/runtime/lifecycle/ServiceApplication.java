@@ -1,10 +1,9 @@
 package network.superblock.runtime.lifecycle;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import network.superblock.runtime.failpoint.Failpoints;
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -17,7 +16,7 @@ public final class ServiceApplication {
 
   /** Runs a service as the process itself, which ends when the service must stop. */
   public static ConfigurableApplicationContext run(Class<?> main, String name, String... args) {
-    return application(main, name, Map.of("superblock.own-process", "true")).run(args);
+    return application(main, name, true).run(args);
   }
 
   /**
@@ -31,23 +30,17 @@ public final class ServiceApplication {
         settings.entrySet().stream()
             .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
             .toArray(String[]::new);
-    var application = application(main, name, Map.of("superblock.own-process", "false"));
-    // One hook for the JVM stops everything in order; that is its owner's.
-    application.setRegisterShutdownHook(false);
-    return application.run(args);
+    return application(main, name, false).run(args);
   }
 
-  private static SpringApplication application(
-      Class<?> main, String name, Map<String, String> more) {
+  private static SpringApplicationBuilder application(Class<?> main, String name, boolean alone) {
     Failpoints.requireAllowed();
-    var defaults = new LinkedHashMap<String, Object>(more);
-    defaults.put("spring.config.name", name);
-    defaults.put("spring.application.name", name);
-    var application = new SpringApplication(main);
-    // Beside others the JVM's own main class is another one.
-    application.setMainApplicationClass(main);
-    application.setWebApplicationType(WebApplicationType.REACTIVE);
-    application.setDefaultProperties(defaults);
-    return application;
+    return new SpringApplicationBuilder(main)
+        .main(main)
+        .web(WebApplicationType.REACTIVE)
+        // In a shared JVM, one hook stops all services in order.
+        .registerShutdownHook(alone)
+        .properties("spring.config.name=" + name, "spring.application.name=" + name)
+        .properties("superblock.own-process=" + alone);
   }
 }

@@ -5,20 +5,10 @@ public class UnavailableException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /**
-   * Says what is away.
-   *
-   * @param message for people: what does not answer, and why
-   */
   public UnavailableException(String message) {
     super(message);
   }
 
-  /**
-   * Says what is away.
-   *
-   * @param message for people: what does not answer, and why
-   */
   public UnavailableException(String message, Throwable cause) {
     super(message, cause);
   }

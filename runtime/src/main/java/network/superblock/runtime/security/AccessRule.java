@@ -1,36 +1,27 @@
 package network.superblock.runtime.security;
 
+import java.util.function.Predicate;
 import org.springframework.http.HttpMethod;
 
 /**
- * What a request that writes needs.
+ * Says which API key a writing request needs.
  *
  * @param path a pattern as in Spring's mappings
+ * @param isOpen whether the settings allow the request without a key
  */
-public record AccessRule(HttpMethod method, String path, Need need) {
-
-  /** What is asked for. */
-  public sealed interface Need {
-
-    /** Nothing: users' own tools come here. */
-    record Nothing() implements Need {}
-
-    /** A key with this role. */
-    record Key(Role role) implements Need {}
-
-    /** A key that submits, unless the operator lets everybody submit. */
-    record Submission() implements Need {}
-  }
+public record AccessRule(
+    HttpMethod method, String path, ApiRole role, Predicate<SecurityProperties> isOpen) {
 
   public static AccessRule open(HttpMethod method, String path) {
-    return new AccessRule(method, path, new Need.Nothing());
+    return new AccessRule(method, path, ApiRole.ADMIN, _ -> true);
   }
 
-  public static AccessRule needs(Role role, HttpMethod method, String path) {
-    return new AccessRule(method, path, new Need.Key(role));
+  public static AccessRule needs(ApiRole role, HttpMethod method, String path) {
+    return new AccessRule(method, path, role, _ -> false);
   }
 
+  /** Needs a key that may submit, unless the operator lets everybody submit. */
   public static AccessRule submission(HttpMethod method, String path) {
-    return new AccessRule(method, path, new Need.Submission());
+    return new AccessRule(method, path, ApiRole.SUBMIT, SecurityProperties::publicSubmission);
   }
 }

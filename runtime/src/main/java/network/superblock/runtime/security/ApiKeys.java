@@ -3,63 +3,78 @@ package network.superblock.runtime.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.protocol.Bytes;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.web3j.crypto.Hash;
 
-/** The keys that are in force. Several at a time, so that one can follow another. */
-record ApiKeys(List<ApiKey> keys) {
+/**
+ * The API keys that a service accepts. It knows only their hashes. A key is 32 random bytes, so a
+ * plain SHA-256 protects it.
+ */
+record ApiKeys(List<Key> keys) {
 
-  static final ApiKeys NONE = new ApiKeys(List.of());
+  private static final String BEARER = "Bearer ";
+  private static final String SHA_256 = "sha256:";
 
-  ApiKeys {
-    keys = List.copyOf(keys);
+  record Key(String name, List<String> roles, Bytes hash) {
+    @Override
+    public String toString() {
+      return name + " " + roles;
+    }
   }
 
-  /**
-   * Reads a file of keys: one a line; empty lines and comments from {@code #} count for nothing.
-   *
-   * @throws IllegalArgumentException naming the line that cannot be read; never showing it
-   */
+  /** Reads one key from each line. An error names the line's number, but never its text. */
   static ApiKeys parse(String text) {
-    var keys = new ArrayList<ApiKey>();
-    var names = new HashSet<String>();
+    var keys = new LinkedHashMap<String, Key>();
     var lines = text.lines().toList();
     for (var i = 0; i < lines.size(); i++) {
       var line = lines.get(i).replaceFirst("#.*", "").strip();
       if (line.isEmpty()) continue;
       try {
-        var key = ApiKey.parse(line);
-        if (!names.add(key.name()))
+        var key = parseKey(line.split("\\s+", -1));
+        if (keys.put(key.name(), key) != null)
           throw new IllegalArgumentException("the name " + key.name() + " is there twice");
-        keys.add(key);
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("line " + (i + 1) + ": " + e.getMessage(), e);
       }
     }
     if (keys.isEmpty()) throw new IllegalArgumentException("it names no key");
-    return new ApiKeys(keys);
+    return new ApiKeys(List.copyOf(keys.values()));
   }
 
-  /** The key that somebody shows. Looks at all of them, so that the time tells nothing. */
-  Optional<ApiKey> find(String shown) {
-    var hash = sha256(shown);
-    Optional<ApiKey> found = Optional.empty();
-    for (var key : keys) if (key.hasHash(hash)) found = Optional.of(key);
-    return found;
+  private static Key parseKey(String[] words) {
+    if (words.length != 3)
+      throw new IllegalArgumentException("a key is <name> <role>[,<role>...] sha256:<hex>");
+    if (!words[0].matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}"))
+      throw new IllegalArgumentException("a key's name has letters, digits, '.', '_' and '-'");
+    if (!words[2].matches(SHA_256 + "\\p{XDigit}{64}"))
+      throw new IllegalArgumentException("a key's hash is sha256: and 64 hex digits");
+    var roles = Stream.of(words[1].split(",")).map(ApiRole::of).distinct().sorted();
+    var hash = Bytes.fromHex(words[2].substring(SHA_256.length()));
+    return new Key(words[0], roles.map(ApiRole::label).toList(), hash);
   }
 
-  private static byte[] sha256(String text) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+  /** Reads {@code Authorization: Bearer <key>}. */
+  static Optional<String> bearerOf(ServerHttpRequest request) {
+    return Optional.ofNullable(request.getHeaders().getFirst(HttpHeaders.AUTHORIZATION))
+        .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+        .map(value -> value.substring(BEARER.length()).strip())
+        .filter(key -> !key.isEmpty());
   }
 
-  /** Names and roles. */
+  /** Compares all keys in constant time, so that the duration reveals nothing. */
+  Optional<Key> find(String bearer) {
+    var hash = Hash.sha256(bearer.getBytes(UTF_8));
+    return keys.stream()
+        .filter(key -> MessageDigest.isEqual(key.hash().toArray(), hash))
+        .reduce((_, last) -> last);
+  }
+
   @Override
   public String toString() {
     return keys.toString();

@@ -1,25 +1,30 @@
 package network.superblock.runtime.security;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
+import network.superblock.runtime.http.ProblemType;
+import network.superblock.runtime.settings.ReloadedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.http.HttpHeaders;
+import org.springframework.security.authentication.ReactiveAuthenticationManager;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.config.annotation.web.reactive.EnableWebFluxSecurity;
 import org.springframework.security.config.observation.SecurityObservationSettings;
 import org.springframework.security.config.web.server.SecurityWebFiltersOrder;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity.AuthorizeExchangeSpec;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.security.web.server.authentication.AuthenticationWebFilter;
-import org.springframework.security.web.server.authentication.ServerAuthenticationEntryPointFailureHandler;
 import org.springframework.security.web.server.context.NoOpServerSecurityContextRepository;
 import org.springframework.security.web.server.header.ReferrerPolicyServerHttpHeadersWriter.ReferrerPolicy;
 import org.springframework.web.server.ServerWebExchange;
@@ -33,6 +38,8 @@ public class SecurityAutoConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(SecurityAutoConfiguration.class);
 
+  private static final String KEYS_FILE = "superblock.security.keys-file";
+
   /** The Swagger page has scripts and styles of its own; nobody else may frame it. */
   private static final String CONTENT =
       "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'";
@@ -44,35 +51,42 @@ public class SecurityAutoConfiguration {
   }
 
   @Bean
-  @ConditionalOnProperty("superblock.security.keys-file")
-  ApiKeyFile apiKeyFile(SecurityProperties properties) {
-    return new ApiKeyFile(Objects.requireNonNull(properties.keysFile()), properties.reload());
+  @ConditionalOnProperty(KEYS_FILE)
+  ReloadedFile<ApiKeys> apiKeyFile(SecurityProperties properties) {
+    var file = Objects.requireNonNull(properties.keysFile());
+    try {
+      return new ReloadedFile<>("API keys", file, properties.reload(), ApiKeys::parse);
+    } catch (IOException e) {
+      var advice = ". Mount a file with a line for each key, as `superblock keys api` prints it";
+      throw new IllegalArgumentException(KEYS_FILE + " cannot be read: " + file + advice, e);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(KEYS_FILE + " " + file + ", " + e.getMessage(), e);
+    }
   }
 
   @Bean
   SecurityWebFilterChain securityWebFilterChain(
       ServerHttpSecurity http,
       SecurityProperties properties,
-      ObjectProvider<ApiKeyFile> file,
-      ObjectProvider<AccessRules> rules) {
-    var keyFile = file.getIfAvailable();
-    if (keyFile == null)
-      log.warn("This is a devnet: whoever reaches the service may do everything");
-    Supplier<ApiKeys> keys = keyFile == null ? () -> ApiKeys.NONE : keyFile::inForce;
+      Optional<ReloadedFile<ApiKeys>> file,
+      List<AccessRules> rules) {
+    Supplier<ApiKeys> keys = file.isPresent() ? file.get() : () -> new ApiKeys(List.of());
     var limits = new RateLimits(properties.limit(), keys);
     plain(http).addFilterBefore(limits, SecurityWebFiltersOrder.AUTHENTICATION);
-    if (keyFile == null)
+    if (file.isEmpty()) {
+      log.warn("This is a devnet: whoever reaches the service may do everything");
       return http.authorizeExchange(exchanges -> exchanges.anyExchange().permitAll()).build();
-
-    var problems = new SecurityProblems();
-    return http.addFilterAt(authentication(keys, problems), SecurityWebFiltersOrder.AUTHENTICATION)
-        .exceptionHandling(
-            handling -> handling.authenticationEntryPoint(problems).accessDeniedHandler(problems))
-        .authorizeExchange(exchanges ->
-            authorize(
-                exchanges,
-                rules.orderedStream().flatMap(of -> of.rules().stream()).toList(),
-                properties.publicSubmission()))
+    }
+    // The converter checks the key, so the manager has nothing left to do.
+    var filter = new AuthenticationWebFilter((ReactiveAuthenticationManager) Mono::just);
+    filter.setServerAuthenticationConverter(exchange -> authenticate(exchange, keys.get()));
+    return http.addFilterAt(filter, SecurityWebFiltersOrder.AUTHENTICATION)
+        .exceptionHandling(handling ->
+            handling
+                .authenticationEntryPoint((exchange, _) ->
+                    unauthorized(exchange, "This needs an API key: Authorization: Bearer <key>"))
+                .accessDeniedHandler((exchange, _) -> forbidden(exchange)))
+        .authorizeExchange(exchanges -> authorize(exchanges, rules, properties))
         .build();
   }
 
@@ -90,48 +104,38 @@ public class SecurityAutoConfiguration {
                 .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.NO_REFERRER)));
   }
 
-  private static AuthenticationWebFilter authentication(
-      Supplier<ApiKeys> keys, SecurityProblems problems) {
-    var filter = new AuthenticationWebFilter(SecurityAutoConfiguration::authenticated);
-    filter.setServerAuthenticationConverter(exchange -> holder(exchange, keys));
-    filter.setAuthenticationFailureHandler(
-        new ServerAuthenticationEntryPointFailureHandler(problems));
-    return filter;
-  }
-
-  /** A holder was authenticated by its key already. */
-  private static Mono<Authentication> authenticated(Authentication holder) {
-    return Mono.just(holder);
-  }
-
-  private static Mono<Authentication> holder(ServerWebExchange exchange, Supplier<ApiKeys> keys) {
+  private static Mono<Authentication> authenticate(ServerWebExchange exchange, ApiKeys keys) {
+    var request = exchange.getRequest();
+    var bearer = ApiKeys.bearerOf(request);
     // A wrong key must not keep anybody from reading.
-    if (RateLimits.READING.contains(exchange.getRequest().getMethod())) return Mono.empty();
-    return Mono.justOrEmpty(ShownKey.of(exchange.getRequest()))
-        .map(shown ->
-            keys.get()
-                .find(shown)
-                .map(KeyHolder::new)
-                .orElseThrow(() -> new BadCredentialsException("not in force")));
+    if (bearer.isEmpty() || RateLimits.READING.contains(request.getMethod())) return Mono.empty();
+    var key = keys.find(bearer.get());
+    if (key.isEmpty()) return unauthorized(exchange, "The API key is not in force here");
+    var roles = AuthorityUtils.createAuthorityList(key.get().roles());
+    return Mono.just(new UsernamePasswordAuthenticationToken(key.get().name(), "", roles));
   }
 
   private static void authorize(
-      AuthorizeExchangeSpec exchanges, List<AccessRule> rules, boolean publicSubmission) {
+      AuthorizeExchangeSpec exchanges, List<AccessRules> rules, SecurityProperties properties) {
     for (var reading : RateLimits.READING) exchanges.pathMatchers(reading, "/**").permitAll();
-    for (AccessRule rule : rules) {
+    for (var rule : rules.stream().flatMap(each -> each.rules().stream()).toList()) {
       var matched = exchanges.pathMatchers(rule.method(), rule.path());
-      var _ =
-          switch (rule.need()) {
-            case AccessRule.Need.Nothing _ -> matched.permitAll();
-            case AccessRule.Need.Submission _ when publicSubmission -> matched.permitAll();
-            case AccessRule.Need.Submission _ -> matched.hasAnyAuthority(authorities(Role.SUBMIT));
-            case AccessRule.Need.Key(var role) -> matched.hasAnyAuthority(authorities(role));
-          };
+      if (rule.isOpen().test(properties)) matched.permitAll();
+      else matched.hasAnyAuthority(rule.role().label(), ApiRole.ADMIN.label());
     }
-    exchanges.anyExchange().hasAuthority(Role.ADMIN.label());
+    exchanges.anyExchange().hasAuthority(ApiRole.ADMIN.label());
   }
 
-  private static String[] authorities(Role role) {
-    return new String[] {role.label(), Role.ADMIN.label()};
+  private static <T> Mono<T> unauthorized(ServerWebExchange exchange, String detail) {
+    exchange.getResponse().getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
+    return Mono.error(ProblemType.UNAUTHORIZED.exception(detail));
+  }
+
+  private static Mono<Void> forbidden(ServerWebExchange exchange) {
+    return exchange
+        .getPrincipal()
+        .map(holder -> "The key " + holder.getName() + " has no role that may do this")
+        .defaultIfEmpty("The key has no role that may do this")
+        .flatMap(detail -> Mono.error(ProblemType.FORBIDDEN.exception(detail)));
   }
 }

@@ -1,10 +1,15 @@
 package network.superblock.runtime.security;
 
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraints.PositiveOrZero;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * Who may write over HTTP.
@@ -16,13 +21,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param publicSubmission whether xTs are taken without a key
  * @param limit how often a caller may write
  */
+@Validated
 @ConfigurationProperties("superblock.security")
 public record SecurityProperties(
     @DefaultValue("network") Profile profile,
     @Nullable Path keysFile,
-    @DefaultValue("5s") Duration reload,
+    @DefaultValue("5s") @DurationMin(nanos = 1) Duration reload,
     @DefaultValue("false") boolean publicSubmission,
-    @DefaultValue LimitProperties limit) {
+    @DefaultValue @Valid Limit limit) {
 
   /** Where the service runs. */
   public enum Profile {
@@ -30,10 +36,24 @@ public record SecurityProperties(
     DEVNET
   }
 
+  /**
+   * Limits all requests except GET, HEAD and OPTIONS.
+   *
+   * @param perAddress requests in a period from one address (IPv6: one /64) without a valid key
+   * @param perKey requests in a period with one key
+   * @param callers how many callers are counted; a new one replaces the least recent one
+   * @param trustedProxies how many proxies in front of the service add to X-Forwarded-For
+   */
+  public record Limit(
+      @DefaultValue("100") @Positive int perAddress,
+      @DefaultValue("1000") @Positive int perKey,
+      @DefaultValue("1s") @DurationMin(nanos = 1) Duration period,
+      @DefaultValue("10000") @Positive int callers,
+      @DefaultValue("0") @PositiveOrZero int trustedProxies) {}
+
   public SecurityProperties {
     keysFile = keysFile == null || keysFile.toString().isBlank() ? null : keysFile;
-    if (!reload.isPositive())
-      throw new IllegalArgumentException("superblock.security.reload must be positive");
+
     if (profile == Profile.NETWORK && keysFile == null)
       throw new IllegalArgumentException(
           "superblock.security.keys-file is missing: name a file with the hashes of the API keys"

@@ -1,14 +1,18 @@
 package network.superblock.runtime.settings;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import network.superblock.wire.Sender;
 import network.superblock.wire.signature.Signer;
 import network.superblock.wire.signature.SigningKey;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * Who this service is in the network.
@@ -19,12 +23,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param reload how often the file is looked at
  * @param signer who holds the key outside this process; else {@code key} or {@code keyFile}
  */
+@Validated
 @ConfigurationProperties("superblock.identity")
 public record IdentityProperties(
     String sender,
     @Nullable String key,
     @Nullable Path keyFile,
-    @DefaultValue("5s") Duration reload,
+    @DefaultValue("5s") @DurationMin(nanos = 1) Duration reload,
     @Nullable SignerProperties signer) {
 
   public IdentityProperties {
@@ -34,15 +39,10 @@ public record IdentityProperties(
     // An environment variable that is not set may come as an empty text.
     key = key == null || key.isBlank() ? null : key;
     keyFile = keyFile == null || keyFile.toString().isBlank() ? null : keyFile;
-    if (!reload.isPositive())
-      throw new IllegalArgumentException("superblock.identity.reload must be positive");
+
     if (Stream.of(key == null, keyFile == null, signer == null).filter(no -> !no).count() != 1)
       throw new IllegalArgumentException(
           "superblock.identity needs either key or key-file, and not both; or a signer");
-  }
-
-  public Sender identity() {
-    return Sender.parse(sender);
   }
 
   /**
@@ -53,8 +53,7 @@ public record IdentityProperties(
   Signer identitySigner() {
     if (signer != null) return new RemoteSigner(signer);
     if (key != null) return SigningKey.fromHex(key);
-    if (keyFile == null) throw new IllegalStateException("neither key nor file nor signer");
-    return new SigningKeyFile(keyFile, reload);
+    return SigningKeyFile.open(requireNonNull(keyFile), reload);
   }
 
   /** Without the key. */

@@ -42,7 +42,6 @@ final class RemoteSigner implements Signer {
     return address;
   }
 
-  /** As {@link #signHashOf}, of the digest's keccak256. */
   @Override
   public Signature sign(Hash32 digest) {
     return signHashOf(digest.bytes());
@@ -61,7 +60,7 @@ final class RemoteSigner implements Signer {
       var signature = Signature.ofParts(Arrays.copyOf(rsv, Signature.SIZE), odd);
       if (signature.signerOf(signed).filter(address::equals).isPresent()) return signature;
     }
-    throw unavailable("signs with another key than " + address, null);
+    throw unavailable("signs with another key than " + address);
   }
 
   private byte[] ask(Bytes content) {
@@ -73,37 +72,28 @@ final class RemoteSigner implements Signer {
             .build();
     try {
       var answer = http.send(request, BodyHandlers.ofString());
-      if (answer.statusCode() == 404) throw unavailable("has no key of " + address, null);
+      if (answer.statusCode() == 404) throw unavailable("has no key of " + address);
       if (answer.statusCode() != 200)
-        throw unavailable("answers " + answer.statusCode() + " instead of a signature", null);
+        throw unavailable("answers " + answer.statusCode() + " instead of a signature");
       var text = answer.body().strip().replace("\"", "");
       var bytes = Bytes.fromHex(text.startsWith("0x") ? text.substring(2) : text).toArray();
       if (bytes.length == SIGNATURE) return bytes;
-      throw unavailable("answers with " + bytes.length + " bytes instead of a signature", null);
+      throw unavailable("answers with " + bytes.length + " bytes instead of a signature");
     } catch (IllegalArgumentException e) {
-      throw unavailable("answers with something else than a signature", e);
+      throw unavailable("answers with something else than a signature");
     } catch (IOException e) {
-      throw unavailable("does not answer: " + Reason.of(e), e);
+      throw unavailable("does not answer: " + Reason.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw unavailable("was not waited for", e);
+      throw unavailable("was not waited for");
     }
   }
 
-  private UnavailableException unavailable(
-      String what, @org.jspecify.annotations.Nullable Exception e) {
+  /** The exception has no cause, because logs show only the innermost one. */
+  private UnavailableException unavailable(String what) {
     // The rest of the URL may hold a token.
     var origin =
         UriComponentsBuilder.fromUri(endpoint).userInfo(null).replacePath("").replaceQuery("");
-    var words = "the signer at " + origin.toUriString() + " " + what;
-    // Logs show the innermost cause, which would not name the signer.
-    var failure = new UnavailableException(words);
-    if (e != null) failure.addSuppressed(e);
-    return failure;
-  }
-
-  @Override
-  public String toString() {
-    return "RemoteSigner[" + address + "]";
+    return new UnavailableException("the signer at " + origin.toUriString() + " " + what);
   }
 }

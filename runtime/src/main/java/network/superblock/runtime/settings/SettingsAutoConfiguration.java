@@ -9,11 +9,13 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 
 /** The network that a service belongs to, and who it is there. */
 @AutoConfiguration
 @Conditional(OnNetwork.class)
 @EnableConfigurationProperties({NetworkProperties.class, IdentityProperties.class})
+@Import(EnvelopeSigner.class)
 public class SettingsAutoConfiguration {
 
   @Bean
@@ -28,16 +30,11 @@ public class SettingsAutoConfiguration {
 
   @Bean
   Sender sender(IdentityProperties identity) {
-    return identity.identity();
+    return Sender.parse(identity.sender());
   }
 
   @Bean
   Signer signer(IdentityProperties identity) {
     return identity.identitySigner();
-  }
-
-  @Bean
-  EnvelopeSigner envelopeSigner(NetworkId network, Sender sender, Signer signer) {
-    return new EnvelopeSigner(network, sender, signer);
   }
 }

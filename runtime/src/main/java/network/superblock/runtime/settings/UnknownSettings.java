@@ -26,7 +26,7 @@ import org.springframework.context.ApplicationListener;
  * Warns of settings that nobody reads: a misspelt one would else silently leave its default in
  * force. It only warns, since the environment may hold names like ours that are meant for others.
  */
-final class UnknownSettings
+public final class UnknownSettings
     implements ConfigurationPropertiesBindHandlerAdvisor,
         ApplicationListener<ApplicationReadyEvent> {
 

@@ -1,68 +1,57 @@
 package network.superblock.runtime.settings;
 
 import java.util.Locale;
-import java.util.stream.Stream;
+import network.superblock.runtime.lifecycle.Reason;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.boot.origin.Origin;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.validation.FieldError;
 
 /**
  * Says in a sentence which setting keeps a service from starting, and what to do. Never shows a
  * setting's value, which may be a secret.
  */
-final class WrongSettingAnalyzer implements FailureAnalyzer, Ordered {
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class WrongSettingAnalyzer implements FailureAnalyzer {
 
   private static final String OURS = "network.superblock.";
 
   @Override
   public @Nullable FailureAnalysis analyze(Throwable failure) {
-    var binding = find(failure, BindException.class);
-    var conversion = find(failure, ConversionFailedException.class);
-    if (binding != null && conversion != null) return unreadable(binding, conversion, failure);
-    var refusal = refusal(failure);
-    if (refusal == null) return null;
-    var message = String.valueOf(refusal.getMessage());
-    return binding == null || message.startsWith("superblock.")
-        ? analysis(message, "", failure)
-        : analysis(binding.getName() + ": " + message, "", failure);
+    var binding = Reason.find(failure, BindException.class).orElse(null);
+    for (var cause : Reason.causes(failure).toList()) {
+      if (cause instanceof BindValidationException invalid) {
+        var errors = invalid.getValidationErrors();
+        var first = (FieldError) errors.getAllErrors().getFirst();
+        var name = errors.getName() + "." + DataObjectPropertyName.toDashedForm(first.getField());
+        return analysis(name + " " + first.getDefaultMessage(), "", failure);
+      }
+      if (cause instanceof ConversionFailedException conversion && binding != null) {
+        var origin = Origin.from(binding);
+        var type = expected(conversion.getTargetType().getType().getSimpleName());
+        var source = origin == null ? "" : " It comes from " + origin + ".";
+        return analysis(binding.getName() + " cannot be read as " + type, source, failure);
+      }
+      if (cause instanceof IllegalArgumentException && isOurs(cause)) {
+        var message = String.valueOf(cause.getMessage());
+        if (binding != null && !message.startsWith("superblock."))
+          message = binding.getName() + ": " + message;
+        return analysis(message, "", failure);
+      }
+    }
+    return null;
   }
 
-  /** Before Spring's own, which show the value. */
-  @Override
-  public int getOrder() {
-    return Ordered.HIGHEST_PRECEDENCE;
-  }
-
-  private static FailureAnalysis unreadable(
-      BindException binding, ConversionFailedException conversion, Throwable failure) {
-    var property = binding.getProperty();
-    var name = property == null ? binding.getName() : property.getName();
-    var origin = property == null ? null : Origin.from(property);
-    var type = conversion.getTargetType().getType().getSimpleName();
-    return analysis(
-        "%s cannot be read as %s".formatted(name, expected(type)),
-        origin == null ? "" : " It comes from " + origin + ".",
-        failure);
-  }
-
-  /**
-   * The project's own code says by this exception, while a service starts, that a setting is wrong.
-   */
-  private static @Nullable Throwable refusal(Throwable failure) {
-    return causes(failure)
-        .filter(IllegalArgumentException.class::isInstance)
-        .filter(
-            each -> Stream.of(each.getStackTrace()).limit(1).anyMatch(WrongSettingAnalyzer::isOurs))
-        .findFirst()
-        .orElse(null);
-  }
-
-  private static boolean isOurs(StackTraceElement frame) {
-    return frame.getClassName().startsWith(OURS);
+  private static boolean isOurs(Throwable failure) {
+    var frames = failure.getStackTrace();
+    return frames.length > 0 && frames[0].getClassName().startsWith(OURS);
   }
 
   private static FailureAnalysis analysis(String what, String origin, Throwable failure) {
@@ -87,13 +76,5 @@ final class WrongSettingAnalyzer implements FailureAnalyzer, Ordered {
       case "int", "long", "Integer", "Long" -> "a whole number";
       default -> type;
     };
-  }
-
-  private static <T extends Throwable> @Nullable T find(Throwable failure, Class<T> type) {
-    return causes(failure).filter(type::isInstance).map(type::cast).findFirst().orElse(null);
-  }
-
-  private static Stream<Throwable> causes(Throwable failure) {
-    return Stream.iterate(failure, each -> each != null, Throwable::getCause);
   }
 }

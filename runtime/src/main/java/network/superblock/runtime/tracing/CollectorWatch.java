@@ -4,9 +4,9 @@ import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import network.superblock.runtime.lifecycle.OutageLog;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -17,32 +17,28 @@ final class CollectorWatch implements SpanExporter {
 
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(CollectorWatch.class);
 
-  // Held, or else the level would be forgotten with the logger.
+  // The field keeps the logger, and so its level, from being garbage-collected.
   private static final Logger WORDY = Logger.getLogger("io.opentelemetry.exporter");
 
   private final SpanExporter exporter;
   private final String place;
-  private final AtomicBoolean away = new AtomicBoolean();
+  private final OutageLog outage;
 
   CollectorWatch(SpanExporter exporter, String place) {
     this.exporter = exporter;
     this.place = place;
+    this.outage = new OutageLog(log, "traces are taken again at " + place);
     WORDY.setLevel(Level.OFF);
   }
 
   @Override
   public CompletableResultCode export(Collection<SpanData> spans) {
     var result = exporter.export(spans);
-    return result.whenComplete(() -> tell(!result.isSuccess()));
-  }
-
-  private void tell(boolean isAway) {
-    if (away.getAndSet(isAway) == isAway) return;
-    if (isAway)
-      log.warn(
-          "traces are lost: nobody takes them at {}; superblock.tracing.endpoint names a collector",
-          place);
-    else log.info("traces are taken again at {}", place);
+    var advice = "; superblock.tracing.endpoint names a collector";
+    return result.whenComplete(() -> {
+      if (result.isSuccess()) outage.worked();
+      else outage.failed("traces are lost: nobody takes them at " + place + advice);
+    });
   }
 
   @Override

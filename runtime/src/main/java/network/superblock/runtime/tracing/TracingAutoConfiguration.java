@@ -2,7 +2,6 @@ package network.superblock.runtime.tracing;
 
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
-import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
@@ -10,20 +9,15 @@ import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
-import network.superblock.runtime.clock.ClockAutoConfiguration;
-import network.superblock.runtime.kafka.TopicsAutoConfiguration;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
 /** Spans to a collector by OTLP over HTTP, where one is named; otherwise none are made. */
-@AutoConfiguration(before = TopicsAutoConfiguration.class, after = ClockAutoConfiguration.class)
+@AutoConfiguration
 @EnableConfigurationProperties(TracingProperties.class)
 public class TracingAutoConfiguration {
-
-  // What a person who watches waits for a span.
-  private static final Duration EXPORT_DELAY = Duration.ofSeconds(1);
 
   @Bean
   XtTracer xtTracer(
@@ -43,18 +37,18 @@ public class TracingAutoConfiguration {
         SdkTracerProvider.builder()
             .setResource(Resource.getDefault().merge(Resource.create(resource)))
             .setIdGenerator(new RootIds())
-            // By the trace's identity alone: every service picks the same xTs.
+            // Only the trace id counts, so every service picks the same xTs.
             .setSampler(Sampler.traceIdRatioBased(tracing.sampleRatio()))
             .addSpanProcessor(batches(endpoint))
             .build();
-    return XtTracer.on(OpenTelemetrySdk.builder().setTracerProvider(spans).build(), clock);
+    return new XtTracer(spans, clock);
   }
 
   /** Bounded: what the collector does not take in time is dropped, and the service goes on. */
   private static BatchSpanProcessor batches(URI endpoint) {
     var exporter = OtlpHttpSpanExporter.builder().setEndpoint(endpoint.toString()).build();
     return BatchSpanProcessor.builder(new CollectorWatch(exporter, endpoint.toString()))
-        .setScheduleDelay(EXPORT_DELAY)
+        .setScheduleDelay(Duration.ofSeconds(1))
         .build();
   }
 }

@@ -1,157 +1,146 @@
 package network.superblock.runtime.tracing;
 
-import io.opentelemetry.api.OpenTelemetry;
+import static java.util.Objects.requireNonNull;
+
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
-import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.TraceFlags;
+import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.sdk.OpenTelemetrySdk;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.wire.MessageType;
 import network.superblock.wire.Topic;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ConcurrentLruCache;
 
 /**
- * Writes each xT's trace: its admission is the root, each record about it a span of its writer and
- * of every reader, each longer work a span of its own. What comes next in a process counts as
- * caused by what came before. Safe for many threads; costs nothing while tracing is off.
+ * Writes one trace for each xT. Its admission is the root, and each record about it adds a span for
+ * the writer and for every reader. Spring Kafka's observation cannot do this: it skips batch
+ * listeners, and puts a record into one trace, while a block belongs to those of all its xTs.
  */
 public final class XtTracer implements AutoCloseable {
 
-  // A block of thousands of xTs must not drown the collector.
+  // A block with thousands of xTs must not flood the collector.
   private static final int XTS_PER_RECORD = 32;
-  // A service that starts reads again what was traced when it was written.
-  private static final Duration NEWS = Duration.ofMinutes(1);
+  // A restarted service reads old records again, which were traced already.
+  private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-  private final Optional<OpenTelemetrySdk> telemetry;
-  private final boolean on;
-  private final Tracer tracer;
+  private final @Nullable SdkTracerProvider provider;
   private final InstantSource clock;
   private final Subjects subjects = new Subjects();
-  private final Latest latest = new Latest();
+  // An xT's latest span in this process is the parent of its next one.
+  private final ConcurrentLruCache<XtId, AtomicReference<SpanContext>> latest =
+      new ConcurrentLruCache<>(4096, xt -> new AtomicReference<>(RootIds.root(xt)));
 
-  private XtTracer(Optional<OpenTelemetrySdk> telemetry, InstantSource clock) {
-    this.telemetry = telemetry;
-    this.on = telemetry.isPresent();
-    this.tracer =
-        telemetry
-            .<OpenTelemetry>map(sdk -> sdk)
-            .orElse(OpenTelemetry.noop())
-            .getTracer("network.superblock");
-    this.clock = clock;
+  /** The open spans of a record that Kafka has not acknowledged yet. */
+  public record SendSpans(List<Span> spans) {
+
+    /** Returns the W3C header for the record, if it belongs to exactly one xT. */
+    public Optional<String> traceParent() {
+      if (spans.size() != 1) return Optional.empty();
+      var span = spans.getFirst().getSpanContext();
+      return Optional.of(
+          "00-" + span.getTraceId() + "-" + span.getSpanId() + "-" + span.getTraceFlags());
+    }
+
+    public void ended(@Nullable Throwable failure) {
+      for (var span : spans) {
+        if (failure != null) span.recordException(failure).setStatus(StatusCode.ERROR);
+        span.end();
+      }
+    }
   }
 
-  /** Takes {@code telemetry} over and closes it. */
-  static XtTracer on(OpenTelemetrySdk telemetry, InstantSource clock) {
-    return new XtTracer(Optional.of(telemetry), clock);
+  XtTracer(@Nullable SdkTracerProvider provider, InstantSource clock) {
+    this.provider = provider;
+    this.clock = clock;
   }
 
   /** Traces nothing. */
   public static XtTracer off() {
-    return new XtTracer(Optional.empty(), () -> Instant.EPOCH);
+    return new XtTracer(null, () -> Instant.EPOCH);
   }
 
-  /** Sends what has not been sent yet, for a few seconds at most. */
-  @Override
-  public void close() {
-    telemetry.ifPresent(OpenTelemetrySdk::close);
+  /** Returns the 32 hex digits under which collectors show an xT's trace. */
+  public static String traceIdOf(XtId xt) {
+    return RootIds.root(xt).getTraceId();
   }
 
-  /**
-   * An xT entered the network: the trace's root.
-   *
-   * @param since when its request came
-   */
+  /** Writes the root span, from the request's arrival until now. */
   public void admitted(XtId xt, Instant since) {
-    if (!on) return;
-    var span =
-        RootIds.rootOf(
-            xt,
-            () ->
-                tracer
-                    .spanBuilder("admit xt")
-                    .setNoParent()
-                    .setSpanKind(SpanKind.SERVER)
-                    .setStartTimestamp(since)
-                    .setAttribute("superblock.xt", xt.toString())
-                    .startSpan());
+    if (provider == null) return;
+    var root = builder(xt, "admit xt", SpanKind.SERVER).setNoParent().setStartTimestamp(since);
+    var span = RootIds.rootOf(xt, root::startSpan);
     span.end(clock.instant());
-    latest.put(xt, span.getSpanContext());
+    latest.get(xt).set(span.getSpanContext());
   }
 
-  /** A record is about to be appended. */
-  public Sending sending(Topic topic, ProtocolMessage message) {
-    if (!on) return Sending.UNTRACED;
-    var spans =
-        subjects.of(message).stream()
-            .limit(XTS_PER_RECORD)
-            .map(xt -> started(xt, latest.of(xt), SpanKind.PRODUCER, topic, message))
-            .toList();
-    return spans.isEmpty() ? Sending.UNTRACED : new Sending(spans);
+  /** Starts the spans of a record that is about to be appended. */
+  public SendSpans sending(Topic topic, ProtocolMessage message) {
+    return new SendSpans(
+        xtsOf(message)
+            .map(xt -> start(xt, Optional.empty(), SpanKind.PRODUCER, topic, message))
+            .toList());
   }
 
-  /**
-   * A record was read and believed.
-   *
-   * @param written the record's time
-   * @param traceParent what its writer says it belongs to; counts only within the xT's own trace
-   */
+  /** Writes the spans of a verified record. */
   public void received(
       Topic topic, ProtocolMessage message, Instant written, Optional<String> traceParent) {
-    if (!on) return;
-    var xts = subjects.of(message);
-    if (written.isBefore(clock.instant().minus(NEWS))) return;
-    for (var xt : xts.subList(0, Math.min(xts.size(), XTS_PER_RECORD))) {
-      var cause =
-          traceParent
-              .flatMap(XtContexts::parse)
-              .filter(named -> named.getTraceId().equals(XtContexts.traceId(xt)))
-              .orElseGet(() -> latest.of(xt));
-      started(xt, cause, SpanKind.CONSUMER, topic, message).end();
-    }
+    var xts = xtsOf(message);
+    if (written.isBefore(clock.instant().minus(MAX_AGE))) return;
+    xts.forEach(xt -> start(xt, traceParent, SpanKind.CONSUMER, topic, message).end());
   }
 
-  /**
-   * Work of this process for one xT that has ended.
-   *
-   * @param name what was done, for people: few different ones
-   */
-  public void worked(XtId xt, String name, Instant from, Instant to) {
-    if (!on) return;
-    var span =
-        builder(xt, latest.of(xt), name, SpanKind.INTERNAL).setStartTimestamp(from).startSpan();
-    span.end(to);
-    latest.put(xt, span.getSpanContext());
+  /** Sends the remaining spans, for a few seconds at most. */
+  @Override
+  public void close() {
+    if (provider != null) provider.close();
   }
 
-  private Span started(
-      XtId xt, SpanContext cause, SpanKind kind, Topic topic, ProtocolMessage message) {
+  private Stream<XtId> xtsOf(ProtocolMessage message) {
+    return provider == null ? Stream.empty() : subjects.of(message).stream().limit(XTS_PER_RECORD);
+  }
+
+  private Span start(
+      XtId xt, Optional<String> traceParent, SpanKind kind, Topic topic, ProtocolMessage message) {
+    var last = latest.get(xt);
+    var parent = traceParent.flatMap(header -> parentIn(header, xt)).orElseGet(last::get);
     var verb = kind == SpanKind.PRODUCER ? "send " : "receive ";
     var span =
-        builder(xt, cause, verb + MessageType.of(message).wireName(), kind)
+        builder(xt, verb + MessageType.of(message).wireName(), kind)
+            .setParent(Context.root().with(Span.wrap(parent)))
             .setAttribute("messaging.system", "kafka")
             .setAttribute("messaging.destination.name", topic.topicName())
             .startSpan();
-    latest.put(xt, span.getSpanContext());
+    last.set(span.getSpanContext());
     return span;
   }
 
-  private SpanBuilder builder(XtId xt, SpanContext cause, String name, SpanKind kind) {
-    return tracer
-        .spanBuilder(name)
-        .setParent(Context.root().with(Span.wrap(cause)))
-        .setSpanKind(kind)
-        .setAttribute("superblock.xt", xt.toString());
+  /** A header counts only if it names a span of the xT's own trace. */
+  private static Optional<SpanContext> parentIn(String header, XtId xt) {
+    if (!header.matches("00-" + traceIdOf(xt) + "-[0-9a-f]{16}-[0-9a-f]{2}"))
+      return Optional.empty();
+    var parts = header.split("-", -1);
+    var flags = TraceFlags.fromHex(parts[3], 0);
+    var span =
+        SpanContext.createFromRemoteParent(parts[1], parts[2], flags, TraceState.getDefault());
+    return Optional.of(span).filter(SpanContext::isValid);
   }
 
-  /** The identity of an xT's trace, 32 hexadecimal digits, as collectors show it. */
-  public static String traceIdOf(XtId xt) {
-    return XtContexts.traceId(xt);
+  private SpanBuilder builder(XtId xt, String name, SpanKind kind) {
+    var tracer = requireNonNull(provider).get("network.superblock");
+    return tracer.spanBuilder(name).setSpanKind(kind).setAttribute("superblock.xt", xt.toString());
   }
 }

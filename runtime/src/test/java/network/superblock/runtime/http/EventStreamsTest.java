@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.http.codec.ServerSentEvent;
+import org.springframework.util.unit.DataSize;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
@@ -19,14 +19,10 @@ class EventStreamsTest {
 
   private static final int MANY = 20_000;
 
-  private final EventStreams streams = new EventStreams(Duration.ofMillis(50));
+  private final EventStreams streams =
+      new EventStreams(new HttpProperties(DataSize.ofMegabytes(1), Duration.ofMillis(50)));
   private final RecentEvents<Long> events = new RecentEvents<>(MANY);
   private final News news = new News();
-
-  @BeforeEach
-  void start() {
-    streams.start();
-  }
 
   @Test
   void losesNothingHoweverFastEventsComeAndHoweverSlowTheClientIs() {

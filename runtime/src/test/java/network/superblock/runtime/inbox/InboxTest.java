@@ -140,12 +140,27 @@ class InboxTest {
   }
 
   @Test
-  void aClockThatStepsBackDoesNotReorderMessages() {
-    var agenda = new Agenda<String>();
-    agenda.addMessage(T, "a");
-    agenda.addMessage(T.minusSeconds(60), "b");
-    agenda.addTimer(T.minusSeconds(1), "timer");
-    assertThat(agenda.take(T, 10)).containsExactly("timer", "a", "b");
+  void aClockThatStepsBackDoesNotReorderMessages() throws Exception {
+    var gate = new CountDownLatch(1);
+    try (var inbox =
+        Inbox.<String>start(
+            options(10, 10),
+            clock,
+            events -> {
+              gate.await();
+              steps.add(events);
+            })) {
+      inbox.put("busy");
+      await().until(() -> inbox.depth() == 0);
+      inbox.put("a");
+      clock.set(T.minusSeconds(60));
+      inbox.put("b");
+      inbox.at(T.minusSeconds(1), "timer");
+      clock.set(T);
+      gate.countDown();
+      await().until(() -> steps.size() == 2);
+    }
+    assertThat(steps.get(1)).containsExactly("timer", "a", "b");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -11,7 +12,6 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
-import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
 
 /** What Kafka's clients really work with, whatever the operator has set. */
@@ -55,8 +55,7 @@ class ClientSettingsTest {
   @Test
   void noOffsetIsCommittedByTheClockOrBeforeItsEffect() {
     var effective = new ConsumerConfig(settings.consumer("records"));
-    var container = new ContainerProperties("topic");
-    Containers.configure(container);
+    var container = TopicReader.containerProperties(Map.of("topic-0", 0L));
 
     assertThat(effective.getBoolean(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG)).isFalse();
     assertThat(effective.getBoolean(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG)).isFalse();

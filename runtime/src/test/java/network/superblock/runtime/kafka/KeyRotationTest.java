@@ -1,6 +1,5 @@
 package network.superblock.runtime.kafka;
 
-import static network.superblock.runtime.kafka.TestNetwork.NETWORK;
 import static network.superblock.runtime.kafka.TestNetwork.outgoing;
 import static network.superblock.runtime.kafka.TestNetwork.xt;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,11 +12,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import network.superblock.runtime.settings.SettingsAutoConfiguration;
-import network.superblock.runtime.tracing.XtTracer;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.EnvelopeSigner;
 import network.superblock.wire.signature.Signer;
 import network.superblock.wire.signature.SigningKey;
 import org.junit.jupiter.api.Test;
@@ -76,14 +73,7 @@ class KeyRotationTest {
   }
 
   private static TopicClients clients(TestNetwork network, Signer signer) {
-    var settings = network.settings(QUEUE, Map.of());
-    var identity =
-        new TopicClients.Identity(
-            NETWORK, new EnvelopeSigner(NETWORK, QUEUE, signer), network.keys);
-    var observers =
-        new TopicClients.Observers(network.meters, network.clock, (_, _) -> {}, XtTracer.off());
-    var broker = network.closing(new KafkaBroker(settings, TestNetwork.properties(Map.of())));
-    return network.closing(new TopicClients(identity, settings, broker, observers));
+    return network.clients(QUEUE, signer, Map.of());
   }
 
   /** As a service has its key: by its settings. */

@@ -33,6 +33,7 @@ import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.EnvelopeSigner;
 import network.superblock.wire.envelope.NetworkId;
 import network.superblock.wire.envelope.SenderKeys;
+import network.superblock.wire.signature.Signer;
 import network.superblock.wire.signature.SigningKey;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -158,18 +159,18 @@ final class TestNetwork implements AutoCloseable {
     return clients(sender, key, Map.of());
   }
 
-  TopicClients clients(Sender sender, SigningKey key, Map<String, String> consumer) {
+  TopicClients clients(Sender sender, Signer key, Map<String, String> consumer) {
     var settings = settings(sender, consumer);
-    var identity =
-        new TopicClients.Identity(NETWORK, new EnvelopeSigner(NETWORK, sender, key), keys);
-    var clients =
-        new TopicClients(
-            identity,
-            settings,
-            closing(new KafkaBroker(settings, properties(Map.of()))),
-            new TopicClients.Observers(
-                meters, clock, (_, failure) -> stopped.complete(failure), XtTracer.off()));
-    return closing(clients);
+    var deadLetters = closing(new DeadLetters(settings, meters));
+    return new TopicClients(
+        new EnvelopeSigner(NETWORK, sender, key),
+        settings,
+        closing(new KafkaBroker(settings, properties(Map.of()))),
+        new RecordDecoder(
+            NETWORK, keys, deadLetters, XtTracer.off(), new SenderClocks(clock, meters)),
+        meters,
+        clock,
+        (_, failure) -> stopped.complete(failure));
   }
 
   KafkaBroker broker(Map<String, Integer> partitions) {
@@ -237,11 +238,7 @@ final class TestNetwork implements AutoCloseable {
 
   /** Where the next record of a topic of one partition comes to stand. */
   long nextOffset(Topic topic) {
-    return switch (here(topic)) {
-      case ReadFrom.Offsets(var next) -> next.next().values().iterator().next();
-      case ReadFrom.Beginning _, ReadFrom.End _, ReadFrom.Since _ ->
-          throw new IllegalStateException();
-    };
+    return here(topic).next().next().firstEntry().getValue();
   }
 
   /** Cuts off all that stands in a topic, and its dead letters. */

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,13 +19,10 @@ import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.kafka.ScramUsers;
 import network.superblock.protocol.ChainId;
-import network.superblock.runtime.clock.WallClock;
 import network.superblock.runtime.lifecycle.Reason;
-import network.superblock.runtime.tracing.XtTracer;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.EnvelopeSigner;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -143,18 +139,8 @@ class TopicAccessTest {
   @Test
   void noServiceOpensAReaderThatTheTableDoesNotName() {
     var sender = new Sender.Sequencer(new ChainId(77777));
-    var key = TestNetwork.newKey();
-    var settings = settings("sequencer");
-    var identity =
-        new TopicClients.Identity(
-            TestNetwork.NETWORK,
-            new EnvelopeSigner(TestNetwork.NETWORK, sender, key),
-            new TestNetwork.Keys());
-    var observers =
-        new TopicClients.Observers(
-            new SimpleMeterRegistry(), new WallClock(), (_, _) -> {}, XtTracer.off());
-    try (var broker = new KafkaBroker(settings, TestNetwork.properties(Map.of()));
-        var clients = new TopicClients(identity, settings, broker, observers)) {
+    try (var network = new TestNetwork()) {
+      var clients = network.join(sender);
       assertThatThrownBy(
               () -> clients.read("superblocks", Set.of(Topic.SUPERBLOCK), ReadFrom.end(), _ -> {}))
           .hasMessageContaining("sbcp.superblock is not read by sequencer");

@@ -6,10 +6,8 @@ import static network.superblock.runtime.kafka.TestNetwork.xt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,14 +23,11 @@ import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.runtime.tracing.XtTracer;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.EnvelopeVerifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 
 /** What a reader gets, from where, and in which order. */
 @Timeout(60)
@@ -164,25 +159,9 @@ class TopicReaderTest extends TopicReading {
             calls.add("caught up");
           }
         };
-    closing(reader(new TopicReader.Span(from, to), receiver)).start();
+    closing(slots.read("test", new TopicReader.OffsetRange(from, to), receiver));
     await().until(() -> calls.size() == 3);
     assertThat(calls).containsExactly("record", "caught up", "record");
-  }
-
-  /** A reader that was opened when the topics ended at {@code span.to()}. */
-  private TopicReader reader(TopicReader.Span span, Receiver receiver) {
-    var settings = network.settings(SLOTS, Map.of());
-    var deadLetters =
-        closing(
-            new DeadLetters(
-                settings.producer("dead-letters", Duration.ofSeconds(30), 1), network.meters));
-    var verifier = new EnvelopeVerifier(TestNetwork.NETWORK, KeysInForce.latest(network.keys));
-    return new TopicReader(
-        "test",
-        span,
-        new DefaultKafkaConsumerFactory<>(settings.consumer("test")),
-        new RecordOpener(verifier, () -> {}, deadLetters, XtTracer.off(), _ -> {}),
-        new Delivery("test", receiver, (_, failure) -> network.stopped.complete(failure)));
   }
 
   /** A sequencer need not read what is written to all others. */

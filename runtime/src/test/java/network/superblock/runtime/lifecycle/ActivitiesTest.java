@@ -1,12 +1,14 @@
 package network.superblock.runtime.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,10 +80,7 @@ class ActivitiesTest {
     watch.start();
     activities.start();
     await()
-        .until(() ->
-            watch
-                .availability()
-                .equals(new Availability.Waiting("IllegalStateException: not there")));
+        .until(() -> watch.health().getDetails().containsValue("IllegalStateException: not there"));
     assertThat(activities.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
     assertThat(activities.health().getDetails()).containsEntry("reason", "waiting for server");
     assertThat(calls).isEmpty();
@@ -145,7 +144,7 @@ class ActivitiesTest {
     watch.start();
     await().until(() -> watch.health().getStatus().equals(Status.UP));
     server.there = false;
-    await().until(() -> watch.availability() instanceof Availability.Lost);
+    await().until(() -> !watch.isAvailable());
     assertThat(watch.health().getStatus()).isEqualTo(Status.DOWN);
     server.there = true;
     await().until(() -> watch.health().getStatus().equals(Status.UP));
@@ -161,7 +160,7 @@ class ActivitiesTest {
     server.there = false;
     for (var reason : List.of("refused", "circuit open", "refused", "circuit open")) {
       server.reason = reason;
-      await().until(() -> watch.availability().toString().contains(reason));
+      await().until(() -> watch.health().toString().contains(reason));
     }
 
     assertThat(
@@ -178,8 +177,23 @@ class ActivitiesTest {
     assertThat(backOff.after(1_000_000)).isEqualTo(Duration.ofSeconds(5));
   }
 
+  @Test
+  void anInterruptEndsTheWaitBetweenAttempts() {
+    var slow = new BackOff(Duration.ofHours(1), Duration.ofHours(1));
+    var retrying =
+        new FutureTask<>(() ->
+            slow.retry(
+                "test",
+                () -> {
+                  throw new UnavailableException("away");
+                }));
+    var thread = Thread.ofPlatform().start(retrying);
+    await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+    thread.interrupt();
+    assertThatThrownBy(retrying::get).hasCauseInstanceOf(InterruptedException.class);
+  }
+
   private Activities activities(Activity... all) {
-    return new Activities(
-        List.of(all), List.of(watch), (_, failure) -> stopped.complete(failure), QUICK);
+    return new Activities(List.of(all), List.of(watch), (_, failure) -> stopped.complete(failure));
   }
 }

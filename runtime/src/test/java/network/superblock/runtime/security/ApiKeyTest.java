@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.runtime.settings.ReloadedFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +36,6 @@ class ApiKeyTest {
     var keys =
         ApiKeys.parse("# ours\n\nops operate,submit sha256:" + HASH + "  # since spring\n").keys();
     assertThat(keys).hasToString("[ops [submit, operate]]");
-    assertThat(keys.getFirst().may(Role.OPERATE)).isTrue();
-    assertThat(keys.getFirst().may(Role.PUBLISH)).isFalse();
   }
 
   @ParameterizedTest
@@ -76,16 +75,17 @@ class ApiKeyTest {
   void aFileThatCannotBeReadLeavesTheKeysInForce() throws Exception {
     var path = directory.resolve("keys");
     Files.writeString(path, "ops operate sha256:" + HASH);
-    var file = new ApiKeyFile(path, Duration.ofHours(1));
-    Files.writeString(path, "ops operate");
-    file.look();
-    assertThat(file.inForce()).hasToString("[ops [operate]]");
-    Files.delete(path);
-    file.look();
-    assertThat(file.inForce()).hasToString("[ops [operate]]");
-    Files.writeString(path, "user submit sha256:" + HASH);
-    file.look();
-    assertThat(file.inForce()).hasToString("[user [submit]]");
+    try (var file = new ReloadedFile<>("API keys", path, Duration.ofHours(1), ApiKeys::parse)) {
+      Files.writeString(path, "ops operate");
+      file.reload();
+      assertThat(file.get()).hasToString("[ops [operate]]");
+      Files.delete(path);
+      file.reload();
+      assertThat(file.get()).hasToString("[ops [operate]]");
+      Files.writeString(path, "user submit sha256:" + HASH);
+      file.reload();
+      assertThat(file.get()).hasToString("[user [submit]]");
+    }
   }
 
   @Test

@@ -51,7 +51,7 @@ class SecurityTest {
     AccessRules access() {
       return AccessRules.of(
           AccessRule.submission(HttpMethod.POST, "/xts"),
-          AccessRule.needs(Role.OPERATE, HttpMethod.POST, "/admission/**"),
+          AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/admission/**"),
           AccessRule.open(HttpMethod.POST, "/"));
     }
   }

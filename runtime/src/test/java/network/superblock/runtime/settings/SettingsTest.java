@@ -91,6 +91,7 @@ class SettingsTest {
     "superblock.network.slot-duration=abc,"
         + " superblock.network.slot-duration cannot be read as a duration such as 500ms,"
         + " SUPERBLOCK_NETWORK_SLOTDURATION",
+    "superblock.identity.reload=0s, superblock.identity.reload must be, SUPERBLOCK_IDENTITY_RELOAD",
     "superblock.identity.key=, superblock.identity needs either key, SUPERBLOCK_IDENTITY",
   })
   void aServiceThatCannotStartSaysWhatToDo(String setting, String description, String action) {
@@ -126,9 +127,7 @@ class SettingsTest {
   @Test
   @ExtendWith(OutputCaptureExtension.class)
   void aMisspeltSettingIsNamedWithWhatThereIs(CapturedOutput output) {
-    var service =
-        new SpringApplication(
-            SettingsAutoConfiguration.class, UnknownSettingsAutoConfiguration.class);
+    var service = new SpringApplication(SettingsAutoConfiguration.class, UnknownSettings.class);
     try (var _ =
         service.run(
             "--spring.main.web-application-type=none",

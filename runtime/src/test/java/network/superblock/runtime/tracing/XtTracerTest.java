@@ -3,7 +3,6 @@ package network.superblock.runtime.tracing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -39,8 +38,7 @@ class XtTracerTest {
             .setSampler(Sampler.traceIdRatioBased(ratio))
             .addSpanProcessor(SimpleSpanProcessor.create(exported))
             .build();
-    return XtTracer.on(
-        OpenTelemetrySdk.builder().setTracerProvider(spans).build(), new ManualClock(NOW));
+    return new XtTracer(spans, new ManualClock(NOW));
   }
 
   @Test

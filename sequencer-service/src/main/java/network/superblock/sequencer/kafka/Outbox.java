@@ -21,6 +21,7 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.wire.Topic;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.slf4j.Logger;
@@ -70,19 +71,20 @@ public final class Outbox implements AutoCloseable {
    */
   private void write(Outgoing message) throws InterruptedException {
     var kind = message.message().getClass().getSimpleName();
-    for (var failures = 1; ; failures++) {
-      var written = begin(message);
-      if (!written.isCompletedExceptionally() || isHopeless(written.exceptionNow())) {
-        var _ =
-            written.whenComplete((_, failure) -> {
-              if (failure == null) Failpoints.reach("sequencer.sent", List.of(message.message()));
-              else log.error("a {} is lost: {}", kind, Reason.of(failure));
+    var written =
+        BackOff.DEFAULT.retry(
+            "sending a " + kind,
+            () -> {
+              var begun = begin(message);
+              if (!begun.isCompletedExceptionally() || isHopeless(begun.exceptionNow()))
+                return begun;
+              throw new UnavailableException("the producer refuses it", begun.exceptionNow());
             });
-        return;
-      }
-      if (failures == 1) log.warn("a {} must wait: {}", kind, Reason.of(written.exceptionNow()));
-      Thread.sleep(BackOff.DEFAULT.after(failures));
-    }
+    var _ =
+        written.whenComplete((_, failure) -> {
+          if (failure == null) Failpoints.reach("sequencer.sent", List.of(message.message()));
+          else log.error("a {} is lost: {}", kind, Reason.of(failure));
+        });
   }
 
   private CompletableFuture<?> begin(Outgoing message) {

@@ -27,12 +27,11 @@ import network.superblock.runtime.kafka.SharedSlotPlace;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
 import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.runtime.kafka.SlotTopicReader;
 import network.superblock.runtime.kafka.TopicClients;
+import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.Threads;
-import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.sequencer.BlockPromises;
 import network.superblock.wire.Topic;
 import org.apache.kafka.common.KafkaException;
@@ -83,16 +82,13 @@ public final class RollupTopics implements AutoCloseable {
 
   private void run() {
     try {
-      for (var failures = 1; ; failures++) {
-        try {
-          read();
-        } catch (UnavailableException | KafkaException e) {
-          if (failures == 1) log.warn("waits for Kafka: {}", Reason.of(e));
-        } catch (ExecutionException e) {
-          log.error("the topics cannot be read; tries again", e);
-        }
-        Thread.sleep(BackOff.DEFAULT.after(failures));
-      }
+      BackOff.DEFAULT.retry(
+          "reading the topics",
+          e -> Outage.is(e) || e instanceof KafkaException || e instanceof ExecutionException,
+          () -> {
+            read();
+            return true;
+          });
     } catch (InterruptedException | InboxStoppedException _) {
       // Closed.
     }
@@ -114,7 +110,7 @@ public final class RollupTopics implements AutoCloseable {
     }
   }
 
-  private SlotTopicReader slots(SharedSlotPlace place) {
+  private TopicReader slots(SharedSlotPlace place) {
     var from = place.read().orElse(SlotPlace.BEGINNING);
     try {
       return clients.readSlots("slots", from, new Slots(place, from));

@@ -14,11 +14,8 @@ import network.superblock.runtime.kafka.Receiver;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.slot.SlotInput;
 import network.superblock.wire.Topic;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the input topics for the leader, in a thread of its own for each leadership: opening a
@@ -27,7 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class KafkaPublisherInputs implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(KafkaPublisherInputs.class);
   private static final Set<Topic> TOPICS =
       EnumSet.of(Topic.VOTE, Topic.XT, Topic.BLOCK_VERDICT, Topic.SUPERBLOCK);
 
@@ -68,14 +64,9 @@ public final class KafkaPublisherInputs implements AutoCloseable {
   }
 
   private TopicReader open(Term term, InputOffsets from) throws InterruptedException {
-    for (var failures = 1; ; failures++) {
-      try {
-        return clients.read("inputs", TOPICS, ReadFrom.offsets(from), new ToInbox(term));
-      } catch (UnavailableException e) {
-        if (failures == 1) log.warn("the inputs cannot be read yet: {}", e.getMessage());
-      }
-      Thread.sleep(BackOff.DEFAULT.after(failures));
-    }
+    return BackOff.DEFAULT.retry(
+        "reading the inputs",
+        () -> clients.read("inputs", TOPICS, ReadFrom.offsets(from), new ToInbox(term)));
   }
 
   private final class ToInbox implements Receiver {

@@ -11,8 +11,8 @@ import network.superblock.runtime.kafka.SharedSlotPlace;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
 import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.runtime.kafka.SlotTopicReader;
 import network.superblock.runtime.kafka.TopicClients;
+import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.slot.SlotInput;
 import network.superblock.wire.Topic;
@@ -31,7 +31,7 @@ public final class SlotTopicFeed implements Activity {
   private final TopicClients clients;
   private final Inbox<SlotInput> inbox;
   private final int slots;
-  private Optional<SlotTopicReader> reader = Optional.empty();
+  private Optional<TopicReader> reader = Optional.empty();
   private volatile long read;
 
   /**
@@ -56,7 +56,7 @@ public final class SlotTopicFeed implements Activity {
     reader = Optional.of(readFrom(shared.read().orElse(SlotPlace.BEGINNING), shared));
   }
 
-  private SlotTopicReader readFrom(SlotPlace from, SharedSlotPlace shared) {
+  private TopicReader readFrom(SlotPlace from, SharedSlotPlace shared) {
     try {
       return clients.readOwnSlots(PURPOSE, from, new ToInbox(from, shared));
     } catch (IllegalArgumentException e) {
@@ -75,7 +75,7 @@ public final class SlotTopicFeed implements Activity {
 
   @Override
   public synchronized void stop() {
-    reader.ifPresent(SlotTopicReader::close);
+    reader.ifPresent(TopicReader::close);
     reader = Optional.empty();
   }
 

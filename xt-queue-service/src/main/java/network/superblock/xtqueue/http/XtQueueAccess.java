@@ -2,7 +2,7 @@ package network.superblock.xtqueue.http;
 
 import network.superblock.runtime.security.AccessRule;
 import network.superblock.runtime.security.AccessRules;
-import network.superblock.runtime.security.Role;
+import network.superblock.runtime.security.ApiRole;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
@@ -17,7 +17,7 @@ class XtQueueAccess {
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts/simulate"),
         // An xT's id is public: without a key anybody could take back anybody's.
-        AccessRule.needs(Role.SUBMIT, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),
-        AccessRule.needs(Role.OPERATE, HttpMethod.POST, "/api/v1/admission/{order}"));
+        AccessRule.needs(ApiRole.SUBMIT, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),
+        AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/api/v1/admission/{order}"));
   }
 }

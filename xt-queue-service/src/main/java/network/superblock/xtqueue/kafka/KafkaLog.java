@@ -5,7 +5,6 @@ import java.util.Set;
 import network.superblock.runtime.kafka.ReadFrom;
 import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotTopicReader;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.wire.Topic;
@@ -43,7 +42,7 @@ final class KafkaLog implements NetworkLog {
     }
   }
 
-  private record AllTopics(SlotTopicReader slots, TopicReader others) implements Reading {
+  private record AllTopics(TopicReader slots, TopicReader others) implements Reading {
 
     @Override
     public void close() {

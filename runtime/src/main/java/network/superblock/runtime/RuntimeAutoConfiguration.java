@@ -1,17 +1,30 @@
-package network.superblock.runtime.metrics;
+package network.superblock.runtime;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.config.MeterFilter;
 import java.time.InstantSource;
+import network.superblock.runtime.clock.WallClock;
+import network.superblock.runtime.inbox.Inboxes;
+import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.settings.UnknownSettings;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
-/** Tells the meters of one service and replica from those of another. */
+/** Gives every service a clock, common meters and the parts that need no settings. */
 @AutoConfiguration
-public class MetricsAutoConfiguration {
+@Import({Inboxes.class, CallGuard.Registries.class, UnknownSettings.class})
+public class RuntimeAutoConfiguration {
+
+  @Bean
+  @ConditionalOnMissingBean
+  InstantSource clock() {
+    return new WallClock();
+  }
 
   /** Shows the service's clock, so that {@code superblock doctor} can find one that is wrong. */
   @Bean
@@ -22,11 +35,6 @@ public class MetricsAutoConfiguration {
             .register(meters);
   }
 
-  /**
-   * The tags {@code service} and {@code replica} on every meter.
-   *
-   * @param sender the replica's name in the network, for a service that has one
-   */
   @Bean
   MeterFilter commonTags(
       @Value("${spring.application.name:service}") String service,

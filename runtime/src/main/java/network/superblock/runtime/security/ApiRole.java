@@ -3,7 +3,7 @@ package network.superblock.runtime.security;
 import java.util.Locale;
 
 /** What a key lets its holder do. Reading needs no key. */
-public enum Role {
+public enum ApiRole {
   /** Submits, simulates and withdraws xTs. */
   SUBMIT,
   /** Publishes preconfirmations. */
@@ -18,7 +18,7 @@ public enum Role {
    *
    * @throws IllegalArgumentException if there is none
    */
-  static Role of(String name) {
+  static ApiRole of(String name) {
     for (var role : values()) if (role.label().equals(name)) return role;
     throw new IllegalArgumentException(
         "there is no role " + name + "; the roles are submit, publish, operate and admin");
