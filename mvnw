@@ -19,7 +19,6 @@ maven=(mvn --no-transfer-progress --batch-mode)
 code=0
 "${maven[@]}" "$@" --threads 2 --fail-at-end || code=$?
 
-grep -hs "^tests' \(Kafka\|Postgres\) " ./*/target/surefire-reports/*-output.txt | sort -u | sed 's/^/superblock: /' || true
 has promtool || left_out "the tests of the alert rules. They need promtool (Debian: prometheus)."
 has docker-compose || left_out "a check of docker-compose.yml. It needs docker-compose."
 has chromium || has chromium-browser || has google-chrome || left_out "the browser tests. They need chromium."

@@ -28,6 +28,7 @@
     <module>simulator</module>
     <module>contracts</module>
     <module>embedded</module>
+    <module>testkit</module>
     <module>wire</module>
     <module>runtime</module>
     <module>slot-service</module>
@@ -59,6 +60,8 @@
 
     <!-- The tests of one module may take this long. -->
     <module.test.seconds>2400</module.test.seconds>
+    <!-- Most tests start services and wait, which is cheapest with the quick compiler alone. -->
+    <test.jit.level>1</test.jit.level>
     <!-- With -Dtest and -am, most modules do not have the named test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
@@ -149,6 +152,12 @@
         <groupId>network.superblock</groupId>
         <artifactId>embedded</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.superblock</groupId>
+        <artifactId>testkit</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.zonky.test</groupId>
@@ -311,7 +320,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>true</trimStackTrace>
             <!-- A test that hangs must fail and show where. @Timeout on a class does not cover its set-up and

@@ -26,7 +26,8 @@
 
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>embedded</artifactId>
+      <artifactId>testkit</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -14,16 +14,20 @@
   <name>Superblock :: devnet</name>
   <description>The whole network on one machine, of real parts; also the acceptance tests.</description>
 
+  <properties>
+    <devnet.forks>2</devnet.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>embedded</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.testcontainers</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>testkit</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
@@ -88,13 +92,14 @@
   <build>
     <finalName>devnet</finalName>
     <plugins>
-      <!-- Each suite has a network of its own and a JVM; what they hold does not run a second time. -->
+      <!-- The tests of a suite share a network. Two JVMs run at a time, because the tests mostly wait for slots. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <forkCount>${devnet.forks}</forkCount>
           <includes>
-            <include>**/*Suite.java</include>
+            <include>**/AcceptanceSuite.java</include>
             <include>**/*Test.java</include>
           </includes>
           <excludes>
@@ -103,7 +108,7 @@
           </excludes>
         </configuration>
         <executions>
-          <!-- These tests start ./superblock, so they run after the jar is built. -->
+          <!-- These tests need the built jar or start ten JVMs, so they run afterwards and one at a time. -->
           <execution>
             <id>packaged</id>
             <phase>integration-test</phase>
@@ -111,7 +116,9 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <forkCount>1</forkCount>
               <includes combine.self="override">
+                <include>**/CrashSuite.java</include>
                 <include>**/*IT.java</include>
               </includes>
             </configuration>

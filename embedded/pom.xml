@@ -62,18 +62,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <scope>compile</scope>
-      <optional>true</optional>
-    </dependency>
-    <!-- For tests on machines with a Docker engine; nothing of it is loaded elsewhere. -->
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-kafka</artifactId>
-    </dependency>
-    <!-- For the tests' L1 and for geth's genesis. Its build also installs the pinned anvil, which the
+    <!-- Geth's genesis needs it. Its build also installs the pinned anvil, which the
          tests here run. -->
     <dependency>
       <groupId>network.superblock</groupId>

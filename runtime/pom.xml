@@ -119,7 +119,8 @@
 
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>embedded</artifactId>
+      <artifactId>testkit</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

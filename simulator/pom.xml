@@ -14,6 +14,11 @@
   <name>Superblock :: simulator</name>
   <description>The whole network in one thread under one seed, against a network that fails.</description>
 
+  <properties>
+    <!-- These tests only compute, so the optimizing compiler pays off. -->
+    <test.jit.level>4</test.jit.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>

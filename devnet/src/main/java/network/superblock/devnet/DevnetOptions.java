@@ -4,36 +4,14 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.embedded.Port;
 
 /**
- * How to start a devnet.
- *
- * @param data keeps everything; a later start with the same directory continues the network
- * @param slot a slot's length; for a kept network it must be the same, or empty
- * @param chains how many rollups; for a kept network it must be the same, or empty
- * @param client what runs the rollups; for a kept network it must be the same, or empty
- * @param blockTime how often the rollups make a block, in whole seconds
- * @param l1Interval between two blocks of L1, which are final two blocks later
- * @param distance how long data takes between Kafka and each rollup's sequencer, one way
- * @param listening on which ports
- * @param hosting how the services run
- * @param traces the collector that gets the services' spans, by OTLP over HTTP
+ * Collects the choices for a devnet's start. A saved network keeps its slot length, its number of
+ * rollups and their client.
  */
-public record DevnetOptions(
-    Path data,
-    Optional<Duration> slot,
-    Optional<Integer> chains,
-    Optional<RollupClient> client,
-    Duration blockTime,
-    Duration l1Interval,
-    Duration distance,
-    Listening listening,
-    Hosting hosting,
-    Optional<URI> traces) {
-
+public final class DevnetOptions {
   /**
    * Says where the network listens.
    *
@@ -44,116 +22,81 @@ public record DevnetOptions(
   public record Listening(String host, Port port, boolean freePorts) {
     public static final Listening FIXED = new Listening("127.0.0.1", Port.fixed(8080), false);
     public static final Listening FREE = new Listening("127.0.0.1", Port.FREE, true);
-
-    Ports ports(int chains) {
-      var console = port.equals(Port.FREE) ? Port.findFree() : port;
-      return freePorts ? Ports.free(chains, console) : Ports.fixed(chains, console);
-    }
   }
 
-  /** Whether the services share this JVM. */
+  /** Says whether the services share this JVM. */
   public enum Hosting {
     ONE_JVM,
     PROCESSES,
-    /** Processes that start quickly, once the first network after a build has practised it. */
-    QUICK_PROCESSES,
-    /** Processes of a test, which may end or hold them at a failpoint. */
+    /** A test may halt or pause these processes at a failpoint. */
     PROCESSES_WITH_FAILPOINTS
   }
 
-  /** In one JVM, on the fixed ports. */
+  final Path data;
+  Optional<Duration> slot = Optional.empty();
+  Optional<Integer> chains = Optional.empty();
+  Optional<RollupClient> client = Optional.empty();
+  Duration blockTime = Duration.ofSeconds(1);
+  Duration l1Interval = Duration.ofSeconds(2);
+  Duration distance = Duration.ZERO;
+  Listening listening = Listening.FIXED;
+  Hosting hosting = Hosting.ONE_JVM;
+  Optional<URI> traces = Optional.empty();
+
+  private DevnetOptions(Path data) {
+    this.data = data.toAbsolutePath().normalize();
+  }
+
+  /** A later start with the same directory continues the network. */
   public static DevnetOptions keptIn(Path data) {
-    return new DevnetOptions(
-        data,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Duration.ofSeconds(1),
-        Duration.ofSeconds(2),
-        Duration.ZERO,
-        Listening.FIXED,
-        Hosting.ONE_JVM,
-        Optional.empty());
+    return new DevnetOptions(data);
   }
 
-  public DevnetOptions slot(Duration other) {
-    return new DevnetOptions(
-        data,
-        Optional.of(other),
-        chains,
-        client,
-        blockTime,
-        l1Interval,
-        distance,
-        listening,
-        hosting,
-        traces);
+  public DevnetOptions slot(Duration value) {
+    slot = Optional.of(value);
+    return this;
   }
 
-  public DevnetOptions chains(int other) {
-    return new DevnetOptions(
-        data,
-        slot,
-        Optional.of(other),
-        client,
-        blockTime,
-        l1Interval,
-        distance,
-        listening,
-        hosting,
-        traces);
+  public DevnetOptions chains(int value) {
+    chains = Optional.of(value);
+    return this;
   }
 
-  public DevnetOptions client(RollupClient other) {
-    return new DevnetOptions(
-        data,
-        slot,
-        chains,
-        Optional.of(other),
-        blockTime,
-        l1Interval,
-        distance,
-        listening,
-        hosting,
-        traces);
+  public DevnetOptions client(RollupClient value) {
+    client = Optional.of(value);
+    return this;
   }
 
-  public DevnetOptions blockTime(Duration other) {
-    return new DevnetOptions(
-        data, slot, chains, client, other, l1Interval, distance, listening, hosting, traces);
+  public DevnetOptions blockTime(Duration value) {
+    blockTime = value;
+    return this;
   }
 
-  public DevnetOptions l1Interval(Duration other) {
-    return new DevnetOptions(
-        data, slot, chains, client, blockTime, other, distance, listening, hosting, traces);
+  /** Sets L1's block time. A block is final after two more blocks. */
+  public DevnetOptions l1Interval(Duration value) {
+    l1Interval = value;
+    return this;
   }
 
-  public DevnetOptions distance(Duration other) {
-    return new DevnetOptions(
-        data, slot, chains, client, blockTime, l1Interval, other, listening, hosting, traces);
+  /** Delays all data between Kafka and the sequencers by this time, in each direction. */
+  public DevnetOptions distance(Duration value) {
+    distance = value;
+    return this;
   }
 
-  public DevnetOptions on(Listening other) {
-    return new DevnetOptions(
-        data, slot, chains, client, blockTime, l1Interval, distance, other, hosting, traces);
+  public DevnetOptions on(Listening value) {
+    listening = value;
+    return this;
   }
 
-  public DevnetOptions in(Hosting other) {
-    return new DevnetOptions(
-        data, slot, chains, client, blockTime, l1Interval, distance, listening, other, traces);
+  public DevnetOptions in(Hosting value) {
+    hosting = value;
+    return this;
   }
 
-  public DevnetOptions traces(URI other) {
-    return new DevnetOptions(
-        data,
-        slot,
-        chains,
-        client,
-        blockTime,
-        l1Interval,
-        distance,
-        listening,
-        hosting,
-        Optional.of(other));
+  /** Sends the services' spans to this OTLP collector. */
+  public DevnetOptions traces(URI value) {
+    traces = Optional.of(value);
+    return this;
   }
 }

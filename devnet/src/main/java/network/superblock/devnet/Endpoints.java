@@ -2,14 +2,16 @@ package network.superblock.devnet;
 
 import java.net.URI;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.devnet.ground.Ground;
 import network.superblock.devnet.network.Ports;
+import network.superblock.devnet.network.Ports.Use;
+import network.superblock.devnet.setup.Rollup;
 import network.superblock.protocol.ChainId;
 
 /**
- * Where people and tools reach a running network.
+ * Lists the addresses of a running network.
  *
  * @param l1 L1's node, JSON-RPC
  * @param nodes the rollups' execution nodes, JSON-RPC; to look at, not to send to
@@ -29,32 +31,23 @@ public record Endpoints(
     SortedMap<ChainId, URI> sequencers,
     SortedMap<ChainId, URI> gateways) {
 
-  public Endpoints {
-    nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
-    sequencers = Collections.unmodifiableSortedMap(new TreeMap<>(sequencers));
-    gateways = Collections.unmodifiableSortedMap(new TreeMap<>(gateways));
+  static Endpoints of(Ports ports, List<Rollup> rollups) {
+    return new Endpoints(
+        ports.of(Use.KAFKA).address(),
+        ports.of(Use.L1).http(),
+        byChain(ports, Use.NODE, rollups),
+        ports.of(Use.SLOT_SERVICE).http(),
+        ports.of(Use.XT_QUEUE_SERVICE).http(),
+        ports.of(Use.BLOCK_STORE_SERVICE).http(),
+        ports.of(Use.SUPERBLOCK_SERVICE).http(),
+        ports.of(Use.CONSOLE).http(),
+        byChain(ports, Use.SEQUENCER, rollups),
+        byChain(ports, Use.GATEWAY, rollups));
   }
 
-  static Endpoints of(Ground ground, Ports ports) {
-    var nodes = new TreeMap<ChainId, URI>();
-    var sequencers = new TreeMap<ChainId, URI>();
-    var gateways = new TreeMap<ChainId, URI>();
-    for (var i = 0; i < ground.rollups().size(); i++) {
-      var on = ground.rollups().get(i);
-      nodes.put(on.rollup().chain(), on.node().rpc());
-      sequencers.put(on.rollup().chain(), ports.sequencers().get(i).http());
-      gateways.put(on.rollup().chain(), ports.gateways().get(i).http());
-    }
-    return new Endpoints(
-        ground.kafka(),
-        ground.chains().l1().rpc(),
-        nodes,
-        ports.slotService().http(),
-        ports.xtQueueService().http(),
-        ports.blockStoreService().http(),
-        ports.superblockService().http(),
-        ports.console().http(),
-        sequencers,
-        gateways);
+  private static SortedMap<ChainId, URI> byChain(Ports ports, Use use, List<Rollup> rollups) {
+    var addresses = new TreeMap<ChainId, URI>();
+    for (var rollup : rollups) addresses.put(rollup.chain(), ports.of(use, rollup).http());
+    return Collections.unmodifiableSortedMap(addresses);
   }
 }

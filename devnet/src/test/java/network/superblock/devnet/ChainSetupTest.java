@@ -34,7 +34,7 @@ class ChainSetupTest {
           .isEqualTo(rollup.coordinator().address());
 
       var onL1 = ChainSetup.prepareL1(l1, GENESIS);
-      var entry = new ChainSetup.Entry(rollup, l2.genesis(), URI.create("http://first.invalid"));
+      var entry = ChainSetup.registration(rollup, l2.genesis(), URI.create("http://first.invalid"));
       ChainSetup.register(l1, List.of(entry));
       ChainSetup.prepareL1(l1, GENESIS);
       var sent = l1.nonceOf(Accounts.owner().address());
@@ -44,10 +44,10 @@ class ChainSetupTest {
           .singleElement()
           .satisfies(known -> assertThat(known.chain()).isEqualTo(rollup.chain()))
           .extracting(RegisteredRollup::endpoint)
-          .isEqualTo(entry.endpoint().toString());
+          .isEqualTo(entry.endpoint());
 
       var moved = URI.create("http://second.invalid");
-      ChainSetup.register(l1, List.of(new ChainSetup.Entry(rollup, entry.anchor(), moved)));
+      ChainSetup.register(l1, List.of(ChainSetup.registration(rollup, entry.anchor(), moved)));
       assertThat(l1.call(onL1.registry(), RegistryContract.rollups()))
           .singleElement()
           .extracting(RegisteredRollup::endpoint)

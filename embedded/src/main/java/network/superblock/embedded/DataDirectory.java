@@ -1,91 +1,111 @@
 package network.superblock.embedded;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
+import java.util.function.Function;
 
-/** Where a part keeps its data. */
-public sealed interface DataDirectory {
+/**
+ * Says where a server stores its data.
+ *
+ * @param kept a directory that survives the server; if empty, each start gets a temporary one
+ */
+public record DataDirectory(Optional<Path> kept) {
+  private static final int LOG_LINES = 20;
 
-  /** Survives closing: a later start with the same path continues from it. */
-  record Kept(Path path) implements DataDirectory {
-
-    public Kept {
-      path = path.toAbsolutePath().normalize();
-    }
+  public static DataDirectory kept(Path path) {
+    return new DataDirectory(Optional.of(path.toAbsolutePath().normalize()));
   }
 
-  /** A new directory for each start, which vanishes when the part closes. */
-  record Temporary() implements DataDirectory {}
-
-  static DataDirectory kept(Path path) {
-    return new Kept(path);
-  }
-
-  static DataDirectory temporary() {
-    return new Temporary();
+  public static DataDirectory temporary() {
+    return new DataDirectory(Optional.empty());
   }
 
   /**
-   * The existing directory to work in. A kept one is created when it is missing.
+   * Creates the directory if it is missing, and locks it until it is closed or this JVM ends.
    *
-   * @param purpose names a temporary directory, for people who look into it
+   * @throws StartFailedException if another server has locked it
    */
-  default Path open(String purpose) {
+  public Locked lock(String server) {
     try {
-      return switch (this) {
-        case Kept kept -> Files.createDirectories(kept.path());
-        case Temporary _ -> Files.createTempDirectory("superblock-" + purpose + "-");
-      };
+      var root =
+          kept.isPresent()
+              ? Files.createDirectories(kept.get())
+              : Files.createTempDirectory("superblock-");
+      var lock = FileChannel.open(root.resolve("lock"), CREATE, WRITE);
+      if (tryLock(lock, 0)) return new Locked(root, lock, kept.isEmpty());
+      lock.close();
+      throw new StartFailedException("another " + server + " is using " + root + ": stop it first");
     } catch (IOException e) {
-      throw new UncheckedIOException("no directory for the data of " + purpose, e);
+      throw new StartFailedException("cannot store the data of the " + server + ": " + e, e);
     }
   }
 
-  /** Ends the use of an opened directory; only a temporary one is deleted. */
-  default void release(Path opened) {
-    switch (this) {
-      case Kept _ -> {}
-      case Temporary _ -> deleteTree(opened);
-    }
-  }
-
-  /** Deletes a kept directory and all that is in it; nothing happens where there is none. */
-  static void delete(Path root) {
-    deleteTree(root);
-  }
-
-  private static void deleteTree(Path root) {
+  /** Locks one byte of a file, unless this or another process has locked it. */
+  static boolean tryLock(FileChannel file, long position) throws IOException {
     try {
-      Files.walkFileTree(root, new TreeDeletion());
-    } catch (NoSuchFileException e) {
-      // Somebody else has deleted it: that is what was wanted.
+      return file.tryLock(position, 1, false) != null;
+    } catch (OverlappingFileLockException _) {
+      return false;
+    }
+  }
+
+  /** Deletes a directory with its contents, if it exists. It does not follow links. */
+  public static void delete(Path root) {
+    try {
+      if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS))
+        try (var entries = Files.list(root)) {
+          entries.forEach(DataDirectory::delete);
+        }
+      Files.deleteIfExists(root);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot delete " + root, e);
     }
   }
 
-  /** Deletes files before the directories that hold them. Links are deleted, not followed. */
-  final class TreeDeletion extends SimpleFileVisitor<Path> {
+  /** Holds a directory for one server. Closing unlocks it, and deletes a temporary one. */
+  public record Locked(Path root, FileChannel lock, boolean temporary) implements AutoCloseable {
+    public Path resolve(String name) {
+      return root.resolve(name);
+    }
 
-    private TreeDeletion() {}
+    /** Starts a server on the port, and closes this directory if that fails. */
+    public <T> T startOn(Port port, Function<Port, T> start) {
+      try {
+        return port.startOn(start);
+      } catch (RuntimeException e) {
+        close();
+        throw e;
+      }
+    }
 
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      Files.deleteIfExists(file);
-      return FileVisitResult.CONTINUE;
+    /** Returns the last lines of a log in this directory. */
+    public String tail(String log) {
+      try {
+        var lines = Files.readAllLines(resolve(log));
+        return String.join(
+            "\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
+      } catch (IOException _) {
+        return "(no log in " + root + ")";
+      }
     }
 
     @Override
-    public FileVisitResult postVisitDirectory(Path directory, IOException failure)
-        throws IOException {
-      Files.deleteIfExists(directory);
-      return FileVisitResult.CONTINUE;
+    public void close() {
+      try {
+        lock.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot unlock " + root, e);
+      }
+      if (temporary) delete(root);
     }
   }
 }

@@ -14,9 +14,7 @@ public record Port(int number) {
 
   public static final Port FREE = new Port(0);
 
-  // Below the ranges that Linux, macOS and Windows give to outgoing connections: nothing but
-  // another
-  // deliberate choice can take a port between our finding it free and the part's binding it.
+  // Outgoing connections use higher ports, so they cannot take one before its server binds it.
   private static final int LOWEST = 15_000;
   private static final int HIGHEST = 32_000;
   private static final int TRIES = 1_000;
@@ -39,7 +37,7 @@ public record Port(int number) {
   public static Port findFree() {
     for (var i = 0; i < TRIES; i++) {
       var number = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
-      if (PortClaims.claim(number) && isUnused(number)) return new Port(number);
+      if (PortClaims.claim(number) && new Port(number).isFree()) return new Port(number);
     }
     throw new StartFailedException("no free port between " + LOWEST + " and " + HIGHEST);
   }
@@ -53,7 +51,7 @@ public record Port(int number) {
    */
   public <T> T startOn(Function<Port, T> start) {
     if (number != 0) {
-      if (!Patience.until(TO_BE_LEFT, this::isFree)) {
+      if (!Polling.until(TO_BE_LEFT, this::isFree)) {
         throw new StartFailedException(
             "port " + number + " is in use: stop what listens there or choose another port");
       }
@@ -64,25 +62,25 @@ public record Port(int number) {
       try {
         return start.apply(port);
       } catch (StartFailedException e) {
-        if (isUnused(port.number())) throw e;
+        if (port.isFree()) throw e;
       }
     }
     return start.apply(findFree());
   }
 
-  /** Where a server on this port answers HTTP. */
+  public String address() {
+    return "127.0.0.1:" + number;
+  }
+
   public URI http() {
-    return URI.create("http://127.0.0.1:" + number);
+    return URI.create("http://" + address());
   }
 
   /** Whether nobody listens on it now. */
   public boolean isFree() {
-    return isUnused(number);
-  }
 
-  private static boolean isUnused(int number) {
     try (var socket = new ServerSocket()) {
-      // As servers do, so that the remains of closed connections do not count as use.
+      // Closed connections that still linger must not count.
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), number));
       return true;

@@ -6,13 +6,11 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 
 /**
- * Which ports the JVMs of this user have been given, so that tests that run side by side never find
- * the same one. A claim is the lock on one byte of a shared file: it ends with its JVM, however
- * that ends.
+ * Keeps JVMs from choosing the same free port. A claim locks one byte of a shared file, so it ends
+ * with its JVM.
  */
 final class PortClaims {
 
@@ -20,12 +18,10 @@ final class PortClaims {
 
   private PortClaims() {}
 
-  /** Takes a port for this JVM; no, if one has it, this one included. */
+  /** Returns false if any JVM has already claimed the port. */
   static boolean claim(int port) {
     try {
-      return CLAIMS.tryLock(port, 1, false) != null;
-    } catch (OverlappingFileLockException e) {
-      return false;
+      return DataDirectory.tryLock(CLAIMS, port);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot claim port " + port, e);
     }

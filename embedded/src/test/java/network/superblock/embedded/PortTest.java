@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import network.superblock.embedded.junit.ForkedJvm;
 import org.junit.jupiter.api.Test;
 
 class PortTest {
@@ -20,7 +19,7 @@ class PortTest {
       var port = Integer.parseInt(other.awaitReady());
       assertThat(PortClaims.claim(port)).as("the other has it").isFalse();
       other.kill();
-      assertThat(Patience.until(LIMIT, () -> PortClaims.claim(port))).isTrue();
+      assertThat(Polling.until(LIMIT, () -> PortClaims.claim(port))).isTrue();
       assertThat(PortClaims.claim(port)).as("this one has it").isFalse();
     }
   }

@@ -7,19 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.superblock.embedded.Leash;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ProcessWatchdog;
 
 /** A gateway in a process of its own, which can be killed as a power cut does it. */
 final class KillableGateway implements AutoCloseable {
 
   private final Process process;
-  private final Leash leash;
+  private final ProcessWatchdog leash;
   private final GatewayClient client;
 
   private KillableGateway(Process process, GatewayClient client) {
     this.process = process;
-    this.leash = Leash.on(process.toHandle(), "KILL");
+    this.leash = ProcessWatchdog.on(process.toHandle(), "KILL");
     this.client = client;
   }
 

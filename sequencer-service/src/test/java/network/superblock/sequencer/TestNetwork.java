@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import network.superblock.embedded.Leash;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ProcessWatchdog;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.protocol.Address;
@@ -130,7 +130,7 @@ final class TestNetwork implements AutoCloseable {
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(output))
               .start();
-      var _ = process.onExit().thenRun(Leash.on(process.toHandle(), "KILL")::close);
+      var _ = process.onExit().thenRun(ProcessWatchdog.on(process.toHandle(), "KILL")::close);
       await()
           .atMost(Duration.ofMinutes(2))
           .failFast("the process has ended", () -> !process.isAlive())

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -71,7 +71,7 @@ class WriteAheadTest {
     participants.haveXts = true;
     try (var held = HeldPoint.at("slot.acknowledged.StartSc")) {
       assertThat(held.isReachedWithin(LONG)).isTrue();
-      if (!Patience.until(GATHERING, () -> votesAgainst(leader) > against)) return false;
+      if (!Polling.until(GATHERING, () -> votesAgainst(leader) > against)) return false;
     } finally {
       participants.changeTheirMind = false;
     }

@@ -1,24 +1,17 @@
 package network.superblock.bench.network;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.ForkedJvm;
 import network.superblock.protocol.ChainId;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,132 +28,67 @@ public final class DevnetProcess implements AutoCloseable {
           "-Xmx640m",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
-  private static final String SEQUENCER = "sequencer-";
-  private static final long PATIENCE_SECONDS = 300;
 
-  private final Path data;
-  private final Process process;
-  private final JsonNode addresses;
+  private final DataDirectory.Locked data = DataDirectory.temporary().lock("devnet");
+  private final ForkedJvm jvm;
+  private final JsonNode endpoints;
 
-  private DevnetProcess(Process process, Path data, JsonNode addresses) {
-    this.process = process;
-    this.data = data;
-
-    this.addresses = addresses;
+  private DevnetProcess(List<String> flags) throws IOException {
+    this.jvm = ForkedJvm.start(flags, Map.of(), DevnetHost.class, data.root().toString());
+    try {
+      this.endpoints = JsonMapper.shared().readTree(jvm.awaitReady());
+    } catch (IOException e) {
+      throw new IOException("the devnet did not start, see " + data.resolve("logs"), e);
+    }
   }
 
   /**
-   * Starts it and returns when all its services are ready.
+   * Returns when all services are ready.
    *
-   * @param options of its JVM: settings of the services, or of {@link DevnetHost}
+   * @param options JVM flags with settings of the services or of {@link DevnetHost}
    */
   public static DevnetProcess start(List<String> options, Consumer<String> progress)
       throws IOException {
-    var data = Files.createTempDirectory("superblock-bench");
-    var process = launch(data, options);
-    try {
-      return new DevnetProcess(process, data, awaitUp(process, progress));
-    } catch (IOException | RuntimeException e) {
-      end(process, data);
-      throw e;
-    }
-  }
-
-  private static Process launch(Path data, List<String> options) throws IOException {
-    var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(FLAGS);
-    command.addAll(options);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(DevnetHost.class.getName(), data.toString()));
-    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-  }
-
-  private static JsonNode awaitUp(Process process, Consumer<String> progress) throws IOException {
-    var out = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
-    for (var line = out.readLine(); line != null; line = out.readLine()) {
-      if (line.startsWith(DevnetHost.UP)) {
-        Thread.ofVirtual().start(() -> tellTheRest(out, progress));
-        return JsonMapper.shared().readTree(line.substring(DevnetHost.UP.length()));
-      }
-      progress.accept(line);
-    }
-    throw new IOException("the devnet did not start");
-  }
-
-  /** Keeps reading, because a full pipe would block the devnet. */
-  private static void tellTheRest(BufferedReader out, Consumer<String> progress) {
-    try (out) {
-      out.lines().forEach(progress);
-    } catch (IOException | UncheckedIOException e) {
-      // It was killed.
-    }
+    progress.accept("  starting a devnet " + String.join(" ", options));
+    return new DevnetProcess(Stream.concat(FLAGS.stream(), options.stream()).toList());
   }
 
   public ProcessHandle handle() {
-    return process.toHandle();
+    return jvm.handle();
   }
 
   public Path data() {
-    return data;
+    return data.root();
   }
 
   public String kafka() {
-    return addresses.get("kafka").asString();
+    return endpoints.get("kafka").asString();
   }
 
   public URI xtQueueService() {
-    return requireNonNull(services().get("xt-queue-service"));
-  }
-
-  /** Every service's REST interface, by its label. */
-  public Map<String, URI> services() {
-    var services = new LinkedHashMap<String, URI>();
-    addresses
-        .get("services")
-        .properties()
-        .forEach(each -> services.put(each.getKey(), URI.create(each.getValue().asString())));
-    return services;
+    return URI.create(endpoints.get("xtQueueService").asString());
   }
 
   public SortedMap<ChainId, URI> sequencers() {
-    var sequencers = new TreeMap<ChainId, URI>();
-    services()
-        .forEach((label, uri) -> {
-          if (label.startsWith(SEQUENCER))
-            sequencers.put(new ChainId(Long.parseLong(label.substring(SEQUENCER.length()))), uri);
-        });
-    return sequencers;
+    return byChain("sequencers");
   }
 
-  /** The JSON-RPC of the client that builds each rollup's blocks. */
+  /** Returns the JSON-RPC of the client that builds each rollup's blocks. */
   public SortedMap<ChainId, URI> nodes() {
-    var nodes = new TreeMap<ChainId, URI>();
-    addresses
-        .get("nodes")
-        .properties()
-        .forEach(each ->
-            nodes.put(
-                new ChainId(Long.parseLong(each.getKey())),
-                URI.create(each.getValue().asString())));
-    return nodes;
+    return byChain("nodes");
+  }
+
+  private SortedMap<ChainId, URI> byChain(String name) {
+    var addresses = new TreeMap<ChainId, URI>();
+    for (var entry : endpoints.get(name).properties())
+      addresses.put(
+          new ChainId(Long.parseLong(entry.getKey())), URI.create(entry.getValue().asString()));
+    return addresses;
   }
 
   @Override
   public void close() {
-    end(process, data);
-  }
-
-  private static void end(Process process, Path data) {
-    try {
-      process.getOutputStream().close();
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) process.destroy();
-    } catch (IOException e) {
-      process.destroy();
-    } catch (InterruptedException e) {
-      process.destroy();
-      Thread.currentThread().interrupt();
-    }
-    DataDirectory.delete(data);
+    jvm.stop(Duration.ofMinutes(5));
+    data.close();
   }
 }

@@ -12,6 +12,7 @@ import network.superblock.bench.Effort;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
+import network.superblock.embedded.postgres.EmbeddedPostgres;
 
 /** Measures the memory and the processor time of a devnet without users. It needs Linux. */
 public final class IdleBenchmark implements Benchmark {
@@ -54,7 +55,7 @@ public final class IdleBenchmark implements Benchmark {
     }
   }
 
-  private static List<ProcessHandle> processes(DevnetProcess devnet) throws IOException {
+  private static List<ProcessHandle> processes(DevnetProcess devnet) {
     return Stream.concat(family(devnet.handle()), family(postgres(devnet))).distinct().toList();
   }
 
@@ -62,11 +63,8 @@ public final class IdleBenchmark implements Benchmark {
     return Stream.concat(Stream.of(parent), parent.descendants());
   }
 
-  private static ProcessHandle postgres(DevnetProcess devnet) throws IOException {
-    try (var files = Files.walk(devnet.data().resolve("postgres"))) {
-      var file = files.filter(path -> path.endsWith("postmaster.pid")).findFirst().orElseThrow();
-      return ProcessHandle.of(Long.parseLong(Files.readAllLines(file).getFirst())).orElseThrow();
-    }
+  private static ProcessHandle postgres(DevnetProcess devnet) {
+    return EmbeddedPostgres.processIn(devnet.data().resolve("postgres")).orElseThrow().handle();
   }
 
   private static long millis(ProcessHandle process) {

@@ -2,7 +2,7 @@ package network.superblock.bench.preconfirmation;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.Libp2pHost;
 import network.superblock.libp2p.peer.Identity;
@@ -47,7 +47,7 @@ record LocalNode(P2pNode node, PreconfirmationSdk sdk) implements AutoCloseable 
     var address = other.host().addresses().getFirst();
     host().dial(address).toCompletableFuture().join();
     var topic = sdk.config().protocols().commitmentTopic();
-    if (!Patience.until(
+    if (!Polling.until(
         Duration.ofMinutes(1),
         () ->
             isInMesh(host(), topic, other.host().peerId())

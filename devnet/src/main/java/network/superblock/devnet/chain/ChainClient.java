@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.Revert;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
@@ -118,7 +118,7 @@ public final class ChainClient implements AutoCloseable {
    * @throws IllegalStateException if it takes longer than 30 s, or failed
    */
   public TransactionReceipt receipt(Hash32 transaction) {
-    if (!Patience.until(INCLUSION, () -> find(transaction).isPresent()))
+    if (!Polling.until(INCLUSION, () -> find(transaction).isPresent()))
       throw new IllegalStateException("not in a block after " + INCLUSION + ": " + transaction);
     var receipt = find(transaction).orElseThrow();
     if (!receipt.isStatusOK()) throw new IllegalStateException("failed: " + transaction);

@@ -3,6 +3,8 @@ package network.superblock.devnet.chain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.hash.Keccak256;
 import org.web3j.crypto.Credentials;
@@ -12,6 +14,9 @@ import org.web3j.crypto.Credentials;
  * anywhere else.
  */
 public record DevKey(String name, String privateKey) {
+
+  // Deriving a public key takes milliseconds, and each signature needs it.
+  private static final Map<String, Credentials> CREDENTIALS = new ConcurrentHashMap<>();
 
   public static DevKey named(String name) {
     var secret = Keccak256.hash(("superblock devnet " + name).getBytes(UTF_8));
@@ -23,6 +28,6 @@ public record DevKey(String name, String privateKey) {
   }
 
   public Credentials credentials() {
-    return Credentials.create(privateKey);
+    return CREDENTIALS.computeIfAbsent(privateKey, Credentials::create);
   }
 }

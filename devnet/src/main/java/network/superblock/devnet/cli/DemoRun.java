@@ -53,7 +53,7 @@ record DemoRun(URI url, SortedMap<ChainId, URI> rollups, Terminal terminal) {
       var xt = api.submit(sign(demo, user, demos));
       say(
           "sent %s to rollups %s (A) and %s (B): %s"
-              .formatted(demo.commandName(), chain(0), chain(1), demo.description()));
+              .formatted(demo, chain(0), chain(1), demo.description()));
       say("see %s/api/v1/xts/%s".formatted(url, xt));
       return api.follow(xt, LIMIT, this::tell);
     }

@@ -1,33 +1,33 @@
 package network.superblock.devnet.cli;
 
-import java.io.PrintWriter;
+import static java.util.Objects.requireNonNull;
+
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.DevnetOptions.Listening;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.narration.Narrator;
-import network.superblock.devnet.network.DataLock;
+import network.superblock.devnet.infrastructure.ShutdownSequence;
 import network.superblock.devnet.network.NetworkFacts;
+import network.superblock.devnet.network.NetworkFile;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Port;
+import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.runtime.clock.WallClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** Runs a devnet until Ctrl-C, and tells what happens in it. */
 @Command(
@@ -42,7 +42,6 @@ final class DevnetCommand implements Callable<Integer> {
   @Option(
       names = "--listen",
       paramLabel = "<host:port>",
-      converter = ListenAddress.class,
       description = "the network's address; use host 0.0.0.0 in a container (127.0.0.1:8080)")
   private Listening listen = Listening.FIXED;
 
@@ -51,17 +50,12 @@ final class DevnetCommand implements Callable<Integer> {
       description = "give the inner parts free ports, so that two devnets can run side by side")
   private boolean freePorts;
 
-  @Option(
-      names = "--slot",
-      paramLabel = "<seconds>",
-      converter = WholeSeconds.class,
-      description = "the length of a slot (12s)")
+  @Option(names = "--slot", paramLabel = "<seconds>", description = "the length of a slot (12s)")
   private @Nullable Duration slot;
 
   @Option(
       names = "--chains",
       paramLabel = "<number>",
-      converter = ChainCount.class,
       description = "the number of rollups, 2 to 8 (2)")
   private @Nullable Integer chains;
 
@@ -74,14 +68,12 @@ final class DevnetCommand implements Callable<Integer> {
   @Option(
       names = "--block-time",
       paramLabel = "<seconds>",
-      converter = WholeSeconds.class,
       description = "how often each rollup makes a block (1s)")
   private @Nullable Duration blockTime;
 
   @Option(
       names = "--data",
       paramLabel = "<directory>",
-      defaultValue = ".devnet",
       description =
           "the folder for data and logs; the next start continues from it (${DEFAULT-VALUE})")
   private Path data = Path.of(".devnet");
@@ -101,8 +93,6 @@ final class DevnetCommand implements Callable<Integer> {
   @Option(
       names = "--submit",
       paramLabel = "<demo>",
-      converter = DemoName.class,
-      completionCandidates = DemoNames.class,
       description = "send a demo xT and follow it to its end: ${COMPLETION-CANDIDATES}")
   private @Nullable Demo submit;
 
@@ -115,7 +105,7 @@ final class DevnetCommand implements Callable<Integer> {
   public Integer call() {
     if (spec != null && slot != null && slot.compareTo(NetworkFacts.SHORTEST_SLOT) < 0)
       throw new ParameterException(spec.commandLine(), "--slot takes whole seconds, two or more");
-    var terminal = new Terminal(out(), new WallClock());
+    var terminal = new Terminal(requireNonNull(spec).commandLine().getOut(), new WallClock());
     try {
       return run(terminal);
     } catch (StartFailedException | IllegalArgumentException e) {
@@ -130,59 +120,56 @@ final class DevnetCommand implements Callable<Integer> {
       var code = DemoRun.at(devnet.endpoints().console(), terminal).run(submit, Accounts.user(0));
       if (exitAfterSubmit) return code;
     }
-    terminal.say("The network has failed: " + devnet.failed().toCompletableFuture().join());
+    var reason = devnet.services().failed().toCompletableFuture().join();
+    terminal.say("The network has failed: " + reason);
     terminal.say("Read the logs in " + data.resolve("logs") + ", then start it again.");
     return 1;
   }
 
   private Devnet start(Terminal terminal) {
     var begin = terminal.now();
-    var lock = DataLock.take(data);
-    if (clean) lock.clear();
+    var lock = DataDirectory.kept(data).lock("devnet");
+    if (clean) new NetworkFile(data).deleteNetwork();
     // The terminal shows the narration, so the log goes to a file.
     System.setProperty("superblock.logs", data.resolve("logs").toString());
-    var stop = OrderlyStop.atExit(terminal);
+    var shutdown = new ShutdownSequence();
+    var started = new CompletableFuture<Boolean>();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(shutdown, started, terminal)));
     try {
-      stop.closing().add("data directory", lock);
-      var devnet = Devnet.start(options(), stop.closing(), terminal::say);
+      shutdown.add("data directory", lock);
+      var devnet = Devnet.start(options(), shutdown, terminal::say);
       welcome(devnet, begin, terminal);
-      var narrator = Narrator.since(begin, devnet.endpoints().kafka(), terminal::say);
-      stop.closing().add("narrator", narrator);
+      var narrator = new Narrator(begin, devnet.endpoints().kafka(), terminal);
+      shutdown.add("narrator", narrator);
       return devnet;
     } finally {
-      stop.startEnded();
+      started.complete(true);
     }
   }
 
   private static void welcome(Devnet devnet, Instant begin, Terminal terminal) {
     var seconds = Duration.between(begin, terminal.now()).toMillis() / 1000.0;
     terminal.say("the network %s is up, after %.1f s".formatted(devnet.facts().id(), seconds));
-    Banner.of(devnet).forEach(terminal::line);
+    Banner.print(devnet.endpoints(), terminal);
   }
 
   private DevnetOptions options() {
     var options = DevnetOptions.keptIn(data).in(processes ? Hosting.PROCESSES : Hosting.ONE_JVM);
-    if (slot != null) options = options.slot(slot);
-    if (chains != null) options = options.chains(chains);
-    if (client != null) options = options.client(client);
-    if (blockTime != null) options = options.blockTime(blockTime);
-    if (traces != null) options = options.traces(traces);
+    if (slot != null) options.slot(slot);
+    if (chains != null) options.chains(chains);
+    if (client != null) options.client(client);
+    if (blockTime != null) options.blockTime(blockTime);
+    if (traces != null) options.traces(traces);
     return options.on(new Listening(listen.host(), listen.port(), freePorts));
   }
 
-  private PrintWriter out() {
-    if (spec == null) throw new IllegalStateException("not run by its command line");
-    return spec.commandLine().getOut();
-  }
-
-  /** The devnet calls its own console on loopback, so the host must include that interface. */
-  static final class ListenAddress implements ITypeConverter<Listening> {
-    @Override
-    public Listening convert(String text) {
-      var match = Pattern.compile("(127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d{1,5})").matcher(text);
-      if (!match.matches() || Integer.parseInt(match.group(2)) > 65_535)
-        throw new TypeConversionException("write 127.0.0.1:<port> or 0.0.0.0:<port>");
-      return new Listening(match.group(1), new Port(Integer.parseInt(match.group(2))), false);
-    }
+  private static void stop(
+      ShutdownSequence shutdown, CompletableFuture<Boolean> started, Terminal terminal) {
+    if (shutdown.isEmpty()) return;
+    terminal.say("stopping the services, then Kafka, Postgres and the chains");
+    shutdown.close();
+    // A part that is still starting must be closed before this process ends.
+    started.completeOnTimeout(false, 30, TimeUnit.SECONDS).join();
+    terminal.say("stopped; the next start continues this network");
   }
 }

@@ -4,8 +4,9 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import network.superblock.contracts.RegisteredRollup;
 import network.superblock.devnet.chain.ChainClient;
-import network.superblock.devnet.ground.Chains;
+import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.protocol.Hash32;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Brings chains that run elsewhere to where the services can start, as the devnet does its own. */
+/** Sets up chains that run outside the devnet. */
 @Command(
     name = "prepare",
     mixinStandardHelpOptions = true,
@@ -62,7 +63,7 @@ final class PrepareCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(),
           "%d rollups, but %d endpoints".formatted(rollups.size(), endpoints.size()));
-    var entries = new ArrayList<ChainSetup.Entry>();
+    var entries = new ArrayList<RegisteredRollup>();
     for (var i = 0; i < rollups.size(); i++)
       entries.add(rollup(Rollup.number(i), rollups.get(i), endpoints.get(i)));
     try (var client = new ChainClient(l1, Chains.L1_CHAIN)) {
@@ -83,10 +84,10 @@ final class PrepareCommand implements Callable<Integer> {
     }
   }
 
-  private static ChainSetup.Entry rollup(Rollup rollup, URI node, URI endpoint) {
+  private static RegisteredRollup rollup(Rollup rollup, URI node, URI endpoint) {
     try (var client = new ChainClient(node, rollup.chain().value())) {
       ChainSetup.prepareRollup(client, rollup);
-      return new ChainSetup.Entry(rollup, client.genesis(), endpoint);
+      return ChainSetup.registration(rollup, client.genesis(), endpoint);
     }
   }
 }

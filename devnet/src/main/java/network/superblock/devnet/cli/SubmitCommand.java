@@ -27,11 +27,7 @@ final class SubmitCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Parameters(
-      paramLabel = "<demo>",
-      converter = DemoName.class,
-      completionCandidates = DemoNames.class,
-      description = "one of: ${COMPLETION-CANDIDATES}")
+  @Parameters(paramLabel = "<demo>", description = "one of: ${COMPLETION-CANDIDATES}")
   private @Nullable Demo demo;
 
   @Option(

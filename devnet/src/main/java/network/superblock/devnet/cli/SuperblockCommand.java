@@ -1,6 +1,11 @@
 package network.superblock.devnet.cli;
 
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
 import network.superblock.cli.SuperblockCli;
+import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.demo.Demo;
 import picocli.CommandLine;
 
 /** Starts the superblock program with the devnet's commands added. */
@@ -18,7 +23,12 @@ public final class SuperblockCommand {
   }
 
   static CommandLine commandLine() {
-    return SuperblockCli.commandLine(
-        DevnetCommand.class, SubmitCommand.class, PrepareCommand.class);
+    var line =
+        SuperblockCli.commandLine(DevnetCommand.class, SubmitCommand.class, PrepareCommand.class);
+    requireNonNull(line.getSubcommands().get("devnet"))
+        .registerConverter(Duration.class, Converters::seconds)
+        .registerConverter(Integer.class, Converters::chainCount)
+        .registerConverter(Listening.class, Converters::listening);
+    return line.registerConverter(Demo.class, Converters::demo);
   }
 }

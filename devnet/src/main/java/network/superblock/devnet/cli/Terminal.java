@@ -7,18 +7,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
 /** Prints whole lines, most of them with the time of day; for many threads. */
-final class Terminal {
+record Terminal(PrintWriter out, InstantSource time) {
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
-
-  private final PrintWriter out;
-  private final InstantSource time;
-
-  Terminal(PrintWriter out, InstantSource time) {
-    this.out = out;
-    this.time = time;
-  }
 
   Instant now() {
     return time.instant();

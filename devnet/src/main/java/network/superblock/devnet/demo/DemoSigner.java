@@ -6,7 +6,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -16,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.rest.RestClient.Answer;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.Port;
@@ -40,35 +40,27 @@ public final class DemoSigner implements AutoCloseable {
 
   private final AtomicInteger signed = new AtomicInteger();
 
-  private DemoSigner(HttpServer server, SortedMap<ChainId, URI> sequencers) {
-    this.server = server;
+  /** Listens on loopback. The demos run on the first two rollups. */
+  public DemoSigner(Port port, SortedMap<ChainId, URI> sequencers) {
     this.demos = new Demos(sequencers, new SecureRandom());
     this.chains = List.copyOf(sequencers.keySet());
-  }
-
-  /**
-   * Listens on loopback.
-   *
-   * @param sequencers know the users' nonces; the demos run on the first two
-   */
-  public static DemoSigner start(Port port, SortedMap<ChainId, URI> sequencers) {
     try {
-      var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port.number());
-      var signer = new DemoSigner(HttpServer.create(address, 0), sequencers);
-      signer.server.setExecutor(signer.threads);
-      signer.server.createContext("/", signer::handle);
-      signer.server.start();
-      return signer;
+      this.server = HttpServer.create(new InetSocketAddress("127.0.0.1", port.number()), 0);
     } catch (IOException e) {
       throw new UncheckedIOException("the demo signer cannot listen on " + port, e);
     }
+    server.setExecutor(threads);
+    server.createContext("/", this::handle);
+    server.start();
   }
-
-  private record Answer(int status, JsonNode body) {}
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      send(exchange, answer(exchange));
+      var answer = answer(exchange);
+      var bytes = answer.body().toString().getBytes(UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", "application/json");
+      exchange.sendResponseHeaders(answer.status(), bytes.length);
+      exchange.getResponseBody().write(bytes);
     }
   }
 
@@ -86,22 +78,19 @@ public final class DemoSigner implements AutoCloseable {
     var list = JsonMapper.shared().createArrayNode();
     for (var demo : Demo.values())
       list.addObject()
-          .put("name", demo.commandName())
+          .put("name", demo.toString())
           .put("description", demo.description())
           .put("end", demo.end());
     return list;
   }
 
   private Answer sign(String name) {
-    Demo demo;
+
     try {
-      demo = Demo.named(name);
+      var request = demos.sign(Demo.named(name), nextUser(), chains.get(0), chains.get(1));
+      return new Answer(200, XtApi.body(request));
     } catch (IllegalArgumentException e) {
       return problem(404, String.valueOf(e.getMessage()));
-    }
-    try {
-      var request = demos.sign(demo, nextUser(), chains.get(0), chains.get(1));
-      return new Answer(200, XtApi.body(request));
     } catch (UncheckedIOException | IllegalStateException e) {
       log.warn("{} was not signed: {}", name, e.getMessage());
       return problem(503, "A sequencer does not answer. Try again in a moment.");
@@ -116,14 +105,6 @@ public final class DemoSigner implements AutoCloseable {
   private static Answer problem(int status, String detail) {
     return new Answer(
         status, JsonMapper.shared().createObjectNode().put("status", status).put("detail", detail));
-  }
-
-  private static void send(HttpExchange exchange, Answer answer) throws IOException {
-
-    var bytes = answer.body().toString().getBytes(UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", "application/json");
-    exchange.sendResponseHeaders(answer.status(), bytes.length);
-    exchange.getResponseBody().write(bytes);
   }
 
   @Override

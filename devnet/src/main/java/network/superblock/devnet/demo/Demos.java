@@ -1,19 +1,24 @@
 package network.superblock.devnet.demo;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
+import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 
 /** Signs demo xTs against the running sequencers. */
 public final class Demos implements AutoCloseable {
 
-  private final Map<ChainId, ChainClient> rollups;
+  private static final long GAS = 1_000_000;
+
+  private final Map<ChainId, ChainClient> rollups = new TreeMap<>();
   private final RandomGenerator random;
 
   /**
@@ -23,9 +28,9 @@ public final class Demos implements AutoCloseable {
    * @param random gives each xT a session of its own
    */
   public Demos(Map<ChainId, URI> sequencers, RandomGenerator random) {
-    var clients = new TreeMap<ChainId, ChainClient>();
-    sequencers.forEach((chain, uri) -> clients.put(chain, new ChainClient(uri, chain.value())));
-    this.rollups = clients;
+
+    sequencers.forEach((chain, uri) -> rollups.put(chain, new ChainClient(uri, chain.value())));
+
     this.random = random;
   }
 
@@ -38,9 +43,15 @@ public final class Demos implements AutoCloseable {
 
   /** Signs a new xT with the user's pending nonces, and does not send it. */
   public XtRequest sign(Demo demo, DevKey user, ChainId a, ChainId b) {
-    var scene = new Demo.Scene(a, b, user.address(), session());
-    return new XtRequest(
-        demo.legs(scene).stream().map(leg -> leg.signedBy(user, rollup(leg.chain()))).toList());
+    var calls = new DemoCalls(a, b, user.address(), session()).of(demo);
+    return new XtRequest(List.of(sign(calls.getFirst(), user, a), sign(calls.getLast(), user, b)));
+  }
+
+  private TransactionRequest sign(DemoCalls.Invocation call, DevKey user, ChainId chain) {
+    var rollup = rollup(chain);
+    var nonce = rollup.nonceOf(user.address());
+    var signed = rollup.sign(user, nonce, Optional.of(call.contract()), call.input(), GAS);
+    return new TransactionRequest(chain, List.of(signed));
   }
 
   private Hash32 session() {

@@ -14,7 +14,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SlotSchedule;
 
 /**
- * What all parts of a network agree on for as long as it lives.
+ * Holds the settings that never change in a network's life.
  *
  * @param id names the network; part of what is signed
  * @param genesis when slot 1 starts; a multiple of the slot's length since the epoch
@@ -59,8 +59,8 @@ public record NetworkFacts(
   }
 
   /**
-   * In the proportions of Ethereum's slot: 12 s, of which 8 s are open and an xT may take 3 s. It
-   * may take 3 s in shorter slots too, where these are open for so long.
+   * Scales a slot of 12 s, which is open for 8 s and gives an xT 3 s. In shorter slots an xT keeps
+   * its 3 s, up to half a slot.
    */
   public SlotSchedule schedule() {
     var vote =

@@ -10,104 +10,83 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.SlotOpening;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code network.json} in the data directory: what makes a second start the same network. */
-public final class NetworkFile {
-
+/** Reads and writes {@code network.json}, which lets a later start continue the same network. */
+public record NetworkFile(Path directory) {
   private static final String NAME = "network.json";
-
-  private final Path directory;
-
-  public NetworkFile(Path directory) {
-    this.directory = directory;
-  }
+  private static final JsonMapper JSON = JsonMapper.shared();
 
   /**
-   * As it stands in the file; durations and instants in ISO 8601.
+   * Returns nothing before the network's first start.
    *
-   * @param protocol the version that the network was made with
-   */
-  record Content(
-      int protocol,
-      String id,
-      String genesis,
-      String genesisHash,
-      String slot,
-      int chains,
-      RollupClient client) {
-
-    static Content of(NetworkFacts facts) {
-      return new Content(
-          SlotOpening.VERSION,
-          facts.id(),
-          facts.genesis().toString(),
-          facts.genesisHash().toString(),
-          facts.slot().toString(),
-          facts.chains(),
-          facts.client());
-    }
-
-    NetworkFacts facts() {
-      return new NetworkFacts(
-          id,
-          Instant.parse(genesis),
-          Hash32.fromHex(genesisHash),
-          Duration.parse(slot),
-          chains,
-          client);
-    }
-  }
-
-  /**
-   * The network whose data is in the directory; empty before its first start.
-   *
-   * @throws IllegalStateException if the file cannot be understood
-   * @throws StartFailedException if the network speaks an older version of the protocol
+   * @throws StartFailedException if the file is damaged or from another version of the protocol
    */
   public Optional<NetworkFacts> read() {
-    if (isMissing()) return Optional.empty();
+    if (!Files.exists(path())) return Optional.empty();
     try {
-      var json = JsonMapper.shared().readTree(Files.readString(path()));
-      if (json.path("protocol").asInt(1) != SlotOpening.VERSION)
-        throw new StartFailedException(
-            "the network in %s comes from another version: start with --clean for a new one"
-                .formatted(directory));
-      return Optional.of(JsonMapper.shared().treeToValue(json, Content.class).facts());
-    } catch (StartFailedException e) {
-      throw e;
+      var json = JSON.readTree(path());
+      if (json.path("protocol").asInt(1) == SlotOpening.VERSION) return Optional.of(facts(json));
     } catch (RuntimeException e) {
-      throw new IllegalStateException(path() + " is damaged: start with --clean", e);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + path(), e);
+      throw new StartFailedException(path() + " is damaged: start with --clean", e);
     }
+    throw new StartFailedException(
+        "the network in %s comes from another version: start with --clean for a new one"
+            .formatted(directory));
   }
 
-  boolean isAt(Path other) {
-    return other.equals(path());
+  private static NetworkFacts facts(JsonNode json) {
+    return new NetworkFacts(
+        json.required("id").asString(),
+        Instant.parse(json.required("genesis").asString()),
+        Hash32.fromHex(json.required("genesisHash").asString()),
+        Duration.parse(json.required("slot").asString()),
+        json.required("chains").asInt(),
+        RollupClient.valueOf(json.required("client").asString()));
   }
 
-  void delete() throws IOException {
-    Files.deleteIfExists(path());
-  }
-
-  boolean isMissing() {
-    return !Files.exists(path());
-  }
-
-  /** Whole or not at all. */
+  /** Replaces the file atomically. */
   public void write(NetworkFacts facts) {
+    var json =
+        JSON.createObjectNode()
+            .put("protocol", SlotOpening.VERSION)
+            .put("id", facts.id())
+            .put("genesis", facts.genesis().toString())
+            .put("genesisHash", facts.genesisHash().toString())
+            .put("slot", facts.slot().toString())
+            .put("chains", facts.chains())
+            .put("client", facts.client().name());
     try {
-      Files.createDirectories(directory);
-      var json = JsonMapper.shared().writerWithDefaultPrettyPrinter();
-      var draft = directory.resolve(NAME + ".new");
-      Files.writeString(draft, json.writeValueAsString(Content.of(facts)) + "\n");
+      var draft = Files.createDirectories(directory).resolve(NAME + ".new");
+      Files.writeString(draft, json.toPrettyString() + "\n");
       Files.move(draft, path(), ATOMIC_MOVE, REPLACE_EXISTING);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + path(), e);
+    }
+  }
+
+  /**
+   * Deletes everything in the directory except its lock.
+   *
+   * @throws StartFailedException if the directory holds something else than a network
+   */
+  public void deleteNetwork() {
+    try (var entries = Files.list(directory)) {
+      var data = entries.filter(entry -> !entry.endsWith("lock") && !entry.endsWith(NAME)).toList();
+      if (!data.isEmpty() && !Files.exists(path()))
+        throw new StartFailedException(
+            "%s is not a devnet's folder: it holds %s. Choose another --data"
+                .formatted(directory, data.getFirst().getFileName()));
+      data.forEach(DataDirectory::delete);
+      // This file goes last, so that an interrupted deletion can be repeated.
+      Files.deleteIfExists(path());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot clear " + directory, e);
     }
   }
 

@@ -2,8 +2,9 @@ package network.superblock.devnet.rest;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import tools.jackson.databind.JsonNode;
@@ -42,11 +43,18 @@ public final class XtApi implements AutoCloseable {
   /**
    * Tells each change of an xT's status until nothing changes any more.
    *
-   * @return the last report; of a status that is no end, if the limit has passed
+   * @return the last report, which is not final if the limit has passed
    */
   public JsonNode follow(XtId xt, Duration limit, Consumer<JsonNode> change) {
-    var follower = new Follower(xt, change);
-    Patience.until(limit, follower::look);
+    var told = new AtomicInteger();
+    Polling.until(
+        limit,
+        () -> {
+          var report = report(xt);
+          var timeline = report.get("timeline");
+          while (told.get() < timeline.size()) change.accept(timeline.get(told.getAndIncrement()));
+          return report.get("final").asBoolean();
+        });
     return report(xt);
   }
 
@@ -60,26 +68,6 @@ public final class XtApi implements AutoCloseable {
       for (var transaction : leg.transactions()) transactions.add(transaction.toString());
     }
     return body;
-  }
-
-  /** Reads the timeline of the report, which holds every change, and tells what is new in it. */
-  private final class Follower {
-
-    private final XtId xt;
-    private final Consumer<JsonNode> change;
-    private int told;
-
-    Follower(XtId xt, Consumer<JsonNode> change) {
-      this.xt = xt;
-      this.change = change;
-    }
-
-    boolean look() {
-      var report = report(xt);
-      var timeline = report.get("timeline");
-      for (; told < timeline.size(); told++) change.accept(timeline.get(told));
-      return report.get("final").asBoolean();
-    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package network.superblock.devnet.service;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import network.superblock.devnet.service.ServiceHost.Running;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import org.springframework.boot.logging.LoggingSystem;
@@ -12,12 +13,12 @@ import org.springframework.context.event.ContextClosedEvent;
 /** Runs every service in this JVM, each in a Spring context of its own. */
 public record SharedJvm() implements ServiceHost {
 
-  /** This JVM logs as it was told to: a context that starts would set that back, for all. */
+  /** Keeps each new Spring context from resetting the logging of this JVM. */
   public SharedJvm {
     System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
   }
 
-  private static ConfigurableApplicationContext context(Service service) {
+  private static ConfigurableApplicationContext context(ServiceSpec service) {
     var program = service.program();
     try {
       return ServiceApplication.start(program.main(), program.programName(), service.settings());
@@ -28,7 +29,7 @@ public record SharedJvm() implements ServiceHost {
   }
 
   @Override
-  public Running start(Service service, Consumer<String> ended) {
+  public Running start(ServiceSpec service, Consumer<String> ended) {
     var context = context(service);
     var closing = new AtomicBoolean();
     ApplicationListener<ContextClosedEvent> listener =

@@ -9,7 +9,7 @@ import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.protocol.Address;
 
-/** Everyone on the devnet. */
+/** Names the keys of the devnet. */
 public final class Accounts {
 
   private static final BigInteger BALANCE = BigInteger.TEN.pow(18 + 4);
@@ -50,7 +50,7 @@ public final class Accounts {
     for (var key : List.of(owner(), deployer(), l1Publisher())) fund(chain, key.address());
   }
 
-  /** Who has money on a rollup from its genesis on. */
+  /** Lists the accounts that have money on a rollup from its genesis on. */
   static List<Address> fundedOn(Rollup rollup) {
     var accounts = new ArrayList<>(users());
     accounts.add(rollup.coordinator().address());

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
-import network.superblock.contracts.RollupDeployment;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.GethOptions.Account;
@@ -21,12 +20,13 @@ import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
+import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What stands in a rollup's genesis: its contracts, and accounts with money. The contracts are
- * created on a scratch node, and what that leaves behind is copied.
+ * Builds a rollup's genesis: its contracts, and accounts with money. The contracts are created on a
+ * scratch node, and what that leaves behind is copied.
  */
 public final class GenesisState {
 
@@ -44,7 +44,7 @@ public final class GenesisState {
       var funded = Accounts.fundedOn(rollup);
       for (var account : funded) Accounts.fund(chain, account);
       var deployer = Accounts.deployer();
-      var contracts = RollupDeployment.by(deployer.address());
+      var contracts = ChainSetup.ON_ROLLUPS;
       var coordinator = rollup.coordinator().address();
       for (var creation : contracts.creations(coordinator, Accounts.users(), TOKENS))
         chain.transact(deployer, Optional.empty(), creation, CREATION_GAS);
@@ -87,21 +87,17 @@ public final class GenesisState {
 
   private static SortedMap<Address, Account> dump(ChainClient chain) {
     var accounts = new TreeMap<Address, Account>();
-    JsonMapper.shared()
-        .readTree(unzipped(chain))
-        .get("accounts")
-        .properties()
-        .forEach(entry -> accounts.put(Address.fromHex(entry.getKey()), account(entry.getValue())));
+    for (var entry : JsonMapper.shared().readTree(unzipped(chain)).get("accounts").properties())
+      accounts.put(Address.fromHex(entry.getKey()), account(entry.getValue()));
     return accounts;
   }
 
   private static Account account(JsonNode json) {
     var storage = new TreeMap<Hash32, Hash32>();
-    json.get("storage")
-        .properties()
-        .forEach(slot -> storage.put(word(slot.getKey()), word(slot.getValue().asString())));
+    for (var slot : json.get("storage").properties())
+      storage.put(word(slot.getKey()), word(slot.getValue().asString()));
     return new Account(
-        number(json.get("balance").asString()),
+        Numeric.toBigInt(json.get("balance").asString()),
         json.get("nonce").asLong(),
         Bytes.fromHex(json.get("code").asString()),
         storage);
@@ -109,11 +105,7 @@ public final class GenesisState {
 
   /** The node dumps words without leading zeros. */
   private static Hash32 word(String hex) {
-    return Hash32.fromHex("0x%064x".formatted(number(hex)));
-  }
-
-  private static BigInteger number(String hex) {
-    return new BigInteger(hex.substring(2), 16);
+    return Hash32.fromHex("0x%064x".formatted(Numeric.toBigInt(hex)));
   }
 
   private static byte[] unzipped(ChainClient anvil) {

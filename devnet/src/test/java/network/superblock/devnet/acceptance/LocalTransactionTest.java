@@ -17,7 +17,7 @@ import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RelayContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
@@ -83,7 +83,7 @@ class LocalTransactionTest {
   }
 
   private static void await(String what, BooleanSupplier condition) {
-    assertThat(Patience.until(LIMIT, condition)).as(what).isTrue();
+    assertThat(Polling.until(LIMIT, condition)).as(what).isTrue();
   }
 
   private static Bytes write() {

@@ -10,7 +10,7 @@ import java.util.List;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.Bytes;
 
 /** Local transactions of one rollup, in the order in which they are sent. */
@@ -36,6 +36,6 @@ record Payments(RollupView rollup, List<Bytes> signed) {
 
   void awaitBlocks() {
     for (var payment : signed)
-      assertThat(Patience.until(LIMIT, () -> rollup.receipt(payment).isPresent())).isTrue();
+      assertThat(Polling.until(LIMIT, () -> rollup.receipt(payment).isPresent())).isTrue();
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -46,7 +46,7 @@ class PreconfirmationTest {
     for (var at : List.of(A, B))
       for (var chain : List.of(A, B)) {
         var gateway = network.gateway(at);
-        assertThat(Patience.until(LIMIT, () -> shows(gateway, chain)))
+        assertThat(Polling.until(LIMIT, () -> shows(gateway, chain)))
             .as("the gateway of %s shows %s: %s", at, chain, gateway.commitments(chain))
             .isTrue();
       }

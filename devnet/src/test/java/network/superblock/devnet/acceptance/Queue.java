@@ -9,7 +9,7 @@ import java.util.List;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.RestClient.Answer;
 import network.superblock.devnet.rest.XtApi;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import tools.jackson.databind.JsonNode;
@@ -62,7 +62,7 @@ final class Queue implements AutoCloseable {
 
   /** Waits until nothing changes any more; the report. */
   JsonNode end(XtId xt) {
-    var ended = Patience.until(TestNetwork.LIMIT, () -> report(xt).get("final").asBoolean());
+    var ended = Polling.until(TestNetwork.LIMIT, () -> report(xt).get("final").asBoolean());
     var report = report(xt);
     assertThat(ended).as("xT has ended: %s", report).isTrue();
     return report;
@@ -75,7 +75,7 @@ final class Queue implements AutoCloseable {
 
   private JsonNode reached(XtId xt, String status, Duration limit) {
     var reached =
-        Patience.until(
+        Polling.until(
             limit,
             () -> {
               var answer = get(xt);

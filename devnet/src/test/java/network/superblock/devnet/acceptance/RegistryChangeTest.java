@@ -16,18 +16,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.devnet.Devnet;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
-import network.superblock.devnet.ground.Chains.RollupNode;
-import network.superblock.devnet.network.Ports.RollupPorts;
+import network.superblock.devnet.infrastructure.Chains.RollupNode;
 import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
-import network.superblock.embedded.Patience;
-import network.superblock.embedded.Port;
+import network.superblock.embedded.Polling;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
@@ -49,26 +47,24 @@ class RegistryChangeTest {
   private static final ChainId C = ROLLUP.chain();
 
   private final TestNetwork network;
-  private final Port port = Port.findFree();
-  private final Port gatewayPort = Port.findFree();
+
   private final RollupNode joining;
 
   RegistryChangeTest(TestNetwork network) {
     this.network = network;
-    this.joining = network.devnet().chains().startRollup(ROLLUP, RollupPorts.free());
+    this.joining = network.devnet().chains().startRollup(ROLLUP);
   }
 
   @Test
   void aThirdJoinsChangesItsKeyLeavesAndReturnsWhileTheOthersGoOn() {
     assertThat(find(C)).isEmpty();
     // As in the handbook, the sequencer starts first. Readers refuse its first claim.
-    var starting =
-        CompletableFuture.supplyAsync(() -> network.devnet().join(joining, gatewayPort, port));
+    var starting = CompletableFuture.supplyAsync(() -> join(joining));
     await()
         .atMost(LIMIT)
         .ignoreExceptions()
         .until(() ->
-            new RunningService(port.http())
+            new RunningService(servicesOf(joining).getLast().http())
                 .get("/actuator/prometheus")
                 .body()
                 .lines()
@@ -77,14 +73,15 @@ class RegistryChangeTest {
     awaitRegistry(rollup -> rollup.get("active").asBoolean());
     commitsAnXtWith(starting.join(), Accounts.user(10));
 
-    network.devnet().leave(joining, gatewayPort, port);
-    var changed = new Rollup(C, DevKey.named("the rollup's other key"), ROLLUP.coordinator());
+    leave(joining);
+    var changed =
+        new Rollup(ROLLUP.index(), C, DevKey.named("the rollup's other key"), ROLLUP.coordinator());
     var update = entry(changed, "http://second.invalid");
     send(RegistryContract.update(update));
     awaitRegistry(rollup -> isAs(rollup, update));
     theOthersGoOn();
     var back = new RollupNode(changed, joining.node(), Optional.empty(), Optional.empty());
-    var joined = network.devnet().join(back, gatewayPort, port);
+    var joined = join(back);
     commitsAnXtWith(joined, Accounts.user(11));
 
     var deactivated = send(RegistryContract.deactivate(C));
@@ -100,11 +97,11 @@ class RegistryChangeTest {
     returnsWithAllItsBlocks(update, joined);
     send(RegistryContract.deactivate(C));
     awaitLeaving();
-    network.devnet().leave(back, gatewayPort, port);
+    leave(back);
   }
 
   /** Its sequencer has made blocks all the time, while readers refused its key. */
-  private void returnsWithAllItsBlocks(RegisteredRollup entry, Devnet.Joined joined) {
+  private void returnsWithAllItsBlocks(RegisteredRollup entry, Joined joined) {
     send(RegistryContract.register(entry));
     awaitRegistry(rollup -> rollup.get("inCurrentSlot").asBoolean());
     commitsAnXtWith(joined, Accounts.user(10));
@@ -123,7 +120,7 @@ class RegistryChangeTest {
     return seenIn;
   }
 
-  private void commitsAnXtWith(Devnet.Joined joined, DevKey user) {
+  private void commitsAnXtWith(Joined joined, DevKey user) {
     assertItsGatewayShowsItsPromises(joined.gateway());
     var sequencer = joined.sequencer();
     var sequencers = Map.of(A, network.devnet().endpoints().sequencers().get(A), C, sequencer);
@@ -144,7 +141,7 @@ class RegistryChangeTest {
   private static void assertItsGatewayShowsItsPromises(URI gateway) {
     try (var view = new GatewayView(gateway)) {
       for (var chain : List.of(C, A))
-        assertThat(Patience.until(LIMIT, () -> !view.commitments(chain).isEmpty()))
+        assertThat(Polling.until(LIMIT, () -> !view.commitments(chain).isEmpty()))
             .as("promises of %s", chain)
             .isTrue();
     }
@@ -210,14 +207,14 @@ class RegistryChangeTest {
 
   /** Waits until the registry, as of a final block, shows it; the slot in which it does. */
   private long awaitRegistry(Predicate<JsonNode> isSo) {
-    assertThat(Patience.until(LIMIT, () -> find(C).filter(isSo).isPresent()))
+    assertThat(Polling.until(LIMIT, () -> find(C).filter(isSo).isPresent()))
         .as("the registry shows it: %s", network.registry())
         .isTrue();
     return slotNow();
   }
 
   private void awaitSlot(long slot) {
-    assertThat(Patience.until(LIMIT, () -> slotNow() >= slot)).isTrue();
+    assertThat(Polling.until(LIMIT, () -> slotNow() >= slot)).isTrue();
   }
 
   private Optional<JsonNode> find(ChainId chain) {
@@ -231,5 +228,22 @@ class RegistryChangeTest {
 
   private long slotNow() {
     return network.currentSlot().get("slot").get("slot").asLong();
+  }
+
+  private record Joined(URI gateway, URI sequencer) {}
+
+  private List<ServiceSpec> servicesOf(RollupNode node) {
+    var plan = network.devnet().plan();
+    return List.of(plan.gateway(node.rollup()), plan.sequencer(node));
+  }
+
+  private Joined join(RollupNode node) {
+    var services = servicesOf(node);
+    network.devnet().services().start(services);
+    return new Joined(services.getFirst().http(), services.getLast().http());
+  }
+
+  private void leave(RollupNode node) {
+    servicesOf(node).reversed().forEach(network.devnet().services()::stop);
   }
 }

@@ -10,7 +10,7 @@ import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient.Answer;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,7 @@ class SimulationTest {
   private JsonNode simulated(XtRequest xt) {
     var answers = new ArrayList<Answer>();
     var answered =
-        Patience.until(
+        Polling.until(
             LIMIT,
             () -> {
               answers.add(network.queue().simulate(xt));

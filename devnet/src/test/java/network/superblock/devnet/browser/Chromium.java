@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.embedded.DataDirectory;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A Chromium of its own: with an empty profile, and with no way to anything but loopback. */
@@ -51,7 +51,7 @@ public final class Chromium implements AutoCloseable {
               .redirectOutput(profile.resolve("output.log").toFile())
               .start();
       var address = profile.resolve("DevToolsActivePort");
-      if (!Patience.until(TO_START, () -> !process.isAlive() || lines(address).size() >= 2))
+      if (!Polling.until(TO_START, () -> !process.isAlive() || lines(address).size() >= 2))
         throw new IllegalStateException("chromium does not start: " + output(profile));
       if (!process.isAlive())
         throw new IllegalStateException("chromium has ended: " + output(profile));
@@ -119,12 +119,12 @@ public final class Chromium implements AutoCloseable {
     process.destroy();
     if (!hasEnded(process.toHandle())) process.destroyForcibly();
     for (var child : children) if (!hasEnded(child)) child.destroyForcibly();
-    if (!Patience.until(TO_END, () -> children.stream().noneMatch(ProcessHandle::isAlive)))
+    if (!Polling.until(TO_END, () -> children.stream().noneMatch(ProcessHandle::isAlive)))
       throw new IllegalStateException("chromium does not end");
     DataDirectory.delete(profile);
   }
 
   private static boolean hasEnded(ProcessHandle process) {
-    return Patience.until(TO_END, () -> !process.isAlive());
+    return Polling.until(TO_END, () -> !process.isAlive());
   }
 }

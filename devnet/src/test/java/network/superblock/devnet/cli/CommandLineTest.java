@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import network.superblock.devnet.network.DataLock;
+import network.superblock.embedded.DataDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,9 +62,9 @@ class CommandLineTest {
 
   @Test
   void refusesASecondDevnetInTheSameDirectory() throws IOException {
-    try (var _ = DataLock.take(data)) {
+    try (var _ = DataDirectory.kept(data).lock("devnet")) {
       assertThat(run("devnet", "--clean", "--data", data.toString())).isEqualTo(1);
-      assertThat(out.toString()).contains("a devnet is running in " + data);
+      assertThat(out.toString()).contains("another devnet is using " + data);
     }
   }
 

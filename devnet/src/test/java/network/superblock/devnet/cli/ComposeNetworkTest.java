@@ -14,13 +14,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import network.superblock.devnet.ground.Closing;
+import network.superblock.devnet.infrastructure.ShutdownSequence;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.service.Program;
-import network.superblock.devnet.service.Service;
+import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.service.SharedJvm;
-import network.superblock.embedded.Leash;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ProcessWatchdog;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
-import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,7 +40,7 @@ class ComposeNetworkTest {
 
   @TempDir private Path directory = Path.of("");
   private final Map<String, Port> ports = new TreeMap<>();
-  private final Closing parts = new Closing();
+  private final ShutdownSequence parts = new ShutdownSequence();
 
   @Test
   void aDemoBecomesFinal() throws Exception {
@@ -55,7 +54,7 @@ class ComposeNetworkTest {
       parts.add(
           "postgres",
           EmbeddedPostgres.start(PostgresOptions.temporary().on(port("postgres:5432"))));
-      run(new PrepareCommand(), services.at("/contracts/command").asString());
+      run(services.at("/contracts/command").asString());
       Files.writeString(
           directory.resolve("config.yml"),
           local(Files.readString(Path.of("../docker/services.yml"))));
@@ -75,7 +74,7 @@ class ComposeNetworkTest {
               }
           });
 
-      run(new SubmitCommand(), "submit pingpong --url http://console:8080");
+      run("submit pingpong --url http://console:8080");
 
       try (var gateway = new RestClient(port("p2p-gateway:8080").http())) {
         for (var chain : List.of(77777, 88888))
@@ -104,7 +103,7 @@ class ComposeNetworkTest {
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve(name + ".log").toFile())
             .start();
-    parts.add(name, Leash.on(anvil.toHandle(), "KILL"));
+    parts.add(name, ProcessWatchdog.on(anvil.toHandle(), "KILL"));
     parts.<AutoCloseable>add(name, () -> anvil.destroyForcibly().waitFor());
     try (var node = new RestClient(port.http())) {
       await()
@@ -150,14 +149,14 @@ class ComposeNetworkTest {
       settings.put(option[0], option[1]);
     }
     var program = Program.valueOf(module.toUpperCase(Locale.ROOT).replace('-', '_'));
-    parts.add(name, new SharedJvm().start(new Service(name, program, port, settings), _ -> {}));
+    parts.add(name, new SharedJvm().start(new ServiceSpec(name, program, port, settings), _ -> {}));
   }
 
-  private void run(Object command, String line) {
+  private void run(String line) {
     var output = new StringWriter();
     var writer = new PrintWriter(output);
-    var arguments = local(line.split(" ", 2)[1]).split(" ", -1);
-    var code = new CommandLine(command).setOut(writer).setErr(writer).execute(arguments);
+    var arguments = local(line).split(" ", -1);
+    var code = SuperblockCommand.commandLine().setOut(writer).setErr(writer).execute(arguments);
     assertThat(code).as(output.toString()).isZero();
   }
 

@@ -6,16 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
-import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.DevnetOptions.Listening;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
@@ -23,31 +18,23 @@ import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.runtime.clock.WallClock;
 import tools.jackson.databind.JsonNode;
 
-/**
- * A network with slots of six seconds on free ports, which a test starts, hurts and stops.
- *
- * @param notices what it said while it started and ran
- */
-record DemoNetwork(Devnet devnet, Path data, List<String> notices) implements AutoCloseable {
+/** A network with slots of six seconds on free ports, which a test starts, hurts and stops. */
+record DemoNetwork(Devnet devnet, Path data) implements AutoCloseable {
 
   private static final Duration SLOT = Duration.ofSeconds(6);
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
-  static DemoNetwork start(Path data, Hosting hosting) {
-    var notices = new CopyOnWriteArrayList<String>();
+  static DemoNetwork start(Path data) {
+
     var options =
-        DevnetOptions.keptIn(data)
-            .slot(SLOT)
-            .l1Interval(Duration.ofSeconds(1))
-            .on(Listening.FREE)
-            .in(hosting);
-    return new DemoNetwork(Devnet.start(options, notices::add), data, notices);
+        DevnetOptions.keptIn(data).slot(SLOT).l1Interval(Duration.ofSeconds(1)).on(Listening.FREE);
+    return new DemoNetwork(Devnet.start(options, System.out::println), data);
   }
 
   /** Sends a PingPong xT and waits for its end, which must be a superblock that is final on L1. */
@@ -85,22 +72,7 @@ record DemoNetwork(Devnet devnet, Path data, List<String> notices) implements Au
   void awaitBlocks(ChainId chain) {
     var rpc = requireNonNull(devnet.endpoints().sequencers().get(chain));
     try (var client = new ChainClient(rpc, chain.value())) {
-      assertThat(Patience.until(LIMIT, () -> knowsFirstUser(client))).isTrue();
-    }
-  }
-
-  /** Waits until a service says that it is ready. */
-  void awaitReady(URI service) {
-    try (var rest = new RestClient(service)) {
-      assertThat(Patience.until(LIMIT, () -> isReady(rest))).isTrue();
-    }
-  }
-
-  private static boolean isReady(RestClient rest) {
-    try {
-      return rest.get("/actuator/health/readiness").status() == 200;
-    } catch (UncheckedIOException _) {
-      return false;
+      assertThat(Polling.until(LIMIT, () -> knowsFirstUser(client))).isTrue();
     }
   }
 

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import network.superblock.embedded.Leash;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ProcessWatchdog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ class DevnetImageTest {
     // On a busy machine an xT needs more attempts and more time between blocks.
     builder.environment().put("SUPERBLOCK_QUEUE_MAXATTEMPTS", "50");
     var devnet = builder.redirectErrorStream(true).redirectOutput(log).start();
-    try (var _ = Leash.on(devnet.toHandle(), "TERM")) {
+    try (var _ = ProcessWatchdog.on(devnet.toHandle(), "TERM")) {
       var health = instruction("HEALTHCHECK");
       await()
           .atMost(Duration.ofMinutes(5))

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.RecordedMetrics;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.demo.Demo;
@@ -35,7 +34,7 @@ class FirstAlertsTest {
 
   @Test
   void anIdleNetworkIsQuietAndEachFirstFaultRaisesItsAlert(@TempDir Path data) throws Exception {
-    try (var network = DemoNetwork.start(data, Hosting.ONE_JVM);
+    try (var network = DemoNetwork.start(data);
         var l1 = network.devnet().chains().l1Client();
         var raw = new RawTopics(network.devnet().endpoints().kafka())) {
       var at = network.devnet().endpoints();

@@ -14,7 +14,6 @@ import network.superblock.cli.replay.Replay;
 import network.superblock.cli.replay.SlotTopic;
 import network.superblock.cli.replay.Told;
 import network.superblock.cli.topic.Broker;
-import network.superblock.devnet.DevnetOptions.Hosting;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
@@ -59,7 +58,7 @@ class UpgradeTest {
   @Timeout(value = 600, unit = TimeUnit.SECONDS)
   void everyServiceGoesOnFromWhatAnEarlierBuildHasLeft() throws Exception {
     Recording.restore(RECORDING, data);
-    try (var network = DemoNetwork.start(data, Hosting.ONE_JVM)) {
+    try (var network = DemoNetwork.start(data)) {
       var expected = Files.readAllLines(EXPECTED);
       assertThat(decisions(network)).startsWith(expected.toArray(String[]::new));
       assertThat(expected).isNotEmpty();
@@ -76,7 +75,7 @@ class UpgradeTest {
   @Test
   @EnabledIfSystemProperty(named = "record", matches = "network")
   void record() throws Exception {
-    try (var network = DemoNetwork.start(data, Hosting.ONE_JVM)) {
+    try (var network = DemoNetwork.start(data)) {
       network.finalizePingPong();
       network.run(Demo.UNREAD_WRITE, Accounts.user(1));
       Files.createDirectories(EXPECTED.getParent());

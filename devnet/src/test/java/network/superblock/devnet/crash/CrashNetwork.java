@@ -24,10 +24,11 @@ import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.XtApi;
+import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.DataDirectory;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.protocol.ChainId;
@@ -74,10 +75,21 @@ final class CrashNetwork implements AutoCloseable {
               .on(Listening.FREE)
               .in(Hosting.PROCESSES_WITH_FAILPOINTS);
       var devnet = Devnet.start(options, System.out::println);
-      return new CrashNetwork(data, devnet, devnet.replicate("second", Port.findFree()));
+      return new CrashNetwork(data, devnet, startReplica(devnet));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static URI startReplica(Devnet devnet) {
+    var first = devnet.plan().service("slot-service");
+    var port = Port.findFree();
+    var second =
+        new ServiceSpec("slot-service-second", first.program(), port, first.settings())
+            .with("server.port", port.number())
+            .with("superblock.identity.sender", "slot-service/second");
+    devnet.services().start(List.of(second));
+    return port.http();
   }
 
   Devnet devnet() {
@@ -120,14 +132,14 @@ final class CrashNetwork implements AutoCloseable {
   }
 
   void awaitReached(String label, String point) {
-    assertThat(Patience.until(LIMIT, () -> Files.exists(reached(label, point))))
+    assertThat(Polling.until(LIMIT, () -> Files.exists(reached(label, point))))
         .as("%s comes to %s", label, point)
         .isTrue();
   }
 
   void awaitReachedByOne(List<String> labels, String point) {
     assertThat(
-            Patience.until(
+            Polling.until(
                 LIMIT, () -> labels.stream().anyMatch(l -> Files.exists(reached(l, point)))))
         .as("one of %s comes to %s", labels, point)
         .isTrue();
@@ -143,7 +155,7 @@ final class CrashNetwork implements AutoCloseable {
 
   void awaitReady(URI service) {
     try (var rest = new RestClient(service)) {
-      assertThat(Patience.until(LIMIT, () -> isReady(rest))).as("%s is ready", service).isTrue();
+      assertThat(Polling.until(LIMIT, () -> isReady(rest))).as("%s is ready", service).isTrue();
     }
   }
 
@@ -162,7 +174,7 @@ final class CrashNetwork implements AutoCloseable {
 
   /** Submits until the queue has answered: asking again is safe. */
   XtId submit(XtRequest xt) {
-    assertThat(Patience.until(LIMIT, () -> tryToSubmit(xt))).as("the queue answers").isTrue();
+    assertThat(Polling.until(LIMIT, () -> tryToSubmit(xt))).as("the queue answers").isTrue();
     return xt.id();
   }
 
@@ -177,13 +189,13 @@ final class CrashNetwork implements AutoCloseable {
 
   /** Waits for the xT's end. */
   JsonNode end(XtId xt) {
-    assertThat(Patience.until(LIMIT, () -> hasEnded(xt))).as("xT %s ends", xt).isTrue();
+    assertThat(Polling.until(LIMIT, () -> hasEnded(xt))).as("xT %s ends", xt).isTrue();
     return report(xt).orElseThrow();
   }
 
   /** Waits for the end of an xT whose superblock was taken back. */
   JsonNode endAfterRollBack(XtId xt) {
-    assertThat(Patience.until(LIMIT, () -> wasRolledBack(xt))).as("%s is void", xt).isTrue();
+    assertThat(Polling.until(LIMIT, () -> wasRolledBack(xt))).as("%s is void", xt).isTrue();
     return end(xt);
   }
 
@@ -254,11 +266,13 @@ final class CrashNetwork implements AutoCloseable {
 
   /** Moves Kafka out of this JVM while {@code test} runs, and kills it there afterwards. */
   void withKafkaProcess(Consumer<ProcessHandle> test) {
-    devnet.withoutKafka(() -> {
-      try (var kafka = KafkaProcess.start(data.resolve("kafka"), devnet.endpoints().kafka())) {
-        test.accept(kafka.handle());
-      }
-    });
+    devnet
+        .infrastructure()
+        .withoutKafka(() -> {
+          try (var kafka = KafkaProcess.start(data.resolve("kafka"), devnet.endpoints().kafka())) {
+            test.accept(kafka.handle());
+          }
+        });
   }
 
   private static ProcessHandle processIn(Path pidFile) {
@@ -272,7 +286,18 @@ final class CrashNetwork implements AutoCloseable {
   @Override
   public void close() {
     demos.close();
+    var running = processes();
     devnet.close();
+    assertThat(running).hasSizeGreaterThan(8);
+    assertThat(processes()).as("processes that the devnet left behind").isEmpty();
     DataDirectory.delete(data);
+  }
+
+  private List<String> processes() {
+    return ProcessHandle.current()
+        .descendants()
+        .flatMap(process -> process.info().commandLine().stream())
+        .filter(line -> line.contains(data.toString()))
+        .toList();
   }
 }

@@ -1,12 +1,14 @@
 package network.superblock.devnet.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import network.superblock.devnet.rest.RestClient;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.Decision.AbortReason.CutOff;
 import network.superblock.protocol.message.Decision.AbortReason.LeaderChanged;
@@ -91,6 +93,20 @@ class FailoverTest {
     stopBefore(record);
   }
 
+  @ParameterizedTest
+  @EachRow
+  @ValueSource(strings = {"KILL", "STOP"})
+  void theOtherReplicaLeadsWithinThreeSeconds(String signal) {
+    var leader = leader();
+    network.signal(signal, leader);
+    try {
+      await().atMost(Duration.ofSeconds(3)).until(() -> replicaIs(other(leader), "LEADING"));
+    } finally {
+      if (signal.equals("STOP")) network.signal("CONT", leader);
+    }
+    network.awaitReady(at(leader));
+  }
+
   private void killAfter(Class<?> record) {
     killAt("slot.acknowledged." + record.getSimpleName());
   }
@@ -124,7 +140,7 @@ class FailoverTest {
     } finally {
       network.signal("CONT", leader);
     }
-    assertThat(Patience.until(CrashNetwork.LIMIT, () -> replicaIs(leader, "FOLLOWING"))).isTrue();
+    assertThat(Polling.until(CrashNetwork.LIMIT, () -> replicaIs(leader, "FOLLOWING"))).isTrue();
     assertThat(settles(xt).late(term)).hasAtLeastOneElementOfType(record);
   }
 
@@ -132,7 +148,7 @@ class FailoverTest {
   private Term awaitNewSlot(String leader) {
     var last = current(leader).at("/slot/slot").asLong();
     assertThat(
-            Patience.until(
+            Polling.until(
                 CrashNetwork.LIMIT, () -> current(leader).at("/slot/slot").asLong() > last))
         .as("a slot after %d opens", last)
         .isTrue();
@@ -147,7 +163,7 @@ class FailoverTest {
 
   private void otherTakesOver(String leader) {
     var successor = other(leader);
-    assertThat(Patience.until(CrashNetwork.LIMIT, () -> replicaIs(successor, "LEADING"))).isTrue();
+    assertThat(Polling.until(CrashNetwork.LIMIT, () -> replicaIs(successor, "LEADING"))).isTrue();
   }
 
   /** Nothing but a vote or the time speaks against the xT. */
@@ -165,7 +181,7 @@ class FailoverTest {
 
   private String leader() {
     assertThat(
-            Patience.until(
+            Polling.until(
                 CrashNetwork.LIMIT,
                 () ->
                     (replicaIs(FIRST, "LEADING") && replicaIs(SECOND, "FOLLOWING"))

@@ -3,8 +3,8 @@ package network.superblock.devnet.crash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import network.superblock.embedded.ForkedJvm;
 import network.superblock.embedded.Port;
-import network.superblock.embedded.junit.ForkedJvm;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 

@@ -18,7 +18,7 @@ import network.superblock.cli.service.Service;
 import network.superblock.cli.topic.Broker;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.embedded.DataDirectory;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.message.BlockRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,11 +61,12 @@ class LostRecordsTest {
   }
 
   private void survives(Path old, Duration outage, Repair repair) throws IOException {
-    network.devnet().withoutKafka(() -> copy(network.slotTopic(), old));
+    network.devnet().infrastructure().withoutKafka(() -> copy(network.slotTopic(), old));
     network.commitAnXt();
     var heads = heads();
     network
         .devnet()
+        .infrastructure()
         .withoutKafka(() -> {
           DataDirectory.delete(network.slotTopic());
           copy(old, network.slotTopic());
@@ -76,7 +77,7 @@ class LostRecordsTest {
     network.devnet().endpoints().sequencers().values().forEach(s -> made.add(BlockCount.of(s)));
     var xt = network.submit(network.signPingPong());
     for (var rollup : made)
-      assertThat(Patience.until(CrashNetwork.LIMIT, () -> rollup.since().all() > 5))
+      assertThat(Polling.until(CrashNetwork.LIMIT, () -> rollup.since().all() > 5))
           .as("blocks go on")
           .isTrue();
     assertThat(network.isCommitted(xt)).as("an xT commits on a log that lacks records").isFalse();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class OutageTest {
 
   @Test
   void kafkaIsAwayForAMoment() {
-    network.devnet().withoutKafka(() -> countBlocksFor(MOMENT));
+    network.devnet().infrastructure().withoutKafka(() -> countBlocksFor(MOMENT));
     assertSurvived(CrashNetwork.LIMIT);
   }
 
@@ -127,7 +127,7 @@ class OutageTest {
   @EachRow
   void postgresIsKilled() {
     stopPostgres().forEach(ProcessHandle::destroyForcibly);
-    network.devnet().withoutPostgres(() -> countBlocksFor(LONG));
+    network.devnet().infrastructure().withoutPostgres(() -> countBlocksFor(LONG));
     assertSurvivedOnTime();
   }
 
@@ -181,7 +181,7 @@ class OutageTest {
         .atMost(toGoOn)
         .until(() -> {
           var xt = network.submit(network.signPingPong());
-          return Patience.until(toGoOn, () -> network.isCommitted(xt));
+          return Polling.until(toGoOn, () -> network.isCommitted(xt));
         });
     payers.forEach(Payer::requireAllInBlocks);
     var _ = Audit.of(network);

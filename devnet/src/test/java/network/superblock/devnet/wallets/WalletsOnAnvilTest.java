@@ -85,9 +85,13 @@ class WalletsOnAnvilTest extends WalletsTest {
   @CsvSource({"sequencer-88888, 3s, ahead", "slot-service, -3s, behind"})
   void aWrongClockEndsNoXtAndDoctorNamesIt(String service, String offset, String direction) {
     devnet.stop(service);
-    devnet.restart(
-        service,
-        Map.of("spring.main.sources", WrongClock.class.getName(), WrongClock.AHEAD, offset));
+    var wrong =
+        devnet
+            .plan()
+            .service(service)
+            .with("spring.main.sources", WrongClock.class.getName())
+            .with(WrongClock.AHEAD, offset);
+    devnet.services().start(List.of(wrong));
     try {
       awaitEvent(submit(6), "SETTLED");
 

@@ -5,68 +5,39 @@ import java.nio.file.Path;
 import network.superblock.embedded.StartFailedException;
 
 /**
- * A real geth beside this JVM, reachable on loopback alone. It makes no block by itself: somebody
- * drives it by the Engine API, as a consensus client would. It is started again when it dies; a
- * kill can cost it its last blocks.
+ * Runs geth on loopback. It makes blocks only when the Engine API tells it to.
+ *
+ * @param engine the address of the Engine API
+ * @param jwtSecret the file with the secret for that API, in hex
  */
-public final class Geth implements AutoCloseable {
-
-  private final GethCommand command;
-  private final EthereumNode node;
-
-  private Geth(GethCommand command) {
-    this.command = command;
-    this.node = new EthereumNode(command, NodeKeeper.start(command));
-  }
-
-  /**
-   * Whether there is a geth to start. Tests that need one are left out where there is none.
-   *
-   * @throws StartFailedException when there is none where the variable GETH points to
-   */
+public record Geth(EthereumNode node, URI engine, Path jwtSecret) implements AutoCloseable {
   public static boolean isInstalled() {
-    return GethBinary.ofThisProcess().search().isPresent();
+    return NodeBinaries.ofThisProcess().findGeth().isPresent();
   }
 
   /**
-   * Starts a node and returns when it answers, after a second or two.
+   * Returns when the node answers.
    *
-   * @throws StartFailedException when geth is not installed, a port or the directory is in use, or
-   *     the node refuses
+   * @throws StartFailedException if geth is missing or fails, or a port or the directory is in use
    */
   public static Geth start(GethOptions options) {
-    var program = GethBinary.ofThisProcess().find();
-    var directory = NodeDirectory.take(options.data(), "geth");
-    try {
-      return options
-          .port()
-          .startOn(rpc ->
-              options
-                  .enginePort()
-                  .startOn(engine ->
-                      new Geth(new GethCommand(program, options, directory, rpc, engine))));
-    } catch (RuntimeException e) {
-      directory.release();
-      throw e;
-    }
+    var program = NodeBinaries.ofThisProcess().geth();
+    var directory = EthereumNode.lock(options.data(), "geth");
+    return directory.startOn(
+        options.port(),
+        rpc ->
+            options
+                .enginePort()
+                .startOn(
+                    engine -> start(new GethCommand(program, options, directory, rpc, engine))));
   }
 
-  /** The process, and where it serves JSON-RPC. */
-  public EthereumNode node() {
-    return node;
+  private static Geth start(GethCommand command) {
+    var chainId = command.options().genesis().chainId();
+    var node = new EthereumNode("geth", command, command.directory(), command.port(), chainId);
+    return new Geth(node, command.enginePort().http(), command.jwtSecret());
   }
 
-  /** The Engine API over HTTP. */
-  public URI engine() {
-    return command.enginePort().http();
-  }
-
-  /** The file with the secret, in hex, that callers of the Engine API sign their tokens with. */
-  public Path jwtSecret() {
-    return command.jwtSecret();
-  }
-
-  /** Stops the node; a kept chain stays. */
   @Override
   public void close() {
     node.close();

@@ -3,9 +3,11 @@ package network.superblock.embedded.ethereum;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.IntStream;
 import network.superblock.protocol.Address;
-import tools.jackson.databind.JsonNode;
+import org.web3j.crypto.Bip32ECKeyPair;
+import org.web3j.crypto.Keys;
+import org.web3j.crypto.MnemonicUtils;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,16 +38,15 @@ final class GethGenesis {
     LATER_FORKS.forEach(config::remove);
     root.set("config", config.put("chainId", genesis.chainId()));
     root.put("difficulty", "0x0");
-    root.put("gasLimit", hex(genesis.gasLimit()));
-    root.put("baseFeePerGas", hex(genesis.baseFee()));
+    root.put("gasLimit", hex(Genesis.GAS_LIMIT));
+    root.put("baseFeePerGas", hex(Genesis.BASE_FEE));
     root.put("timestamp", hex(genesis.timestamp().orElse(created).getEpochSecond()));
     var accounts = root.putObject("alloc");
-    for (Map.Entry<String, JsonNode> account : model.required("alloc").properties())
+    for (var account : model.required("alloc").properties())
       if (account.getValue().has("code")) accounts.set(account.getKey(), account.getValue());
-    var funding = genesis.funding();
-    var balance = hex(ETHER.multiply(BigInteger.valueOf(funding.ether())));
-    for (Address funded : funding.addresses())
-      accounts.putObject(funded.toString()).put("balance", balance);
+
+    var balance = hex(ETHER.multiply(BigInteger.valueOf(Genesis.ETHER_EACH)));
+    for (var funded : testAccounts()) accounts.putObject(funded).put("balance", balance);
     options.accounts().forEach((address, account) -> write(account, accounts, address));
     return json.writeValueAsString(root);
   }
@@ -65,5 +66,16 @@ final class GethGenesis {
 
   private static String hex(BigInteger number) {
     return "0x" + number.toString(16);
+  }
+
+  private static List<String> testAccounts() {
+    var master = Bip32ECKeyPair.generateKeyPair(MnemonicUtils.generateSeed(Genesis.MNEMONIC, ""));
+    var hardened = Bip32ECKeyPair.HARDENED_BIT;
+    int[] path = {44 | hardened, 60 | hardened, hardened, 0};
+    var parent = Bip32ECKeyPair.deriveKeyPair(master, path);
+    return IntStream.range(0, Genesis.ACCOUNTS)
+        .mapToObj(index -> Bip32ECKeyPair.deriveKeyPair(parent, new int[] {index}))
+        .map(key -> "0x" + Keys.getAddress(key))
+        .toList();
   }
 }

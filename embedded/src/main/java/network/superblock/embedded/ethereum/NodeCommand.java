@@ -1,24 +1,13 @@
 package network.superblock.embedded.ethereum;
 
+import java.io.IOException;
 import java.util.List;
-import network.superblock.embedded.Port;
 
-/** How one node is started, and what its files need. */
+/** Gives the command line of a node and looks after its files. */
 sealed interface NodeCommand permits AnvilCommand, GethCommand {
+  /** Prepares the files for a start, which may follow a kill, and returns the command line. */
+  List<String> prepare() throws IOException;
 
-  /** The program and its arguments. */
-  List<String> line();
-
-  long chainId();
-
-  /** Where JSON-RPC is served. */
-  Port port();
-
-  NodeDirectory directory();
-
-  /** Makes the files ready for the next start, which may follow a kill. */
-  void prepare();
-
-  /** Called every other second while the node runs. */
-  void backUp();
+  /** Runs every two seconds while the node is up. */
+  default void backUp() {}
 }

@@ -6,23 +6,21 @@ import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 
 /**
- * How to start a node.
+ * Says how to start an anvil.
  *
- * @param genesis what the chain begins with
- * @param mining when blocks are made
- * @param order how transactions are ordered in them
+ * @param sequenced whether blocks hold transactions in the order of arrival instead of by fee
  * @param data where the chain is kept; one node at a time may use a directory
  * @param port where JSON-RPC is served, over HTTP and WebSocket
  */
 public record NodeOptions(
-    Genesis genesis, Mining mining, PoolOrder order, DataDirectory data, Port port) {
+    Genesis genesis, Mining mining, boolean sequenced, DataDirectory data, Port port) {
 
   /** An L1: blocks at a steady pace, whoever pays more comes first; temporary, on a free port. */
   public static NodeOptions l1(long chainId, Duration interval) {
     return new NodeOptions(
         Genesis.of(chainId),
         new Mining.Every(interval),
-        PoolOrder.BY_FEE,
+        false,
         DataDirectory.temporary(),
         Port.FREE);
   }
@@ -30,26 +28,22 @@ public record NodeOptions(
   /** An L2 whose sequencer decides when and in which order; temporary, on a free port. */
   public static NodeOptions l2(long chainId) {
     return new NodeOptions(
-        Genesis.of(chainId),
-        new Mining.OnDemand(),
-        PoolOrder.AS_SENT,
-        DataDirectory.temporary(),
-        Port.FREE);
+        Genesis.of(chainId), new Mining.OnDemand(), true, DataDirectory.temporary(), Port.FREE);
   }
 
   public NodeOptions from(Genesis other) {
-    return new NodeOptions(other, mining, order, data, port);
+    return new NodeOptions(other, mining, sequenced, data, port);
   }
 
   public NodeOptions mining(Mining other) {
-    return new NodeOptions(genesis, other, order, data, port);
+    return new NodeOptions(genesis, other, sequenced, data, port);
   }
 
   public NodeOptions keptIn(Path directory) {
-    return new NodeOptions(genesis, mining, order, DataDirectory.kept(directory), port);
+    return new NodeOptions(genesis, mining, sequenced, DataDirectory.kept(directory), port);
   }
 
   public NodeOptions on(Port other) {
-    return new NodeOptions(genesis, mining, order, data, other);
+    return new NodeOptions(genesis, mining, sequenced, data, other);
   }
 }

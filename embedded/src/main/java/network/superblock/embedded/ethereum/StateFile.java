@@ -10,15 +10,16 @@ import java.nio.file.Path;
 import network.superblock.embedded.StartFailedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The file that a node writes its chain to again and again, over the last one in place: a kill in
- * between leaves half a file. So there is a copy of the last whole one, some seconds old.
+ * Keeps a copy of anvil's state file. Anvil overwrites the file in place, so a kill can cut it off.
  */
 record StateFile(Path path) {
 
   private static final Logger log = LoggerFactory.getLogger(StateFile.class);
-  private static final int PIECE = 64 * 1024;
 
   private Path copy() {
     return path.resolveSibling("state-copy.json");
@@ -37,7 +38,7 @@ record StateFile(Path path) {
       if (isEmpty() || isCopied()) return;
       var next = path.resolveSibling("state-next.json");
       Files.copy(path, next, REPLACE_EXISTING);
-      // Written anew meanwhile, it may be the old one's beginning and the new one's end.
+      // If anvil wrote meanwhile, the copy may mix two versions.
       if (!isWhole(next) || Files.mismatch(next, path) != -1) return;
       Files.move(next, copy(), ATOMIC_MOVE, REPLACE_EXISTING);
     } catch (IOException e) {
@@ -68,12 +69,11 @@ record StateFile(Path path) {
     }
   }
 
-  private static boolean isWhole(Path file) throws IOException {
-    var end = new ObjectEnd();
-    var piece = new byte[PIECE];
-    try (var in = Files.newInputStream(file)) {
-      for (var read = in.read(piece); read >= 0; read = in.read(piece)) end.read(piece, read);
+  static boolean isWhole(Path file) {
+    try (var json = JsonMapper.shared().createParser(file)) {
+      return json.nextToken() != null && json.skipChildren().hasToken(JsonToken.END_OBJECT);
+    } catch (JacksonException _) {
+      return false;
     }
-    return end.isReached();
   }
 }

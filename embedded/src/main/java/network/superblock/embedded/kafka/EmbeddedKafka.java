@@ -1,14 +1,27 @@
 package network.superblock.embedded.kafka;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
+import kafka.tools.StorageTool;
+import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 
 /**
@@ -20,14 +33,23 @@ public final class EmbeddedKafka implements AutoCloseable {
   private final Port port;
   private final KafkaRaftServer server;
   private final ProcessExit exit;
-  private final Runnable release;
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private final DataDirectory.Locked directory;
 
-  private EmbeddedKafka(Port port, KafkaRaftServer server, ProcessExit exit, Runnable release) {
+  private EmbeddedKafka(
+      KafkaOptions options, DataDirectory.Locked directory, Port port, Port controller) {
     this.port = port;
-    this.server = server;
-    this.exit = exit;
-    this.release = release;
+    this.directory = directory;
+    this.exit = ProcessExit.watch();
+    try {
+      var settings = settings(directory.resolve("log"), port, controller);
+      settings.putAll(options.settings());
+      format(directory, settings, options.formatArguments());
+      this.server = new KafkaRaftServer(new KafkaConfig(settings, false), Time.SYSTEM);
+      startUp(server);
+    } catch (IOException | RuntimeException e) {
+      exit.close();
+      throw new StartFailedException("Kafka did not start in " + directory.root(), e);
+    }
   }
 
   /**
@@ -37,36 +59,40 @@ public final class EmbeddedKafka implements AutoCloseable {
    * @throws StartFailedException when the port or the directory is in use, or the broker refuses
    */
   public static EmbeddedKafka start(KafkaOptions options) {
-    var directory = options.data().open("kafka");
-    Runnable release = () -> options.data().release(directory);
-    try {
-      return options
-          .port()
-          .startOn(broker ->
-              Port.FREE.startOn(
-                  controller -> start(directory, broker, controller, options, release)));
-    } catch (RuntimeException e) {
-      release.run();
-      throw e;
-    }
+    var directory = options.data().lock("Kafka broker");
+    return directory.startOn(
+        options.port(),
+        port ->
+            Port.FREE.startOn(
+                controller -> new EmbeddedKafka(options, directory, port, controller)));
   }
 
-  private static EmbeddedKafka start(
-      Path directory, Port broker, Port controller, KafkaOptions options, Runnable release) {
-    var log = new LogDirectory(directory);
-    var settings = ServerSettings.of(log.path(), broker, controller, options.users());
-    settings.putAll(options.settings());
-    options.detour().ifPresent(detour -> ServerSettings.add(settings, detour));
-    log.prepare(settings, options.users());
-    var exit = ProcessExit.watch();
-    try {
-      var server = new KafkaRaftServer(new KafkaConfig(settings, false), Time.SYSTEM);
-      startUp(server);
-      return new EmbeddedKafka(broker, server, exit, release);
-    } catch (RuntimeException e) {
-      exit.close();
-      throw new StartFailedException("Kafka did not start in " + directory, e);
+  private static Properties settings(Path log, Port port, Port controller) throws IOException {
+    var settings = new Properties();
+    try (var defaults = EmbeddedKafka.class.getResourceAsStream("server.properties")) {
+      settings.load(defaults);
     }
+    var listener = "PLAINTEXT://" + port.address();
+    settings.setProperty("listeners", listener + ",CONTROLLER://" + controller.address());
+    settings.setProperty("advertised.listeners", listener);
+    settings.setProperty("controller.quorum.voters", "1@" + controller.address());
+    settings.setProperty("log.dirs", log.toString());
+    return settings;
+  }
+
+  private static void format(DataDirectory.Locked directory, Properties settings, List<String> more)
+      throws IOException {
+    var file = directory.resolve("server.properties");
+    try (var out = Files.newBufferedWriter(file)) {
+      settings.store(out, "Each start overwrites this file.");
+    }
+    if (Files.exists(directory.resolve("log/meta.properties"))) return;
+    var arguments = new ArrayList<>(more);
+    arguments.addAll(0, List.of("format", "--config=" + file, "--cluster-id=" + Uuid.randomUuid()));
+    var output = new ByteArrayOutputStream();
+    var printer = new PrintStream(output, true, UTF_8);
+    if (StorageTool.execute(arguments.toArray(String[]::new), printer) != 0)
+      throw new IOException("Kafka cannot format its log: " + output.toString(UTF_8));
   }
 
   private static void startUp(KafkaRaftServer server) {
@@ -78,18 +104,18 @@ public final class EmbeddedKafka implements AutoCloseable {
     }
   }
 
-  /** What clients connect to: host and port. */
   public String bootstrapServers() {
-    return ServerSettings.address(port);
+    return port.address();
   }
 
   public Port port() {
     return port;
   }
 
-  /** Creates those topics that do not exist; see {@link Topics#create}. */
   public void createTopics(Collection<NewTopic> topics) {
-    Topics.create(bootstrapServers(), topics);
+    try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()))) {
+      admin.createTopics(topics).all().toCompletionStage().toCompletableFuture().join();
+    }
   }
 
   /**
@@ -102,11 +128,11 @@ public final class EmbeddedKafka implements AutoCloseable {
 
   /** Stops the broker; kept data stays. Closing again does nothing. */
   @Override
-  public void close() {
-    if (!closed.compareAndSet(false, true)) return;
+  public synchronized void close() {
+    if (!directory.lock().isOpen()) return;
     exit.close();
     server.shutdown();
     server.awaitShutdown();
-    release.run();
+    directory.close();
   }
 }

@@ -1,48 +1,106 @@
 package network.superblock.embedded.postgres;
 
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ProcessWatchdog;
+import network.superblock.embedded.ServerProcess;
 import network.superblock.embedded.StartFailedException;
 
 /**
- * A real Postgres server beside this JVM, reachable on loopback alone, with the durability of a
- * production server: a commit is on the disk when it is answered.
+ * Runs a real Postgres server on loopback. As in production, it answers a commit when it is on
+ * disk.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
+  private static final String LOG = "postgres.log";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  // The library's defaults give up durability.
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "fsync", "on",
+          "synchronous_commit", "on",
+          "full_page_writes", "on",
+          "listen_addresses", "127.0.0.1",
+          // A kill would leave a socket and its lock behind in a shared directory.
+          "unix_socket_directories", "",
+          "timezone", "UTC",
+          "log_timezone", "UTC");
 
+  private final DataDirectory.Locked directory;
   private final Port port;
-  private final Postmaster server;
-  private final Runnable release;
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private final Closeable server;
+  private final ProcessWatchdog watchdog;
 
-  private EmbeddedPostgres(Port port, Postmaster server, Runnable release) {
+  private EmbeddedPostgres(DataDirectory.Locked directory, Port port, Duration timeout) {
+    this.directory = directory;
     this.port = port;
-    this.server = server;
-    this.release = release;
+    try {
+      this.server = launch(directory, port, timeout);
+      this.watchdog = ProcessWatchdog.on(processIn(directory.root()).orElseThrow().handle(), "INT");
+    } catch (IOException | RuntimeException e) {
+      var reason = e.getMessage() + "\n" + directory.tail(LOG);
+      throw new StartFailedException(
+          "Postgres did not start in " + directory.root() + ": " + reason, e);
+    }
   }
 
   /**
-   * Starts a server and returns when it answers: some four seconds with a new directory, a tenth of
-   * a second with a used one.
+   * Returns when the server answers. It first ends a server that a killed JVM left behind.
    *
-   * @throws StartFailedException when the port or the directory is in use, or the server refuses
+   * @throws StartFailedException if the port or the directory is in use, or the server fails
    */
   public static EmbeddedPostgres start(PostgresOptions options) {
-    var root = options.data().open("postgres");
-    Runnable release = () -> options.data().release(root);
+    return start(options, Duration.ofSeconds(20));
+  }
+
+  static EmbeddedPostgres start(PostgresOptions options, Duration timeout) {
+    var directory = options.data().lock("Postgres server");
+    processIn(directory.root()).ifPresent(orphan -> orphan.stop("INT"));
+    return directory.startOn(
+        options.port(), port -> new EmbeddedPostgres(directory, port, timeout));
+  }
+
+  /** Finds the main process of the server that runs in a directory. */
+  public static Optional<ServerProcess> processIn(Path directory) {
+    return ServerProcess.find(directory.resolve("data/postmaster.pid"), directory);
+  }
+
+  private static Closeable launch(DataDirectory.Locked directory, Port port, Duration timeout)
+      throws IOException {
+    var data = Files.createDirectories(directory.resolve("data"));
+    var output = Redirect.appendTo(directory.resolve(LOG).toFile());
+    var builder =
+ io.zonky.test.db.postgres.embedded.EmbeddedPostgres.builder()
+            .setDataDirectory(data)
+            .setCleanDataDirectory(false)
+            // The devnet stops its parts in order.
+            .setRegisterShutdownHook(false)
+            .setPort(port.number())
+            .setPGStartupWait(timeout)
+            .setLocaleConfig("locale", "C")
+            .setOutputRedirector(output)
+            .setErrorRedirector(output);
+    SETTINGS.forEach(builder::setServerConfig);
+    if (NobodyAccount.isNeeded()) {
+      NobodyAccount.unpack();
+      NobodyAccount.own(data);
+      builder.setOverrideWorkingDirectory(NobodyAccount.binaries().toFile());
+    }
     try {
-      var directory = new ServerDirectory(root);
-      directory.prepare();
-      return options
-          .port()
-          .startOn(port ->
-              new EmbeddedPostgres(port, Postmaster.start(directory, port, PATIENCE), release));
-    } catch (RuntimeException e) {
-      release.run();
-      throw e;
+      return builder.start();
+    } catch (IOException | RuntimeException _) {
+      // The first start after a kill may fail. The library then still holds its lock file.
+      Files.deleteIfExists(data.resolve("epg-lock"));
+      return builder.start();
     }
   }
 
@@ -50,7 +108,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     return port;
   }
 
-  /** The database of that name, which need not exist. */
+  /** Names a database, which need not exist. */
   public PostgresDatabase database(String name) {
     return new PostgresDatabase(port, name);
   }
@@ -60,11 +118,13 @@ public final class EmbeddedPostgres implements AutoCloseable {
     return database(name).create();
   }
 
-  /** Stops the server; kept data stays. Closing again does nothing. */
   @Override
   public void close() {
-    if (!closed.compareAndSet(false, true)) return;
-    server.stop();
-    release.run();
+    try (directory;
+        watchdog) {
+      server.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot stop Postgres", e);
+    }
   }
 }

@@ -46,7 +46,7 @@ final class NobodyAccount {
   /** Unpacks the binaries, unless they are, and puts launchers in front of them. */
   static void unpack() throws IOException {
     Files.createDirectories(binaries());
-    if (unpacked().isEmpty()) startInVain();
+    if (unpacked().isEmpty()) unpackByStarting();
     for (var home : unpacked()) {
       if (Files.size(home.resolve("bin/initdb")) > LAUNCHER_LIMIT) putLaunchers(home);
     }
@@ -58,20 +58,16 @@ final class NobodyAccount {
     }
   }
 
-  // The library unpacks on its way to a start. This one ends there, for it is still root's.
-  private static void startInVain() {
-    var nowhere = DataDirectory.temporary();
-    var data = nowhere.open("postgres-unpacking");
-    try {
+  // The library unpacks only when it starts a server. This start fails, because it runs as root.
+  private static void unpackByStarting() {
+    try (var data = DataDirectory.temporary().lock("Postgres server")) {
       EmbeddedPostgres.builder()
           .setOverrideWorkingDirectory(binaries().toFile())
-          .setDataDirectory(data)
+          .setDataDirectory(data.resolve("data"))
           .start()
           .close();
     } catch (IOException | RuntimeException e) {
       log.debug("the binaries were unpacked and refused root", e);
-    } finally {
-      nowhere.release(data);
     }
   }
 
@@ -106,12 +102,7 @@ final class NobodyAccount {
   static void own(Path data) throws IOException {
     if (Files.getAttribute(data, "unix:uid").equals(Integer.parseInt(NOBODY))) return;
     var chown = new ProcessBuilder("chown", "-R", NOBODY + ":" + NOBODY, data.toString());
-    try {
-      var exit = chown.inheritIO().start().waitFor();
-      if (exit != 0) throw new IOException("chown of " + data + " failed with status " + exit);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
+    var exit = chown.inheritIO().start().onExit().join().exitValue();
+    if (exit != 0) throw new IOException("chown of " + data + " failed with status " + exit);
   }
 }

@@ -47,11 +47,15 @@ public record PostgresDatabase(Port port, String name) {
     return "postgres";
   }
 
+  public String url() {
+    return "postgresql://" + port.address() + "/" + name;
+  }
+
   public String jdbcUrl() {
-    return "jdbc:postgresql://" + host() + ":" + port.number() + "/" + name;
+    return "jdbc:" + url();
   }
 
   public String r2dbcUrl() {
-    return "r2dbc:postgresql://" + host() + ":" + port.number() + "/" + name;
+    return "r2dbc:" + url();
   }
 }

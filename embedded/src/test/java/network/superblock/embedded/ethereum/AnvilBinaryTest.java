@@ -19,14 +19,14 @@ class AnvilBinaryTest {
   @Test
   void saysHowToGetAMissingProgram() {
     assertThatExceptionOfType(StartFailedException.class)
-        .isThrownBy(() -> search(Map.of("PATH", "/nowhere")).find())
+        .isThrownBy(() -> search(Map.of("PATH", "/nowhere")).anvil())
         .withMessage("anvil not found: install Foundry or run npm ci in contracts/");
   }
 
   @Test
   void refusesASettingThatPointsToNothing() {
     assertThatExceptionOfType(StartFailedException.class)
-        .isThrownBy(() -> search(Map.of(AnvilBinary.VARIABLE, "/nowhere/anvil")).find())
+        .isThrownBy(() -> search(Map.of("SUPERBLOCK_ANVIL", "/nowhere/anvil")).anvil())
         .withMessageContaining("no program at /nowhere/anvil");
   }
 
@@ -37,14 +37,14 @@ class AnvilBinaryTest {
     var packaged = program("contracts/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil");
     var path = directory.resolve("other") + ":" + onPath.getParent();
 
-    assertThat(search(Map.of(AnvilBinary.PROPERTY, set.toString(), "PATH", path)).find())
+    assertThat(search(Map.of("superblock.anvil", set.toString(), "PATH", path)).anvil())
         .isEqualTo(set);
-    assertThat(search(Map.of("PATH", path)).find()).isEqualTo(onPath);
-    assertThat(search(Map.of()).find()).isEqualTo(packaged);
+    assertThat(search(Map.of("PATH", path)).anvil()).isEqualTo(onPath);
+    assertThat(search(Map.of()).anvil()).isEqualTo(packaged);
   }
 
-  private AnvilBinary search(Map<String, String> settings) {
-    return new AnvilBinary(
+  private NodeBinaries search(Map<String, String> settings) {
+    return new NodeBinaries(
         name -> Optional.ofNullable(settings.get(name)),
         directory.resolve("devnet/target"),
         "linux-amd64");

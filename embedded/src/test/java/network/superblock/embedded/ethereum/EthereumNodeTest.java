@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.Polling;
 import network.superblock.embedded.StartFailedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +50,7 @@ class EthereumNodeTest {
       var rpc = new JsonRpc(node.rpc());
       rpc.pay(RECEIVER);
       var state = directory.resolve("state.json");
-      assertThat(Patience.until(LIMIT, () -> contains(state, RECEIVER.substring(2)))).isTrue();
+      assertThat(Polling.until(LIMIT, () -> contains(state, RECEIVER.substring(2)))).isTrue();
 
       node.kill();
       node.awaitAnswer();
@@ -59,7 +59,7 @@ class EthereumNodeTest {
       node.pause();
       var probe = new JsonRpcProbe(node.rpc(), 88_888);
       // Its threads stop one after the other.
-      assertThat(Patience.until(LIMIT, () -> !probe.isAnswered())).isTrue();
+      assertThat(Polling.until(LIMIT, () -> !probe.isAnswered())).isTrue();
       node.resume();
       node.awaitAnswer();
 
@@ -78,7 +78,7 @@ class EthereumNodeTest {
       var rpc = new JsonRpc(node.rpc());
 
       assertThat(
-              Patience.until(
+              Polling.until(
                   LIMIT,
                   () -> {
                     try {
@@ -105,14 +105,13 @@ class EthereumNodeTest {
   }
 
   @Test
-  void saysWhatTheNodeSaidWhenItDoesNotStart() {
-    var funding = new Funding("these are not the words of a mnemonic", 1, 1);
-    var genesis = Genesis.of(77_777).funding(funding);
+  void saysWhatTheNodeSaidWhenItDoesNotStart() throws IOException {
+    Files.writeString(directory.resolve("state.json"), "{\"accounts\":1}");
 
     assertThatExceptionOfType(StartFailedException.class)
-        .isThrownBy(() -> EthereumNode.start(NodeOptions.l2(77_777).from(genesis)))
+        .isThrownBy(() -> EthereumNode.start(NodeOptions.l2(77_777).keptIn(directory)))
         .withMessageContaining("anvil did not start on port")
-        .withMessageContaining("these");
+        .withMessageContaining("state.json");
   }
 
   private static boolean contains(Path file, String text) {

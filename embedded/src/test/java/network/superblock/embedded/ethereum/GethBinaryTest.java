@@ -19,7 +19,7 @@ class GethBinaryTest {
   @Test
   void saysHowToGetAMissingProgram() {
     assertThatExceptionOfType(StartFailedException.class)
-        .isThrownBy(() -> search(Map.of("PATH", "/nowhere")).find())
+        .isThrownBy(() -> search(Map.of("PATH", "/nowhere")).geth())
         .withMessageContaining("run go install github.com/ethereum/go-ethereum/cmd/geth@v1.17.10");
   }
 
@@ -29,15 +29,15 @@ class GethBinaryTest {
     var onPath = program("bin/geth");
     var path = "/nowhere:" + onPath.getParent();
 
-    assertThat(search(Map.of("PATH", path)).find()).isEqualTo(onPath);
-    assertThat(search(Map.of("PATH", path, "GETH", told.toString())).find()).isEqualTo(told);
+    assertThat(search(Map.of("PATH", path)).geth()).isEqualTo(onPath);
+    assertThat(search(Map.of("PATH", path, "GETH", told.toString())).geth()).isEqualTo(told);
     assertThatExceptionOfType(StartFailedException.class)
-        .isThrownBy(() -> search(Map.of("PATH", path, "GETH", "/nowhere/geth")).search())
+        .isThrownBy(() -> search(Map.of("PATH", path, "GETH", "/nowhere/geth")).findGeth())
         .withMessage("no program at /nowhere/geth, see GETH");
   }
 
-  private static GethBinary search(Map<String, String> variables) {
-    return new GethBinary(name -> Optional.ofNullable(variables.get(name)));
+  private static NodeBinaries search(Map<String, String> variables) {
+    return new NodeBinaries(name -> Optional.ofNullable(variables.get(name)), Path.of(""), "");
   }
 
   private Path program(String name) throws IOException {

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
-import network.superblock.embedded.Patience;
-import network.superblock.embedded.junit.ForkedJvm;
+import network.superblock.embedded.ForkedJvm;
+import network.superblock.embedded.Polling;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
@@ -96,7 +96,7 @@ class GethTest {
       jvm.kill();
 
       // Nobody may ever collect its remains, which have no command line.
-      assertThat(Patience.until(LIMIT, () -> process.info().arguments().isEmpty())).isTrue();
+      assertThat(Polling.until(LIMIT, () -> process.info().arguments().isEmpty())).isTrue();
     }
   }
 

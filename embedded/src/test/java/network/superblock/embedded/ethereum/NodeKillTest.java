@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.ForkedJvm;
+import network.superblock.embedded.Polling;
 import network.superblock.embedded.Port;
-import network.superblock.embedded.junit.ForkedJvm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +29,7 @@ class NodeKillTest {
       jvm.kill();
 
       // Nobody may ever collect its remains, which have no command line.
-      assertThat(Patience.until(LIMIT, () -> node.info().arguments().isEmpty())).isTrue();
+      assertThat(Polling.until(LIMIT, () -> node.info().arguments().isEmpty())).isTrue();
     }
   }
 

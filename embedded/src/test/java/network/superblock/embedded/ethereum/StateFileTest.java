@@ -8,10 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.embedded.StartFailedException;
 import org.junit.jupiter.api.Test;
@@ -24,25 +21,11 @@ class StateFileTest {
   @TempDir private Path directory;
 
   @Test
-  void noBeginningOfAStateIsWhole() {
-    var bytes = STATE.getBytes(UTF_8);
-
-    assertThat(isWhole(bytes, bytes.length)).isTrue();
-    for (var length = 0; length < bytes.length; length++) {
-      assertThat(isWhole(bytes, length)).isFalse();
+  void noBeginningOfAStateIsWhole() throws IOException {
+    for (var length = 0; length <= STATE.length(); length++) {
+      var file = Files.writeString(directory.resolve("state.json"), STATE.substring(0, length));
+      assertThat(StateFile.isWhole(file)).isEqualTo(length == STATE.length());
     }
-  }
-
-  /** In two pieces, wherever it is cut. */
-  private static boolean isWhole(byte[] bytes, int length) {
-    var answers = new HashSet<Boolean>();
-    for (var cut = 0; cut <= length; cut++) {
-      var end = new ObjectEnd();
-      end.read(bytes, cut);
-      end.read(Arrays.copyOfRange(bytes, cut, length), length - cut);
-      answers.add(end.isReached());
-    }
-    return answers.equals(Set.of(true));
   }
 
   @Test
@@ -84,7 +67,7 @@ class StateFileTest {
   }
 
   private static byte[] version(char name) {
-    return ("{\"" + String.valueOf(name).repeat(2_000_000) + "\":{}}").getBytes(UTF_8);
+    return ("{\"a\":\"" + String.valueOf(name).repeat(2_000_000) + "\"}").getBytes(UTF_8);
   }
 
   private static void write(Path path, byte[] content) {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,12 +43,13 @@ class EmbeddedPostgresTest {
 
   @Test
   void saysWhatTheServerSaidWhenItDoesNotStart() throws IOException {
-    var server = new ServerDirectory(directory);
+
     EmbeddedPostgres.start(PostgresOptions.keptIn(directory)).close();
-    Files.writeString(server.data().resolve("postgresql.auto.conf"), "no_such_setting = 1");
+    Files.writeString(directory.resolve("data/postgresql.auto.conf"), "no_such_setting = 1");
 
     assertThatExceptionOfType(StartFailedException.class)
-        .isThrownBy(() -> Postmaster.start(server, Port.findFree(), Duration.ofMillis(500)))
+        .isThrownBy(
+            () -> EmbeddedPostgres.start(PostgresOptions.keptIn(directory), Duration.ofMillis(500)))
         .withMessageContaining("Gave up waiting for server")
         .withMessageContaining("unrecognized configuration parameter \"no_such_setting\"");
   }

@@ -10,9 +10,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import network.superblock.embedded.Patience;
+import network.superblock.embedded.ForkedJvm;
+import network.superblock.embedded.Polling;
 import network.superblock.embedded.Port;
-import network.superblock.embedded.junit.ForkedJvm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,10 +24,10 @@ class PostgresKillTest {
 
   @Test
   void endsWithItsJvm() throws IOException {
-    var data = new ServerDirectory(directory).data();
+    var data = directory.resolve("data");
     try (var jvm = ForkedJvm.start(PostgresKillTest.class, directory.toString())) {
       jvm.awaitReady();
-      assertThat(Orphan.of(data)).isPresent();
+      assertThat(EmbeddedPostgres.processIn(directory)).isPresent();
       jvm.kill();
     }
 
@@ -73,7 +73,7 @@ class PostgresKillTest {
 
   // A server that ends in good order takes its file with it; its remains nobody may ever collect.
   private static void assertEnds(Path data) {
-    assertThat(Patience.until(LIMIT, () -> !Files.exists(data.resolve("postmaster.pid")))).isTrue();
+    assertThat(Polling.until(LIMIT, () -> !Files.exists(data.resolve("postmaster.pid")))).isTrue();
   }
 
   /** What runs in the JVM that is killed. */

@@ -15,9 +15,8 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.junit.ScramUsers;
 import network.superblock.embedded.kafka.EmbeddedKafka;
-import network.superblock.embedded.kafka.KafkaOptions;
-import network.superblock.embedded.kafka.ScramUsers;
 import network.superblock.protocol.ChainId;
 import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.wire.Role;
@@ -53,7 +52,7 @@ class TopicAccessTest {
     var users =
         Stream.concat(Arrays.stream(Role.values()).map(Role::wireName), Stream.of("admin"))
             .collect(toMap(user -> user, TopicAccessTest::passwordOf));
-    kafka = EmbeddedKafka.start(KafkaOptions.temporary().withUsers(users));
+    kafka = EmbeddedKafka.start(ScramUsers.broker(users));
     try (var topics = new KafkaBroker(settings("admin"), TestNetwork.properties(Map.of()))) {
       topics.open();
     }

@@ -1,2 +1,0 @@
-/** Starts and supervises Kafka, Postgres and the Ethereum nodes. */
-package network.superblock.devnet.ground;

@@ -1,0 +1,108 @@
+package network.superblock.devnet.infrastructure;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.network.NetworkFacts;
+import network.superblock.devnet.network.Ports;
+import network.superblock.devnet.network.Ports.Use;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.GenesisState;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.embedded.ethereum.Genesis;
+import network.superblock.embedded.ethereum.Geth;
+import network.superblock.embedded.ethereum.GethOptions;
+import network.superblock.embedded.ethereum.NodeOptions;
+
+/** Runs L1 and the rollups' execution clients, with the network's contracts on them. */
+public final class Chains {
+  public static final long L1_CHAIN = 1337;
+
+  /**
+   * Holds a rollup's execution clients.
+   *
+   * @param builder the same process as {@code node}, if the rollup runs on geth
+   * @param verifier a second geth that executes the blocks again
+   */
+  public record RollupNode(
+      Rollup rollup, EthereumNode node, Optional<Geth> builder, Optional<Geth> verifier) {}
+
+  private final Path data;
+  private final NetworkFacts facts;
+  private final Ports ports;
+  private final ShutdownSequence shutdown;
+  private final EthereumNode l1;
+  private final List<RollupNode> rollups;
+
+  /** Starts the chains, and sets up and registers those that are new. */
+  Chains(
+      Path data, NetworkFacts facts, Ports ports, Duration l1Interval, ShutdownSequence shutdown) {
+    this.data = data;
+    this.facts = facts;
+    this.ports = ports;
+    this.shutdown = shutdown;
+    var options = NodeOptions.l1(L1_CHAIN, l1Interval).keptIn(data.resolve("l1"));
+    this.l1 = shutdown.start("L1", () -> EthereumNode.start(options.on(ports.of(Use.L1))));
+    this.rollups = facts.rollups().stream().map(this::startRollup).toList();
+    try (var client = l1Client()) {
+      ChainSetup.prepareL1(client, facts.genesisHash());
+      ChainSetup.register(client, rollups.stream().map(this::registration).toList());
+    }
+  }
+
+  public EthereumNode l1() {
+    return l1;
+  }
+
+  public ChainClient l1Client() {
+    return new ChainClient(l1.rpc(), L1_CHAIN);
+  }
+
+  /** Returns the rollups that the network started with. */
+  public List<RollupNode> rollups() {
+    return rollups;
+  }
+
+  /** Starts a rollup's clients with the contracts in their genesis. It does not register it. */
+  public RollupNode startRollup(Rollup rollup) {
+    var genesis = Genesis.of(rollup.chain().value()).at(facts.rollupGenesis());
+    return switch (facts.client()) {
+      case ANVIL -> startAnvil(rollup, genesis);
+      case GETH -> startGeths(rollup, genesis);
+    };
+  }
+
+  private RollupNode startAnvil(Rollup rollup, Genesis genesis) {
+    var name = "rollup-" + rollup.chain();
+    var options = NodeOptions.l2(genesis.chainId()).from(genesis).on(ports.of(Use.NODE, rollup));
+    var node = shutdown.start(name, () -> EthereumNode.start(options.keptIn(data.resolve(name))));
+    try (var client = new ChainClient(node.rpc(), genesis.chainId())) {
+      ChainSetup.prepareRollup(client, rollup, data.resolve(name, "state.json"));
+    }
+    return new RollupNode(rollup, node, Optional.empty(), Optional.empty());
+  }
+
+  private RollupNode startGeths(Rollup rollup, Genesis genesis) {
+    var options = GethOptions.of(genesis).with(GenesisState.of(rollup));
+    var builder = startGeth("rollup-", rollup, options, Use.NODE, Use.ENGINE);
+    var verifier = startGeth("verifier-", rollup, options, Use.VERIFIER, Use.VERIFIER_ENGINE);
+    return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
+  }
+
+  private Geth startGeth(String prefix, Rollup rollup, GethOptions options, Use rpc, Use engine) {
+    var name = prefix + rollup.chain();
+    var listening = options.on(ports.of(rpc, rollup), ports.of(engine, rollup));
+    return shutdown.start(name, () -> Geth.start(listening.keptIn(data.resolve(name))));
+  }
+
+  private RegisteredRollup registration(RollupNode on) {
+    var endpoint = ports.of(Use.SEQUENCER, on.rollup()).http();
+    try (var client = new ChainClient(on.node().rpc(), on.node().chainId())) {
+      return ChainSetup.registration(on.rollup(), client.genesis(), endpoint);
+    }
+  }
+}

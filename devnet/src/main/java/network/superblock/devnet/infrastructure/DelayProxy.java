@@ -1,0 +1,64 @@
+package network.superblock.devnet.infrastructure;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.StartFailedException;
+
+/** Forwards TCP connections on loopback, and delays their data in both directions. */
+final class DelayProxy implements AutoCloseable {
+  private final ServerSocket server;
+  private final Duration delay;
+
+  DelayProxy(Port listen, Port target, Duration delay) {
+    this.delay = delay;
+    try {
+      this.server = new ServerSocket(listen.number(), 0, InetAddress.getLoopbackAddress());
+    } catch (IOException e) {
+      throw new StartFailedException("the delay proxy cannot listen on " + listen.address(), e);
+    }
+    Thread.ofVirtual().start(() -> accept(target));
+  }
+
+  private void accept(Port target) {
+    try {
+      while (true) {
+        var client = server.accept();
+        var upstream = new Socket(InetAddress.getLoopbackAddress(), target.number());
+        Thread.ofVirtual().start(() -> forward(client, upstream));
+        Thread.ofVirtual().start(() -> forward(upstream, client));
+      }
+    } catch (IOException _) {
+      // The proxy or its target has closed.
+    }
+  }
+
+  private void forward(Socket from, Socket to) {
+    try (to;
+        var writer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory())) {
+      to.setTcpNoDelay(true);
+      var in = from.getInputStream();
+      var out = Channels.newChannel(to.getOutputStream());
+      var buffer = new byte[64 * 1024];
+      for (var length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        var chunk = ByteBuffer.wrap(Arrays.copyOf(buffer, length));
+        var _ = writer.schedule(() -> out.write(chunk), delay.toNanos(), TimeUnit.NANOSECONDS);
+      }
+    } catch (IOException _) {
+      // One side has closed the connection.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+  }
+}

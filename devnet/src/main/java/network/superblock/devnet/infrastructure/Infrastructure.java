@@ -1,0 +1,126 @@
+package network.superblock.devnet.infrastructure;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import network.superblock.devnet.network.NetworkFacts;
+import network.superblock.devnet.network.Ports;
+import network.superblock.devnet.network.Ports.Use;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.StartFailedException;
+import network.superblock.embedded.kafka.EmbeddedKafka;
+import network.superblock.embedded.kafka.KafkaOptions;
+import network.superblock.embedded.postgres.EmbeddedPostgres;
+import network.superblock.embedded.postgres.PostgresDatabase;
+import network.superblock.embedded.postgres.PostgresOptions;
+
+/** Runs Kafka, Postgres and the chains, with their data in one directory. */
+public final class Infrastructure {
+  private final ShutdownSequence shutdown;
+  private final KafkaOptions kafkaOptions;
+  private final PostgresOptions postgresOptions;
+  private final Port kafkaOfRollups;
+  private final PostgresDatabase database;
+  private final Chains chains;
+  private EmbeddedKafka kafka;
+  private EmbeddedPostgres postgres;
+
+  /**
+   * Starts all parts side by side.
+   *
+   * @param distance how long data takes between Kafka and the rollups, one way
+   * @throws StartFailedException if a part does not start; {@code shutdown} then holds the others
+   */
+  public Infrastructure(
+      Path data,
+      NetworkFacts facts,
+      Ports ports,
+      Duration l1Interval,
+      Duration distance,
+      ShutdownSequence shutdown) {
+    this.shutdown = shutdown;
+    var direct = KafkaOptions.keptIn(data.resolve("kafka")).on(ports.of(Use.KAFKA));
+    this.kafkaOfRollups = distance.isZero() ? direct.port() : Port.findFree();
+    this.kafkaOptions = distance.isZero() ? direct : withDelayedListener(direct, distance);
+    this.postgresOptions =
+        PostgresOptions.keptIn(data.resolve("postgres")).on(ports.of(Use.POSTGRES));
+    // Closing the executor waits for all three starts, even if one fails.
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var broker = supplyAsync(this::startKafka, threads);
+      var server = supplyAsync(this::startPostgres, threads);
+      var nodes = supplyAsync(() -> new Chains(data, facts, ports, l1Interval, shutdown), threads);
+      this.kafka = broker.join();
+      this.postgres = server.join();
+      this.chains = nodes.join();
+    } catch (CompletionException e) {
+      throw new StartFailedException(String.valueOf(requireNonNull(e.getCause()).getMessage()), e);
+    }
+    this.database = postgres.createDatabase("superblock");
+  }
+
+  private KafkaOptions withDelayedListener(KafkaOptions options, Duration distance) {
+    var hidden = Port.findFree();
+    shutdown.add("delay proxy", new DelayProxy(kafkaOfRollups, hidden, distance));
+    var controller = Port.findFree().address();
+    var listeners = "CONTROLLER://" + controller + ",PLAINTEXT://" + options.port().address();
+    return options.with(
+        Map.of(
+            "controller.quorum.voters", "1@" + controller,
+            "listeners", listeners + ",FAR://" + hidden.address(),
+            "advertised.listeners", listeners + ",FAR://" + kafkaOfRollups.address(),
+            "listener.security.protocol.map",
+                "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,FAR:PLAINTEXT"));
+  }
+
+  private EmbeddedKafka startKafka() {
+    return shutdown.start("Kafka", () -> EmbeddedKafka.start(kafkaOptions));
+  }
+
+  private EmbeddedPostgres startPostgres() {
+    return shutdown.start("Postgres", () -> EmbeddedPostgres.start(postgresOptions));
+  }
+
+  /** Returns the address at which the sequencers reach Kafka. */
+  public String kafkaOfRollups() {
+    return kafkaOfRollups.address();
+  }
+
+  /** Completes with the reason if Kafka meets a fatal fault. */
+  public CompletionStage<String> kafkaFailed() {
+    return kafka.failed();
+  }
+
+  public PostgresDatabase database() {
+    return database;
+  }
+
+  public Chains chains() {
+    return chains;
+  }
+
+  /** Stops Kafka while {@code meanwhile} runs. Its data stays. */
+  public void withoutKafka(Runnable meanwhile) {
+    kafka.close();
+    try {
+      meanwhile.run();
+    } finally {
+      kafka = startKafka();
+    }
+  }
+
+  /** Stops Postgres while {@code meanwhile} runs. Its data stays. */
+  public void withoutPostgres(Runnable meanwhile) {
+    postgres.close();
+    try {
+      meanwhile.run();
+    } finally {
+      postgres = startPostgres();
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Starts and supervises Kafka, Postgres and the Ethereum nodes. */
+package network.superblock.devnet.infrastructure;
