@@ -1,6 +1,5 @@
 package network.superblock.embedded.postgres;
 
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +78,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     var data = Files.createDirectories(directory.resolve("data"));
     var output = Redirect.appendTo(directory.resolve(LOG).toFile());
     var builder =
- io.zonky.test.db.postgres.embedded.EmbeddedPostgres.builder()
+        io.zonky.test.db.postgres.embedded.EmbeddedPostgres.builder()
             .setDataDirectory(data)
             .setCleanDataDirectory(false)
             // The devnet stops its parts in order.
