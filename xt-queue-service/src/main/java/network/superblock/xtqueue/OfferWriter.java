@@ -1,152 +1,123 @@
 package network.superblock.xtqueue;
 
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtWithdrawal;
-import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.OfferWindow;
+import network.superblock.protocol.queue.OfferWindow.Candidate;
 import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.xtqueue.fold.Epoch;
-import network.superblock.xtqueue.fold.Fold;
+import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.TopicWriter;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.runtime.postgres.TopicPositions.Lease;
+import network.superblock.wire.Topic;
 import network.superblock.xtqueue.fold.OpenSlot;
-import network.superblock.xtqueue.postgres.OfferStore;
-import network.superblock.xtqueue.postgres.OfferStore.Chains;
+import network.superblock.xtqueue.postgres.OfferRepository;
+import network.superblock.xtqueue.postgres.OfferRepository.OfferRow;
+import org.springframework.context.annotation.Scope;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 
 /**
- * Keeps the window of offers full. What is offered is marked in the store before it is written;
- * what was marked and perhaps not written is written again, which is harmless to the publisher.
- * Confined to the driver's thread.
+ * Keeps the window of offers full. It marks an offer in Postgres before it writes it to Kafka.
+ * After a takeover or a failed write it sends the marked offers again, which does the publisher no
+ * harm.
  */
+@Component
+@Scope("prototype")
 final class OfferWriter {
 
-  private final OfferStore store;
-  private final OfferTopic topic;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private final OfferRepository store;
+  private final TopicWriter topic;
   private final Rollups rollups;
   private final QueueMeters meters;
+  private final int maxPerChain;
   private final OfferWindow window;
-  private final Set<XtId> unwritten = new HashSet<>();
   private final Set<XtId> withdrawn = new HashSet<>();
-  private OpenSlot slot = OpenSlot.NONE;
-  private boolean isLoaded;
+  private final AtomicBoolean mustResend = new AtomicBoolean(true);
 
   OfferWriter(
-      OfferStore store, OfferTopic topic, OfferRules rules, Rollups rollups, QueueMeters meters) {
-    this.rollups = rollups;
+      OfferRepository store,
+      TopicWriter topic,
+      XtQueueProperties queue,
+      Rollups rollups,
+      QueueMeters meters) {
     this.store = store;
     this.topic = topic;
-    this.window = new OfferWindow(rules);
+    this.rollups = rollups;
     this.meters = meters;
+    this.maxPerChain = queue.maxOffersPerChain();
+    this.window = new OfferWindow(queue.offerRules());
   }
 
-  /** Begins where another leader may have marked offers that it never wrote. */
-  void begin(OpenSlot open) {
-    slot = open;
-    isLoaded = false;
+  /** Frees the place of an offer, because its xT has started or its slot is over. */
+  void ended(XtId xt) {
+    window.remove(xt);
+    withdrawn.remove(xt);
   }
 
-  /** The log moved on: what started, or was offered for the slot before, stands offered no more. */
-  void folded(Fold.Result result) {
-    if (!result.slot().slot().equals(slot.slot())) forgetAll();
-    slot = result.slot();
-    for (var entry : result.changed())
-      if (entry.offeredIn().isEmpty()) {
-        window.remove(entry.id());
-        unwritten.remove(entry.id());
-        withdrawn.remove(entry.id());
-      }
+  /** Writes the offers and withdrawals that are due. */
+  void offer(Lease lease, OpenSlot open, Instant now) {
+    var traffic = rollups.traffic();
+    if (open.chains().isEmpty() || traffic == Rollups.Traffic.NOT_READ_YET) return;
+    var halted = traffic == Rollups.Traffic.HALTED;
+    if (mustResend.getAndSet(false)) resend(open.slot(), halted);
+    if (window.size() > 0) withdraw(open.slot(), halted);
+    if (!halted) fill(lease, open, now);
   }
 
-  /** They may stand in the topic or not. */
-  void notWritten(Collection<XtId> xts) {
-    unwritten.addAll(xts);
-    withdrawn.removeAll(xts);
+  private void resend(Slot slot, boolean halted) {
+    withdrawn.clear();
+    var marked = list(store.offered(slot));
+    marked.forEach(row -> window.add(row.offer().id(), row.offer().xt().chains()));
+    if (!halted) write(marked.stream().filter(OfferRow::queued).map(OfferRow::offer).toList());
   }
 
-  /**
-   * Writes what is to be written now.
-   *
-   * @param failed is told which xTs a write was about that Kafka did not acknowledge
-   */
-  void offer(Epoch epoch, Instant now, Consumer<List<XtId>> failed) {
-    if (slot.chains().isEmpty()) return;
-    if (!isLoaded) load();
-    if (rollups.traffic() == Rollups.Traffic.HALTED)
-      withdraw(store.standing(slot.slot()).map(OfferStore.Standing::xt), failed);
-    if (rollups.traffic() != Rollups.Traffic.OPEN) return;
-    withdraw(store.withdrawing(slot.slot()), failed);
-    rewrite(failed);
-    fill(epoch, now, failed);
-  }
-
-  private void load() {
-    forgetAll();
-    var stands = store.standing(slot.slot()).collectList().blockOptional().orElseThrow();
-    for (var each : stands) {
-      window.add(each.xt(), each.chains());
-      unwritten.add(each.xt());
-    }
-    isLoaded = true;
-  }
-
-  private void withdraw(Flux<XtId> xts, Consumer<List<XtId>> failed) {
-    if (window.size() == 0) return;
-    var wanted = xts.collectList().blockOptional().orElseThrow();
-    var fresh = wanted.stream().filter(withdrawn::add).toList();
-    if (fresh.isEmpty()) return;
-    write(fresh, fresh.stream().map(xt -> new XtWithdrawal(slot.slot(), xt)).toList(), failed);
+  private void withdraw(Slot slot, boolean all) {
+    var wanted = list(store.toWithdraw(slot, all).map(Candidate::id));
+    var fresh =
+        wanted.stream().filter(withdrawn::add).map(xt -> new XtWithdrawal(slot, xt)).toList();
+    write(fresh);
     meters.withdrawn(fresh.size());
   }
 
-  private void rewrite(Consumer<List<XtId>> failed) {
-    if (unwritten.isEmpty()) return;
-    var offers = store.offersOf(unwritten).collectList().blockOptional().orElseThrow();
-    unwritten.clear();
-    write(offers, failed);
-  }
-
-  private void fill(Epoch epoch, Instant now, Consumer<List<XtId>> failed) {
-    var room = window.withRoom(slot.chains());
+  private void fill(Lease lease, OpenSlot open, Instant now) {
+    var room = new JsonRows(window.withRoom(open.chains()));
     // An xT needs two chains.
-    if (room.size() < 2) return;
-    var chains = new Chains(room, slot.chains());
-    // Until the transaction is over, the window shows what may not come to be.
-    isLoaded = false;
-    var offers =
-        store
-            .offer(epoch, slot.slot(), chains, now, found -> window.fill(found, now))
-            .blockOptional()
-            .orElseThrow();
-    isLoaded = true;
-    if (!offers.isEmpty()) Failpoints.reach("xt-queue.offer-marked");
-    write(offers, failed);
-    meters.offered(offers.size());
+    if (room.rows().size() < 2) return;
+    var chosen = window.fill(list(store.candidates(room, now, maxPerChain)), now);
+    if (chosen.isEmpty()) return;
+    var marked =
+        list(store.mark(JsonRows.of(chosen, Candidate::id), open.slot(), now, lease.epoch()));
+    // A user may have withdrawn a chosen xT in the meantime.
+    chosen.forEach(candidate -> window.remove(candidate.id()));
+    marked.forEach(row -> window.add(row.offer().id(), row.offer().xt().chains()));
+    Failpoints.reach("xt-queue.offer-marked");
+    write(marked.stream().map(OfferRow::offer).toList());
+    meters.offered(marked.size());
   }
 
-  private void write(List<XtOffer> offers, Consumer<List<XtId>> failed) {
-    if (!offers.isEmpty()) write(offers.stream().map(XtOffer::id).toList(), offers, failed);
-  }
-
-  private void write(
-      List<XtId> xts, List<? extends ProtocolMessage> messages, Consumer<List<XtId>> failed) {
+  private void write(List<? extends ProtocolMessage> messages) {
+    if (messages.isEmpty()) return;
+    var written = topic.append(messages.stream().map(each -> Outgoing.of(Topic.XT, each)).toList());
     var _ =
-        topic
-            .write(messages)
-            .whenComplete((_, failure) -> {
-              if (failure != null) failed.accept(xts);
-            });
+        written.whenComplete((_, failure) -> {
+          if (failure != null) mustResend.set(true);
+        });
   }
 
-  private void forgetAll() {
-    window.clear();
-    unwritten.clear();
-    withdrawn.clear();
+  private static <T> List<T> list(Flux<T> rows) {
+    return requireNonNull(rows.collectList().block(TIMEOUT));
   }
 }

@@ -1,113 +1,155 @@
 package network.superblock.xtqueue;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.inbox.InboxOptions;
-import network.superblock.runtime.inbox.InboxStoppedException;
-import network.superblock.runtime.postgres.Replica;
-import network.superblock.xtqueue.fold.LogRecord;
-import network.superblock.xtqueue.postgres.FoldStore;
+import network.superblock.runtime.kafka.ReadFrom;
+import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.Receiver;
+import network.superblock.runtime.kafka.SlotEntry;
+import network.superblock.runtime.kafka.SlotReceiver;
+import network.superblock.runtime.kafka.TopicClients;
+import network.superblock.runtime.postgres.LeaderLoop;
+import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.runtime.postgres.TopicPositions.Lease;
+import network.superblock.wire.Topic;
+import network.superblock.xtqueue.fold.OpenSlot;
+import network.superblock.xtqueue.fold.RecordBatch;
+import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.xt.XtTransition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.context.annotation.Scope;
+import org.springframework.stereotype.Component;
 
-/** Runs the driver while this replica leads, until it is closed or fails. */
-final class QueueLeader implements Replica.Lead {
+/** Folds the topics into the store, keeps the publisher supplied with offers, and expires xTs. */
+@Component
+@Scope("prototype")
+final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private static final Logger log = LoggerFactory.getLogger(QueueLeader.class);
-  private static final InboxOptions INBOX = new InboxOptions("queue", 4096, 512);
+  private static final Duration TICK = Duration.ofSeconds(1);
+  private static final Duration BETWEEN_PRUNINGS = Duration.ofMinutes(1);
 
-  private final QueueDriver driver;
-  private final Inbox<QueueInput> inbox;
-  private final CompletableFuture<Optional<Throwable>> ended;
-  private final NetworkLog.Reading reading;
-  // One notice that something changed is enough until it is taken.
-  private final AtomicBoolean noticed;
+  sealed interface Input {}
 
-  /**
-   * Takes over and begins.
-   *
-   * @throws network.superblock.runtime.lifecycle.UnavailableException if Kafka does not answer
-   */
+  private record SlotRead(SlotEntry entry) implements Input {}
+
+  private record TopicRead(Received record) implements Input {}
+
+  private record StoreChanged() implements Input {}
+
+  private record Ticked() implements Input {}
+
+  private final QueueStore store;
+  private final TopicClients topics;
+  private final OfferWriter offers;
+  private final InstantSource clock;
+  private final QueueMeters meters;
+  private final Lease lease;
+  private final AtomicBoolean isNoticePending = new AtomicBoolean();
+  private LogPosition position;
+  private OpenSlot slot;
+  private Instant pruneAt = Instant.MIN;
+  // While this is false the leader leaves Postgres alone.
+  private boolean mayHaveWaiting = true;
+
   QueueLeader(
-      FoldStore fold,
-      NetworkLog topics,
+      QueueStore store,
+      TopicClients topics,
       OfferWriter offers,
-      Housekeeping housekeeping,
       InstantSource clock,
       QueueMeters meters) {
-    var takeover = fold.takeOver().blockOptional().orElseThrow();
-    log.info("leads in epoch {}, from {}", takeover.epoch().value(), takeover.position());
-    var made = new QueueDriver(takeover, fold, offers, housekeeping, clock, meters);
-    var notice = new AtomicBoolean();
-    var later = new LaterInInbox();
-    this.driver = made;
-    this.noticed = notice;
-    this.inbox =
-        Inbox.start(
-            INBOX,
-            clock,
-            batch -> {
-              notice.set(false);
-              made.accept(batch, later);
-            });
-    this.ended = inbox.ended().toCompletableFuture();
-    later.inbox.complete(inbox);
-    try {
-      this.reading = topics.read(takeover.position(), sink(inbox));
-    } catch (RuntimeException e) {
-      inbox.close();
-      throw e;
-    }
-    inbox.offer(new QueueInput.Ticked());
-  }
-
-  /** There may be something to offer or to withdraw. */
-  @Override
-  public void storeChanged() {
-    try {
-      if (noticed.compareAndSet(false, true)) inbox.offer(new QueueInput.StoreChanged());
-    } catch (InboxStoppedException _) {
-      // Whoever leads next looks by itself.
-    }
+    super(new InboxOptions("queue", 4096, 512));
+    this.store = store;
+    this.topics = topics;
+    this.offers = offers;
+    this.clock = clock;
+    this.meters = meters;
+    this.lease = store.takeOver();
+    this.position = lease.position();
+    this.slot = store.openSlot();
   }
 
   @Override
-  public Optional<Throwable> failure() {
-    return ended.getNow(Optional.empty());
+  protected void open() {
+    SlotReceiver slots =
+        entries -> {
+          for (var entry : entries) inbox().put(new SlotRead(entry));
+        };
+    Receiver outcomes =
+        records -> {
+          for (var record : records) inbox().put(new TopicRead(record));
+        };
+    var offsets = ReadFrom.offsets(lease.position().others());
+    onClose(topics.readSlots("slots", lease.position().slot(), slots)::close);
+    onClose(
+        topics.read("outcomes", Set.of(Topic.BLOCK_VERDICT, Topic.SUPERBLOCK), offsets, outcomes)
+            ::close);
+    inbox().at(clock.instant(), new Ticked());
   }
 
   @Override
-  public void close() {
-    driver.stop();
-    reading.close();
-    inbox.close();
-    log.info("leads no more");
+  protected void storeChanged() {
+    if (!isNoticePending.getAndSet(true)) inbox().at(Instant.EPOCH, new StoreChanged());
   }
 
-  private static NetworkLog.Sink sink(Inbox<QueueInput> inbox) {
-    return record -> put(inbox, record);
+  @Override
+  protected void step(List<Input> inputs) {
+    var batch = new RecordBatch();
+    for (var input : inputs)
+      switch (input) {
+        case SlotRead(var entry) when !position.isPast(entry) -> {
+          position = position.after(entry);
+          batch.add(entry.record(), entry.timestamp());
+        }
+        case TopicRead(var record) when !position.isPast(record) -> {
+          position = position.after(record);
+          batch.add(record.message(), record.timestamp());
+        }
+        case StoreChanged _ -> {
+          isNoticePending.set(false);
+          mayHaveWaiting = true;
+        }
+        case SlotRead _, TopicRead _, Ticked _ -> {}
+      }
+    if (!batch.isEmpty()) fold(batch);
+    if (inputs.contains(new Ticked())) tick(clock.instant());
+    if (mayHaveWaiting) offers.offer(lease, slot, clock.instant());
   }
 
-  private static void put(Inbox<QueueInput> inbox, LogRecord record) throws InterruptedException {
-    try {
-      inbox.put(new QueueInput.LogRead(record));
-    } catch (InboxStoppedException _) {
-      // The lead is over; the next one reads it again from its own place.
+  private void fold(RecordBatch batch) {
+    var fold = store.fold(lease, batch, position, clock.instant());
+    slot = batch.openedSlot().orElse(slot);
+    for (var change : fold.changes())
+      if (change.after().offeredIn().isEmpty()) offers.ended(change.after().id());
+    fold.transitions().forEach(this::report);
+  }
+
+  private void tick(Instant now) {
+    var hasMore = false;
+    if (mayHaveWaiting) mayHaveWaiting = store.hasWaiting();
+    if (mayHaveWaiting) {
+      var expired = store.expire(now);
+      expired.forEach(this::report);
+      hasMore = expired.size() == QueueStore.PORTION;
     }
+    if (!now.isBefore(pruneAt)) {
+      if (store.prune(lease, position, now) == QueueStore.PORTION) hasMore = true;
+      else pruneAt = now.plus(BETWEEN_PRUNINGS);
+    }
+    inbox().at(hasMore ? clock.instant() : now.plus(TICK), new Ticked());
   }
 
-  /** The inbox for those who must exist before it. */
-  private static final class LaterInInbox implements QueueDriver.Later {
-
-    private final CompletableFuture<Inbox<QueueInput>> inbox = new CompletableFuture<>();
-
-    @Override
-    public void at(Instant due, QueueInput input) {
-      inbox.join().at(due, input);
-    }
+  private void report(XtTransition transition) {
+    meters.happened(transition);
+    // A busy queue has thousands of ordinary transitions a second.
+    log.atLevel(transition.reason().isPresent() ? Level.INFO : Level.DEBUG)
+        .log("{} {} {}", transition.name(), transition.xt().id(), transition.xt().status());
   }
 }

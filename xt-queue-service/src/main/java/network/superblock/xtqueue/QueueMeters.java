@@ -3,94 +3,86 @@ package network.superblock.xtqueue;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
+import network.superblock.runtime.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.Admission;
-import network.superblock.xtqueue.postgres.XtReader.Depth;
-import network.superblock.xtqueue.simulation.Simulation;
-import network.superblock.xtqueue.xt.XtNews;
+import network.superblock.xtqueue.postgres.ReportRepository;
+import network.superblock.xtqueue.postgres.ReportRepository.Depth;
+import network.superblock.xtqueue.xt.XtTransition;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
 
-/** What operators watch of the queue. Safe for many threads. */
+/** The queue's metrics. Safe for many threads. */
 @Component
 public final class QueueMeters {
 
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
   private final MeterRegistry meters;
   private final InstantSource clock;
-  private volatile Depth depth = new Depth(0, null);
-  private volatile boolean leads;
+  private final Mono<Depth> depthQuery;
+  private volatile Depth lastDepth = new Depth(0, null);
 
-  public QueueMeters(MeterRegistry meters, InstantSource clock) {
+  QueueMeters(
+      MeterRegistry meters,
+      InstantSource clock,
+      ReportRepository reports,
+      LeaderElection election) {
     this.meters = meters;
     this.clock = clock;
-    Gauge.builder("superblock.queue.depth", this, self -> self.depth.waiting())
+    this.depthQuery = reports.depth().timeout(SECOND).onErrorComplete().cache(SECOND);
+    Gauge.builder("superblock.queue.depth", () -> depth().waiting())
         .description("xTs that wait to be started")
         .register(meters);
-    Gauge.builder("superblock.queue.oldest", this, self -> self.ageOfOldest())
+    Gauge.builder("superblock.queue.oldest", this::ageOfOldest)
         .description("How long the oldest of them has waited")
         .baseUnit("seconds")
         .register(meters);
-    Gauge.builder("superblock.queue.leads", this, self -> self.leads ? 1 : 0)
+    Gauge.builder("superblock.queue.leads", () -> election.isLeader() ? 1 : 0)
         .description("1 at the replica that folds the log and writes offers")
         .register(meters);
+    meters.counter("superblock.queue.events", "event", "expired");
   }
 
-  void leads(boolean now) {
-    leads = now;
-  }
-
-  /** The depth as it was looked at last. */
-  public void depth(Depth current) {
-    depth = current;
-  }
-
-  public void answered(Admission answer) {
+  void answered(Admission answer) {
     var result =
         switch (answer) {
           case Admission.Queued _ -> "queued";
           case Admission.AlreadyKnown _ -> "known";
-          case Admission.Refused refused -> refused.reason().name().toLowerCase(Locale.ROOT);
+          case Admission.Refused refused -> tag(refused.reason().name());
         };
     meters.counter("superblock.queue.admissions", "result", result).increment();
   }
 
-  public void simulated(Simulation simulation) {
-    var result =
-        switch (simulation) {
-          case Simulation.Decided decided -> decided.objection().isEmpty() ? "commits" : "aborts";
-          case Simulation.Refused _ -> "refused";
-          case Simulation.Silent _ -> "sequencer_silent";
-          case Simulation.Declined _ -> "sequencer_declined";
-          case Simulation.TooDeep _ -> "too_deep";
-          case Simulation.TooSlow _ -> "too_slow";
-          case Simulation.Busy _ -> "busy";
-        };
-    meters.counter("superblock.queue.simulations", "result", result).increment();
+  public void simulated(String result) {
+    meters.counter("superblock.queue.simulations", "result", tag(result)).increment();
   }
 
-  /** Counts what becomes of xTs: starts, requeues, expiries and all their other ends. */
-  public void happened(XtNews news) {
-    meters
-        .counter("superblock.queue.events", "event", news.name().toLowerCase(Locale.ROOT))
-        .increment();
+  void happened(XtTransition transition) {
+    meters.counter("superblock.queue.events", "event", tag(transition.name())).increment();
   }
 
-  public void expired(int xts) {
-    meters.counter("superblock.queue.events", "event", "expired").increment(xts);
-  }
-
-  public void offered(int xts) {
+  void offered(int xts) {
     meters.counter("superblock.queue.offers").increment(xts);
   }
 
-  public void withdrawn(int offers) {
+  void withdrawn(int offers) {
     meters.counter("superblock.queue.withdrawals").increment(offers);
   }
 
+  /** Asks Postgres only when the metrics are read. During an outage the last answer holds. */
+  private Depth depth() {
+    depthQuery.blockOptional().ifPresent(depth -> lastDepth = depth);
+    return lastDepth;
+  }
+
   private double ageOfOldest() {
-    Instant oldest = depth.oldest();
-    if (oldest == null) return 0;
-    return Duration.between(oldest, clock.instant()).toMillis() / 1000.0;
+    var oldest = depth().oldest();
+    return oldest == null ? 0 : Duration.between(oldest, clock.instant()).toMillis() / 1000.0;
+  }
+
+  private static String tag(String name) {
+    return name.toLowerCase(Locale.ROOT);
   }
 }

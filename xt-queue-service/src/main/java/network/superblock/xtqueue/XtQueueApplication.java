@@ -1,12 +1,23 @@
 package network.superblock.xtqueue;
 
+import network.superblock.runtime.http.News;
+import network.superblock.runtime.kafka.TopicClients;
+import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.runtime.postgres.LeaderElection;
+import network.superblock.runtime.security.AccessRule;
+import network.superblock.runtime.security.AccessRules;
+import network.superblock.runtime.security.ApiRole;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpMethod;
 
 /** The queue of cross-chain transactions: all replicas admit, one of them offers. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties(XtQueueProperties.class)
+@Import({LeaderElection.class, News.class})
 public class XtQueueApplication {
 
   /** The service's name, and that of its settings file. */
@@ -14,5 +25,20 @@ public class XtQueueApplication {
 
   public static void main(String[] args) {
     ServiceApplication.run(XtQueueApplication.class, NAME, args);
+  }
+
+  @Bean
+  TopicWriter offerTopic(TopicClients topics) {
+    return topics.writer("offers");
+  }
+
+  @Bean
+  AccessRules xtQueueAccessRules() {
+    return AccessRules.of(
+        AccessRule.submission(HttpMethod.POST, "/api/v1/xts"),
+        AccessRule.submission(HttpMethod.POST, "/api/v1/xts/simulate"),
+        // An xT's id is public, so without a key anybody could withdraw it.
+        AccessRule.needs(ApiRole.SUBMIT, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),
+        AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/api/v1/admission/{order}"));
   }
 }

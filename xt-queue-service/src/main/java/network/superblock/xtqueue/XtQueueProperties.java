@@ -3,12 +3,11 @@ package network.superblock.xtqueue;
 import java.time.Duration;
 import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.QueueRules;
-import network.superblock.xtqueue.admission.AdmissionRules;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What the queue allows; every replica must have the same.
+ * The limits of the queue. Every replica must have the same.
  *
  * @param maxWaiting how many xTs wait at most
  * @param maxPerSigner how many of them one signer may have waiting
@@ -45,19 +44,19 @@ public record XtQueueProperties(
   public XtQueueProperties {
     if (!retention.isPositive()) throw new IllegalArgumentException("retention must be positive");
     var _ = new OfferRules(maxOffers, maxOffersPerChain, reserveAfter);
-    var queue =
+    var _ =
         new QueueRules(
             maxWaiting, maxPerSigner, maxAttempts, maxHeadStart, abortPenalty, maxPenalty);
-    var _ = new AdmissionRules(queue, defaultExpiry, maxExpiry, abortMemory);
+    if (!defaultExpiry.isPositive()) throw new IllegalArgumentException("expiry must be positive");
+    if (maxExpiry.compareTo(defaultExpiry) < 0)
+      throw new IllegalArgumentException("the longest expiry must not be shorter than the default");
+    if (abortMemory.isNegative())
+      throw new IllegalArgumentException("abort memory must not be negative");
   }
 
   public QueueRules queueRules() {
     return new QueueRules(
         maxWaiting, maxPerSigner, maxAttempts, maxHeadStart, abortPenalty, maxPenalty);
-  }
-
-  public AdmissionRules admissionRules() {
-    return new AdmissionRules(queueRules(), defaultExpiry, maxExpiry, abortMemory);
   }
 
   public OfferRules offerRules() {

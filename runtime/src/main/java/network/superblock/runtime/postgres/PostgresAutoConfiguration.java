@@ -5,6 +5,7 @@ import network.superblock.runtime.lifecycle.DependencyWatch;
 import network.superblock.runtime.lifecycle.LifecycleAutoConfiguration;
 import org.flywaydb.core.Flyway;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.context.annotation.Bean;
@@ -44,6 +45,7 @@ public class PostgresAutoConfiguration {
   }
 
   @Bean
+  @ConditionalOnMissingBean
   R2dbcCustomConversions r2dbcCustomConversions() {
     return ProtocolConverters.conversions();
   }

@@ -3,6 +3,7 @@ package network.superblock.runtime.postgres;
 import io.r2dbc.postgresql.codec.Json;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
@@ -34,21 +35,24 @@ public final class ProtocolConverters {
 
   private ProtocolConverters() {}
 
-  public static R2dbcCustomConversions conversions() {
+  /** Returns these converters together with a service's own. */
+  public static R2dbcCustomConversions conversions(ConverterBuilder... own) {
+    var shared =
+        Stream.of(
+            number(ChainId.class, ChainId::new, ChainId::value),
+            number(Slot.class, Slot::new, Slot::value),
+            number(Term.class, Term::new, Term::value),
+            number(BlockNumber.class, BlockNumber::new, BlockNumber::value),
+            number(SequenceNumber.class, SequenceNumber::new, SequenceNumber::value),
+            number(SuperblockNumber.class, SuperblockNumber::new, SuperblockNumber::value),
+            binary(Bytes.class, bytes -> bytes, bytes -> bytes),
+            binary(Hash32.class, Hash32::new, Hash32::bytes),
+            binary(Address.class, Address::new, Address::bytes),
+            binary(XtId.class, bytes -> new XtId(new Hash32(bytes)), id -> id.hash().bytes()),
+            binary(ProtocolMessage.class, ProtocolConverters::decode, ProtocolConverters::encode),
+            ConverterBuilder.writing(JsonRows.class, Json.class, JsonRows::toJson));
     return R2dbcCustomConversions.of(
-        PostgresDialect.INSTANCE,
-        number(ChainId.class, ChainId::new, ChainId::value),
-        number(Slot.class, Slot::new, Slot::value),
-        number(Term.class, Term::new, Term::value),
-        number(BlockNumber.class, BlockNumber::new, BlockNumber::value),
-        number(SequenceNumber.class, SequenceNumber::new, SequenceNumber::value),
-        number(SuperblockNumber.class, SuperblockNumber::new, SuperblockNumber::value),
-        binary(Bytes.class, bytes -> bytes, bytes -> bytes),
-        binary(Hash32.class, Hash32::new, Hash32::bytes),
-        binary(Address.class, Address::new, Address::bytes),
-        binary(XtId.class, bytes -> new XtId(new Hash32(bytes)), id -> id.hash().bytes()),
-        binary(ProtocolMessage.class, ProtocolConverters::decode, ProtocolConverters::encode),
-        ConverterBuilder.writing(JsonRows.class, Json.class, JsonRows::toJson));
+        PostgresDialect.INSTANCE, Stream.concat(shared, Stream.of(own)).toList());
   }
 
   /** Messages are stored in their wire format, which every later version still reads. */

@@ -61,7 +61,7 @@ class RepositoriesTest {
       @Nullable SuperblockStatus onL1,
       Hash32 l1Hash) {}
 
-  record Part(Instant at, @Embedded.Empty Inner inner) {}
+  record Part(Instant at, @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) Inner inner) {}
 
   record Inner(XtId id, @Nullable Slot slot) {}
 

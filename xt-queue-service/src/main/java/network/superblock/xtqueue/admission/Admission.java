@@ -2,24 +2,17 @@ package network.superblock.xtqueue.admission;
 
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.Refusal;
+import network.superblock.xtqueue.xt.StatusName;
 
-/** Whether a request entered the queue. A refusal is an answer, not an exception. */
+/** The queue's answer to a submission. */
 public sealed interface Admission {
 
-  /** It is in the queue, durably. */
+  /** The xT is in the queue, durably. */
   record Queued(XtId xt) implements Admission {}
 
-  /**
-   * It was there before.
-   *
-   * @param status its status' name
-   */
-  record AlreadyKnown(XtId xt, String status) implements Admission {}
+  /** The xT is under way or committed already. */
+  record AlreadyKnown(XtId xt, StatusName status) implements Admission {}
 
-  /**
-   * It is not taken.
-   *
-   * @param detail what is wrong with this very request, for people
-   */
-  record Refused(Refusal reason, String detail) implements Admission {}
+  /** The queue does not take the xT. The detail is for people. */
+  record Refused(Refusal reason, String detail) implements Admission, Validation {}
 }

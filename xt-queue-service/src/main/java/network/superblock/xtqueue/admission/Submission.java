@@ -2,39 +2,41 @@ package network.superblock.xtqueue.admission;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.XtRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A request as it came in; nothing about it is checked yet.
+ * A request as it came in, before validation.
  *
- * @param expiresIn how long it may wait to be started; empty for the queue's own choice
+ * @param expiresIn how long it may wait to be started, in ISO 8601; absent for the default
  */
-public record Submission(List<Leg> legs, Optional<Duration> expiresIn) {
+public record Submission(List<SubmittedLeg> transactions, @Nullable Duration expiresIn) {
 
-  /** What is to run on one chain, in order. */
-  public record Leg(ChainId chain, List<Bytes> transactions) {
+  /** Signed transactions for one chain, in order. */
+  public record SubmittedLeg(ChainId chainId, List<Bytes> rawTransactions) {
 
-    public Leg {
-      transactions = List.copyOf(transactions);
+    public SubmittedLeg {
+      require(chainId, "chainId");
+      require(rawTransactions, "rawTransactions");
+      rawTransactions.forEach(raw -> require(raw, "rawTransactions"));
     }
   }
 
   public Submission {
-    legs = List.copyOf(legs);
+    require(transactions, "transactions");
+    transactions.forEach(leg -> require(leg, "transactions"));
   }
 
-  /** Takes the legs of a request that came as protobuf. */
   public static Submission of(XtRequest xt) {
-    return new Submission(
-        xt.transactions().stream().map(leg -> new Leg(leg.chain(), leg.transactions())).toList(),
-        Optional.empty());
+    var legs =
+        xt.transactions().stream().map(leg -> new SubmittedLeg(leg.chain(), leg.transactions()));
+    return new Submission(legs.toList(), null);
   }
 
-  /** Whether its legs cannot be those of an xT. */
-  public boolean isMisshapen() {
-    return Examiner.misshapen(this).isPresent();
+  // JSON may leave out anything, or say null.
+  private static void require(@Nullable Object value, String field) {
+    if (value == null) throw new IllegalArgumentException(field + " is missing or null");
   }
 }

@@ -2,10 +2,11 @@ package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
-import java.util.Optional;
+import java.time.InstantSource;
 import network.superblock.xtqueue.Rollups;
-import network.superblock.xtqueue.XtQueue;
-import network.superblock.xtqueue.postgres.XtReader;
+import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.postgres.ReportRepository;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -17,11 +18,14 @@ import reactor.core.publisher.Mono;
 @RequestMapping("/api/v1/admission")
 class AdmissionController {
 
-  private final XtQueue queue;
-  private final XtReader reader;
+  private final QueueStore queue;
+  private final ReportRepository reader;
   private final Rollups rollups;
+  private final InstantSource clock;
 
-  AdmissionController(XtQueue queue, XtReader reader, Rollups rollups) {
+  AdmissionController(
+      QueueStore queue, ReportRepository reader, Rollups rollups, InstantSource clock) {
+    this.clock = clock;
     this.rollups = rollups;
     this.queue = queue;
     this.reader = reader;
@@ -33,27 +37,25 @@ class AdmissionController {
    * @param pausedSince absent while the admission is open
    * @param traffic whether the registry on L1 halts all xTs, also those that wait
    */
-  record AdmissionReport(boolean paused, Optional<Instant> pausedSince, Rollups.Traffic traffic) {}
+  record AdmissionReport(boolean paused, @Nullable Instant pausedSince, Rollups.Traffic traffic) {}
 
   @GetMapping
   @Operation(summary = "Show whether the queue admits new xTs")
   Mono<AdmissionReport> admission() {
-    var traffic = rollups.traffic();
     return reader
-        .pausedSince()
-        .map(since -> new AdmissionReport(true, Optional.of(since), traffic))
-        .defaultIfEmpty(new AdmissionReport(false, Optional.empty(), traffic));
+        .pause()
+        .map(pause -> new AdmissionReport(pause.since() != null, pause.since(), rollups.traffic()));
   }
 
   @PostMapping("/pause")
   @Operation(summary = "Pause the admission of xTs on all replicas")
   Mono<AdmissionReport> pause() {
-    return queue.pause(true).then(Mono.defer(this::admission));
+    return queue.pause(true, clock.instant()).then(Mono.defer(this::admission));
   }
 
   @PostMapping("/resume")
   @Operation(summary = "Resume the admission of xTs")
   Mono<AdmissionReport> resume() {
-    return queue.pause(false).then(Mono.defer(this::admission));
+    return queue.pause(false, clock.instant()).then(Mono.defer(this::admission));
   }
 }

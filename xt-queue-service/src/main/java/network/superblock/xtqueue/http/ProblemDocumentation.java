@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
+import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.PathItem.HttpMethod;
 import io.swagger.v3.oas.models.media.Content;
@@ -13,27 +14,24 @@ import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import network.superblock.protocol.queue.Refusal;
 import network.superblock.runtime.http.ProblemType;
+import network.superblock.xtqueue.simulation.SimulationException;
 import org.springdoc.core.customizers.OpenApiCustomizer;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
 
 /** Lists in OpenAPI the problems that each operation answers with. */
-@Configuration(proxyBeanMethods = false)
-class ProblemDocumentation {
+@Component
+class ProblemDocumentation implements OpenApiCustomizer {
 
-  @Bean
-  OpenApiCustomizer problemsOfOperations() {
-    return api ->
-        api.getPaths()
-            .forEach((path, item) ->
-                item.readOperationsMap()
-                    .forEach((method, operation) -> document(operation, of(path, method))));
+  @Override
+  public void customise(OpenAPI api) {
+    for (var path : api.getPaths().entrySet())
+      for (var operation : path.getValue().readOperationsMap().entrySet())
+        document(operation.getValue(), of(path.getKey(), operation.getKey()));
   }
 
   private static List<ProblemType> of(String path, HttpMethod method) {
@@ -42,29 +40,17 @@ class ProblemDocumentation {
     if (path.contains("{")) problems.add(ProblemType.NOT_FOUND);
     if (path.endsWith("/xts/events")) problems.add(ProblemType.EVENTS_GONE);
     if (method == HttpMethod.DELETE) problems.add(XtController.NOT_QUEUED);
-    if (method == HttpMethod.POST && path.contains("/xts")) problems.addAll(ofRequests());
-    if (path.endsWith("/simulate")) problems.addAll(ofSimulations());
+    if (method == HttpMethod.POST && path.contains("/xts")) {
+      problems.addAll(
+          List.of(
+              ProblemType.MALFORMED_BODY,
+              ProblemType.BODY_TOO_LARGE,
+              ProblemType.UNSUPPORTED_MEDIA_TYPE));
+      for (var refusal : Refusal.values()) problems.add(RefusalProblems.of(refusal));
+    }
+    if (path.endsWith("/simulate"))
+      for (var kind : SimulationException.Kind.values()) problems.add(RefusalProblems.of(kind));
     return problems;
-  }
-
-  private static List<ProblemType> ofRequests() {
-    var problems =
-        new ArrayList<>(
-            List.of(
-                ProblemType.MALFORMED_BODY,
-                ProblemType.BODY_TOO_LARGE,
-                ProblemType.UNSUPPORTED_MEDIA_TYPE));
-    Arrays.stream(Refusal.values()).map(RefusalProblems::of).forEach(problems::add);
-    return problems;
-  }
-
-  private static List<ProblemType> ofSimulations() {
-    return List.of(
-        SimulationController.SEQUENCER_SILENT,
-        SimulationController.SEQUENCER_DECLINED,
-        SimulationController.TOO_DEEP,
-        SimulationController.TOO_SLOW,
-        SimulationController.BUSY);
   }
 
   private static void document(Operation operation, List<ProblemType> problems) {

@@ -3,9 +3,10 @@ package network.superblock.xtqueue.http;
 import java.util.Locale;
 import network.superblock.protocol.queue.Refusal;
 import network.superblock.runtime.http.ProblemType;
+import network.superblock.xtqueue.simulation.SimulationException;
 import org.springframework.http.HttpStatus;
 
-/** The problem that each refusal is to a caller. The names follow from the refusals'. */
+/** Maps refused submissions and simulations to HTTP problems. */
 final class RefusalProblems {
 
   private RefusalProblems() {}
@@ -29,6 +30,30 @@ final class RefusalProblems {
       case QUEUE_FULL -> type(refusal, HttpStatus.SERVICE_UNAVAILABLE, "The queue is full");
       case ADMISSION_PAUSED ->
           type(refusal, HttpStatus.SERVICE_UNAVAILABLE, "The admission is paused");
+    };
+  }
+
+  static ProblemType of(SimulationException.Kind failure) {
+    return switch (failure) {
+      case SEQUENCER_SILENT ->
+          new ProblemType(
+              "sequencer-silent", HttpStatus.SERVICE_UNAVAILABLE, "A sequencer does not answer");
+      case SEQUENCER_DECLINED ->
+          new ProblemType(
+              "sequencer-declined", HttpStatus.BAD_GATEWAY, "A sequencer cannot simulate it");
+      case TOO_DEEP ->
+          new ProblemType(
+              "simulation-too-deep",
+              HttpStatus.UNPROCESSABLE_CONTENT,
+              "It is too deep to simulate");
+      case TOO_SLOW ->
+          new ProblemType(
+              "simulation-too-slow", HttpStatus.GATEWAY_TIMEOUT, "The simulation took too long");
+      case BUSY ->
+          new ProblemType(
+              "simulation-busy",
+              HttpStatus.SERVICE_UNAVAILABLE,
+              "Too many simulations are running");
     };
   }
 

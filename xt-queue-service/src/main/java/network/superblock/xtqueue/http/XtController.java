@@ -3,24 +3,23 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.runtime.http.Cursor;
 import network.superblock.runtime.http.Page;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemException;
 import network.superblock.runtime.http.ProblemType;
-import network.superblock.xtqueue.XtQueue;
+import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.Admission;
 import network.superblock.xtqueue.admission.Submission;
-import network.superblock.xtqueue.postgres.XtReader;
-import network.superblock.xtqueue.postgres.XtReader.Listed;
-import network.superblock.xtqueue.xt.StatusFacts;
-import network.superblock.xtqueue.xt.Withdrawal;
-import network.superblock.xtqueue.xt.XtFilter;
+import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.postgres.ReportRepository;
+import network.superblock.xtqueue.postgres.XtReports;
+import network.superblock.xtqueue.xt.StatusName;
 import network.superblock.xtqueue.xt.XtReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -43,16 +42,26 @@ class XtController {
   static final ProblemType NOT_QUEUED =
       new ProblemType("not-queued", HttpStatus.CONFLICT, "The xT is no longer queued");
 
-  private final XtQueue queue;
-  private final XtReader reader;
+  private final AdmissionBatcher admissions;
+  private final QueueStore queue;
+  private final XtReports reports;
+  private final ReportRepository rows;
+  private final InstantSource clock;
 
-  XtController(XtQueue queue, XtReader reader) {
+  XtController(
+      AdmissionBatcher admissions,
+      QueueStore queue,
+      XtReports reports,
+      ReportRepository rows,
+      InstantSource clock) {
+    this.admissions = admissions;
     this.queue = queue;
-    this.reader = reader;
+    this.reports = reports;
+    this.rows = rows;
+    this.clock = clock;
   }
 
-  /** Where an xT stands. */
-  record StatusResponse(XtId xtId, String status) {}
+  record StatusResponse(XtId xtId, StatusName status) {}
 
   @PostMapping(consumes = "application/json")
   @Operation(
@@ -60,8 +69,8 @@ class XtController {
       description = "An xT that has ended without being committed may be submitted again.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
-  Mono<ResponseEntity<StatusResponse>> submit(@RequestBody XtSubmission body) {
-    return submit(body.toSubmission());
+  Mono<ResponseEntity<StatusResponse>> submit(@RequestBody Submission body) {
+    return admissions.submit(body).map(XtController::answer);
   }
 
   @PostMapping(consumes = "application/x-protobuf")
@@ -80,21 +89,20 @@ class XtController {
   Mono<StatusResponse> withdraw(@PathVariable String xtId) {
     var id = parse(xtId);
     return queue
-        .withdraw(id)
-        .map(withdrawal ->
-            switch (withdrawal) {
-              case Withdrawal.Taken taken -> new StatusResponse(id, taken.status());
-              case Withdrawal.TooLate late ->
-                  throw NOT_QUEUED.exception("It is " + late.status() + " by now");
-              case Withdrawal.Unknown _ -> throw unknown(id);
-            });
+        .withdraw(id, clock.instant())
+        .switchIfEmpty(Mono.error(() -> unknown(id)))
+        .map(status -> {
+          if (status != StatusName.WITHDRAWN && status != StatusName.WITHDRAWING)
+            throw NOT_QUEUED.exception("It is " + status + " by now");
+          return new StatusResponse(id, status);
+        });
   }
 
   @GetMapping("/{xtId}")
   @Operation(summary = "Get an xT and its status")
   Mono<XtReport> xt(@PathVariable String xtId) {
     var id = parse(xtId);
-    return reader.report(id).switchIfEmpty(Mono.error(() -> unknown(id)));
+    return reports.find(id).switchIfEmpty(Mono.error(() -> unknown(id)));
   }
 
   @GetMapping("/nonces")
@@ -103,9 +111,7 @@ class XtController {
       @RequestParam long chain,
       @RequestParam String signer,
       @RequestParam(defaultValue = "0") long from) {
-    var account = filter(null, chain, signer);
-    return reader
-        .nonces(account.chain().orElseThrow(), account.signer().orElseThrow(), from)
+    return rows.nonces(parameter(chain, ChainId::new), parameter(signer, Address::fromHex), from)
         .collectList();
   }
 
@@ -114,52 +120,35 @@ class XtController {
   Mono<Page<XtReport>> xts(
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor,
-      @RequestParam(required = false) @Nullable String status,
+      @RequestParam(required = false) @Nullable StatusName status,
       @RequestParam(required = false) @Nullable Long chain,
       @RequestParam(required = false) @Nullable String signer) {
-    var request = PageRequest.of(limit, cursor);
-    var filter = filter(status, chain, signer);
-    var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
-    return reader
-        .list(filter, before, request.fetch())
-        .collectList()
-        .map(found -> Page.of(found, request, listed -> Cursor.of(listed.place())))
-        .map(XtController::reports);
+    return reports.list(
+        PageRequest.of(limit, cursor),
+        status,
+        chain == null ? null : parameter(chain, ChainId::new),
+        signer == null ? null : parameter(signer, Address::fromHex));
   }
 
-  private Mono<ResponseEntity<StatusResponse>> submit(Submission submission) {
-    return queue
-        .submit(submission)
-        .map(admission ->
-            switch (admission) {
-              case Admission.Queued queued -> answer(HttpStatus.ACCEPTED, queued.xt(), "QUEUED");
-              case Admission.AlreadyKnown known ->
-                  answer(HttpStatus.OK, known.xt(), known.status());
-              case Admission.Refused refused ->
-                  throw RefusalProblems.of(refused.reason()).exception(refused.detail());
-            });
+  private static ResponseEntity<StatusResponse> answer(Admission admission) {
+    return switch (admission) {
+      case Admission.Queued(var xt) -> answer(HttpStatus.ACCEPTED, xt, StatusName.QUEUED);
+      case Admission.AlreadyKnown(var xt, var status) -> answer(HttpStatus.OK, xt, status);
+      case Admission.Refused(var reason, var detail) ->
+          throw RefusalProblems.of(reason).exception(detail);
+    };
   }
 
   private static ResponseEntity<StatusResponse> answer(
-      HttpStatus status, XtId xt, String xtStatus) {
+      HttpStatus status, XtId xt, StatusName xtStatus) {
     return ResponseEntity.status(status)
         .location(URI.create("/api/v1/xts/" + xt))
         .body(new StatusResponse(xt, xtStatus));
   }
 
-  private static Page<XtReport> reports(Page<Listed> page) {
-    return new Page<>(page.items().stream().map(Listed::report).toList(), page.next());
-  }
-
-  private static XtFilter filter(
-      @Nullable String status, @Nullable Long chain, @Nullable String signer) {
-    if (status != null && !StatusFacts.isName(status))
-      throw ProblemType.INVALID_PARAMETER.exception("status is not a known xT status");
+  private static <A, B> B parameter(A value, Function<A, B> parse) {
     try {
-      return new XtFilter(
-          Optional.ofNullable(status),
-          Optional.ofNullable(chain).map(ChainId::new),
-          Optional.ofNullable(signer).map(Address::fromHex));
+      return parse.apply(value);
     } catch (IllegalArgumentException e) {
       throw ProblemType.INVALID_PARAMETER.exception(String.valueOf(e.getMessage()));
     }
@@ -169,7 +158,7 @@ class XtController {
     try {
       if (xtId.startsWith("0x")) return XtId.fromHex(xtId);
     } catch (IllegalArgumentException _) {
-      // Said below.
+      // The problem below covers this case.
     }
     throw ProblemType.INVALID_PARAMETER.exception("an xT id is 0x and 64 hex digits");
   }

@@ -1,9 +1,12 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
+import network.superblock.runtime.http.EventHistory;
 import network.superblock.runtime.http.EventStreams;
 import network.superblock.runtime.http.News;
-import network.superblock.xtqueue.postgres.XtReader;
+import network.superblock.runtime.postgres.PrunedEvents;
+import network.superblock.xtqueue.postgres.ReportRepository;
+import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -16,16 +19,16 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** What happens to the xTs, as it happens. The events' ids are the store's: all replicas agree. */
+/** Streams the events of xTs. Postgres numbers the events, so all replicas agree. */
 @RestController
 @RequestMapping(path = "/api/v1/xts", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 class XtEventController {
 
-  private final XtReader reader;
+  private final ReportRepository reader;
   private final EventStreams streams;
   private final News news;
 
-  XtEventController(XtReader reader, EventStreams streams, News news) {
+  XtEventController(ReportRepository reader, EventStreams streams, News news) {
     this.reader = reader;
     this.streams = streams;
     this.news = news;
@@ -39,7 +42,11 @@ class XtEventController {
         lastEventId == null
             ? reader.lastEventId()
             : Mono.just(EventStreams.lastEventId(lastEventId, 0));
-    return from.flatMapMany(id -> streams.after(id, reader.history(), news));
+    var history =
+        PrunedEvents.guard(
+            reader.lastPrunedEventId(),
+            (after, limit) -> reader.events(after, limit).map(EventRow::streamed));
+    return from.flatMapMany(id -> streams.after(id, history, news));
   }
 
   @GetMapping("/{xtId}/events")
@@ -48,11 +55,13 @@ class XtEventController {
       @PathVariable String xtId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var id = XtController.parse(xtId);
+    EventHistory<EventReport> history =
+        (after, limit) -> reader.eventsOf(id, after, limit).map(EventRow::streamed);
     // A reader would take the end of an earlier submission for the end of this one.
     return reader
         .lastAdmission(id)
         .switchIfEmpty(Mono.error(() -> XtController.unknown(id)))
         .map(admission -> EventStreams.lastEventId(lastEventId, admission - 1))
-        .flatMapMany(from -> streams.after(from, reader.historyOf(id), news));
+        .flatMapMany(from -> streams.after(from, history, news));
   }
 }

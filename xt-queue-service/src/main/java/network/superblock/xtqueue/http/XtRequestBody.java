@@ -10,6 +10,7 @@ import network.superblock.wire.MessageCodec;
 import network.superblock.wire.XtDecoding;
 import network.superblock.wire.v1.RollupV1;
 import network.superblock.xtqueue.admission.Submission;
+import network.superblock.xtqueue.admission.XtValidator;
 
 /**
  * A request in protobuf: the XTRequest whose hash is the xT's id. See docs/protocol.md, "Messages".
@@ -38,20 +39,20 @@ final class XtRequestBody {
     };
   }
 
-  /** A request that protobuf can hold but that is no xT: the examination says why. */
+  /** Reads a request that is valid protobuf but no xT, so that the validator can say why. */
   private static Optional<Submission> misshapen(byte[] body) {
     try {
       var legs =
           RollupV1.XTRequest.parseFrom(body).getTransactionsList().stream()
               .map(leg ->
-                  new Submission.Leg(
+                  new Submission.SubmittedLeg(
                       chain(leg.getChainId().toByteArray()),
                       leg.getTransactionList().stream()
                           .map(raw -> Bytes.of(raw.toByteArray()))
                           .toList()))
               .toList();
-      var submission = new Submission(legs, Optional.empty());
-      return submission.isMisshapen() ? Optional.of(submission) : Optional.empty();
+      var submission = new Submission(legs, null);
+      return XtValidator.misshapen(submission).map(_ -> submission);
     } catch (InvalidProtocolBufferException | IllegalArgumentException | ArithmeticException e) {
       return Optional.empty();
     }

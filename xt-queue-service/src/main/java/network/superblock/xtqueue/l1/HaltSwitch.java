@@ -9,6 +9,8 @@ import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.xtqueue.Rollups.Traffic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.stereotype.Component;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -17,6 +19,8 @@ import reactor.core.publisher.Mono;
  * Follows the registry's switch that halts xTs. The switch is on L1 so that an operator can set it
  * while any part of the publisher is down. While L1 is away, the last answer holds.
  */
+@Component
+@ConditionalOnProperty("superblock.l1.url")
 final class HaltSwitch implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(HaltSwitch.class);

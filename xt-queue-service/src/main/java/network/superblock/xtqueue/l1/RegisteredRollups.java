@@ -1,14 +1,23 @@
 package network.superblock.xtqueue.l1;
 
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.InstantSource;
+import java.util.Optional;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.xtqueue.Rollups;
 import network.superblock.xtqueue.Rollups.Registration;
+import network.superblock.xtqueue.Rollups.Traffic;
+import network.superblock.xtqueue.SequencerEndpoints;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.stereotype.Component;
 
 /** Asks the registry as of the last final L1 block. */
-final class RegisteredRollups implements Rollups {
+@Component
+@ConditionalOnProperty("superblock.l1.url")
+final class RegisteredRollups implements Rollups, SequencerEndpoints {
 
   private final RegistryReader registry;
   private final SlotSchedule schedule;
@@ -34,5 +43,21 @@ final class RegisteredRollups implements Rollups {
   @Override
   public Traffic traffic() {
     return halt.traffic();
+  }
+
+  @Override
+  public Optional<URI> endpointOf(ChainId chain) {
+    return registry.finalized().rollup(chain).flatMap(rollup -> httpAddress(rollup.endpoint()));
+  }
+
+  /** The registry accepts any text as an endpoint. */
+  static Optional<URI> httpAddress(String endpoint) {
+    try {
+      var address = new URI(endpoint);
+      var isHttp = "http".equals(address.getScheme()) || "https".equals(address.getScheme());
+      return isHttp && address.getHost() != null ? Optional.of(address) : Optional.empty();
+    } catch (URISyntaxException _) {
+      return Optional.empty();
+    }
   }
 }

@@ -1,146 +1,253 @@
 package network.superblock.xtqueue.postgres;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.XtEvent.ExpiryPassed;
-import network.superblock.protocol.queue.XtEvent.WithdrawalRequested;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.queue.XtEvent;
 import network.superblock.protocol.queue.XtLifecycle;
+import network.superblock.protocol.queue.XtStatus;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.runtime.postgres.TopicPositions;
+import network.superblock.runtime.postgres.TopicPositions.Lease;
+import network.superblock.xtqueue.XtQueueProperties;
+import network.superblock.xtqueue.admission.Admission;
+import network.superblock.xtqueue.admission.AdmissionBatch;
+import network.superblock.xtqueue.admission.Validation.Passed;
+import network.superblock.xtqueue.fold.Fold;
+import network.superblock.xtqueue.fold.Inclusion;
+import network.superblock.xtqueue.fold.OpenSlot;
+import network.superblock.xtqueue.fold.RecordBatch;
+import network.superblock.xtqueue.fold.SuperblockEntry;
 import network.superblock.xtqueue.xt.StatusFacts;
-import network.superblock.xtqueue.xt.Withdrawal;
-import network.superblock.xtqueue.xt.XtChange;
-import network.superblock.xtqueue.xt.XtEntry;
-import org.springframework.r2dbc.core.DatabaseClient;
+import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtTransition;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.json.JsonMapper;
 
-/** What happens to xTs beside the log: withdrawal, expiry, and the end of their keeping. */
+/**
+ * Changes the status of xTs. Its transactions run one at a time over all replicas, so the limits
+ * hold exactly and events become visible in the order of their ids.
+ */
 @Component
 public final class QueueStore {
 
-  /** How many xTs expire or are forgotten at a time. */
+  /** One transaction expires or deletes at most this many xTs. */
   public static final int PORTION = 500;
 
-  private static final String FORGET =
-      """
-      WITH old AS (
-        SELECT seq, chains, signers FROM xt WHERE ended_at < $1::timestamptz
-         ORDER BY ended_at LIMIT $2
-      ), last AS (
-        SELECT max(e.id) AS id FROM event e JOIN old ON e.xt = old.seq
-      ), chain AS (
-        DELETE FROM xt_chain WHERE (chain, xt) IN (SELECT unnest(chains), seq FROM old)
-      ), signer AS (
-        DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)
-      ), gone AS (
-        DELETE FROM xt WHERE seq IN (SELECT seq FROM old) RETURNING seq
-      )
-      UPDATE queue
-         SET pruned_event = greatest(pruned_event, coalesce((SELECT id FROM last), 0))
-      RETURNING (SELECT count(*) FROM gone) AS forgotten
-      """;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  // One fold may settle the xTs of several full slots.
+  private static final Duration FOLD_TIMEOUT = Duration.ofMinutes(1);
 
-  private final QueueTransactions transactions;
+  private final QueueRepository rows;
+  private final TopicPositions positions;
+  private final TransactionalOperator transactions;
+  private final XtQueueProperties queue;
   private final XtLifecycle lifecycle;
-  private final EntryTable entries;
 
-  public QueueStore(QueueTransactions transactions, XtLifecycle lifecycle, JsonMapper json) {
+  QueueStore(
+      QueueRepository rows,
+      TopicPositions positions,
+      TransactionalOperator transactions,
+      XtQueueProperties queue) {
+    this.rows = rows;
+    this.positions = positions;
     this.transactions = transactions;
-    this.lifecycle = lifecycle;
-    this.entries = new EntryTable(database(), new NewsTable(database(), json));
+    this.queue = queue;
+    this.lifecycle = new XtLifecycle(queue.queueRules());
   }
 
-  /** Takes a queued xT back for its user. */
-  public Mono<Withdrawal> withdraw(XtId xt, Instant now) {
-    return transactions.alone(_ ->
-        entries
-            .entries(List.of(xt))
-            .next()
-            .flatMap(entry -> withdraw(entry, now))
-            .defaultIfEmpty(new Withdrawal.Unknown()));
+  /** Admits a batch in one transaction, and returns the answers in the order of the requests. */
+  public List<Admission> admit(List<Passed> requests) {
+    var known =
+        rows.notFailed(JsonRows.of(requests, Passed::id))
+            .collectMap(XtRow::id, row -> row.facts().status());
+    var signers = new JsonRows(requests.stream().flatMap(each -> each.signers().stream()).toList());
+    var loads =
+        rows.loads(signers, requests.getLast().receivedAt().minus(queue.abortMemory()))
+            .collectList();
+    var work =
+        rows.lock()
+            .flatMap(row ->
+                known.zipWith(
+                    loads,
+                    (xts, load) ->
+                        new AdmissionBatch(
+                            queue.queueRules(), row.paused(), row.waiting(), xts, load)))
+            .flatMap(batch -> {
+              var answers = requests.stream().map(batch::admit).toList();
+              return new JsonRows(batch.entered()).ifAny(rows::enter).then(Mono.just(answers));
+            });
+    return result(transactions.transactional(work));
   }
 
-  /** Says whether any xT waits. */
-  public Mono<Boolean> hasWaiting() {
-    return transactions.alone(gate -> Mono.just(gate.waiting() > 0));
+  /** Closes or opens the admission on all replicas. */
+  public Mono<Void> pause(boolean paused, Instant now) {
+    return rows.pause(paused, now).timeout(TIMEOUT);
   }
 
-  /** Ends what waited too long and stands not offered; returns how many, at most a portion. */
-  public Mono<Integer> expire(Instant now) {
-    return transactions.alone(_ ->
-        entries
-            .entries(
-                database()
-                    .sql(
-                        "SELECT"
-                            + EntryTable.COLUMNS
-                            + "FROM xt x WHERE x.status = 'QUEUED' AND x.offered_slot IS NULL"
-                            + " AND x.expires_at <= $1::timestamptz LIMIT $2")
-                    .bind(0, now.toString())
-                    .bind(1, PORTION))
-            .collectList()
-            .flatMap(expiring -> expire(expiring, now)));
+  /** Withdraws an xT if it still waits. Returns its status after that; empty if it is not known. */
+  public Mono<StatusName> withdraw(XtId id, Instant now) {
+    var work =
+        rows.lockXt(id)
+            .flatMap(row ->
+                apply(
+                    List.of(row), new XtEvent.WithdrawalRequested(row.offeredSlot() != null), now));
+    return locked(work)
+        .timeout(TIMEOUT)
+        .map(fold -> StatusFacts.of(fold.entry(id).status()).status());
   }
 
-  /** Deletes what ended before {@code before}; returns how many xTs, at most a portion. */
-  public Mono<Integer> forget(Instant before) {
-    return transactions.alone(_ ->
-        database()
-            .sql(FORGET)
-            .bind(0, before.toString())
-            .bind(1, PORTION)
-            .map(row -> Columns.required(row, "forgotten", Long.class).intValue())
-            .one());
+  public Lease takeOver() {
+    return result(positions.takeOver("queue"));
   }
 
-  /** Deletes old superblocks and aborts, which no xT needs any more. */
-  public Mono<Void> tidy(Instant before, Duration abortMemory, Instant now) {
-    return transactions.alone(_ ->
-        delete(
-                "DELETE FROM superblock s WHERE s.seen_at < $1::timestamptz AND NOT EXISTS"
-                    + " (SELECT FROM xt x WHERE x.superblock = s.number)",
-                before)
-            .then(forgetInclusions())
-            .then(
-                delete(
-                    "DELETE FROM signer_abort WHERE at < $1::timestamptz", now.minus(abortMemory)))
-            .then());
+  public OpenSlot openSlot() {
+    return result(rows.openSlot());
   }
 
-  private Mono<Withdrawal> withdraw(XtEntry entry, Instant now) {
-    var event = new WithdrawalRequested(entry.offeredIn().isPresent());
-    return XtChange.of(lifecycle, entry, event, now)
-        .map(change ->
-            entries
-                .save(List.of(change))
-                .<Withdrawal>thenReturn(
-                    new Withdrawal.Taken(StatusFacts.nameOf(change.after().status()))))
-        .orElseGet(() -> Mono.just(Withdrawal.of(entry.status())));
+  public boolean hasWaiting() {
+    return result(rows.hasWaiting());
   }
 
-  private Mono<Integer> expire(List<XtEntry> expiring, Instant now) {
-    var changes =
-        expiring.stream()
-            .flatMap(entry -> XtChange.of(lifecycle, entry, new ExpiryPassed(false), now).stream())
-            .toList();
-    return entries.save(changes).thenReturn(changes.size());
+  /** Stores the effects of a batch together with the position after it. */
+  public Fold fold(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
+    var saveSlot =
+        Mono.justOrEmpty(batch.openedSlot())
+            .flatMap(open -> rows.saveOpenSlot(open.slot(), new JsonRows(open.chains())));
+    var work =
+        positions
+            .save(lease, after)
+            .then(load(batch))
+            .delayUntil(fold -> save(fold.on(batch), now).then(saveSlot));
+    return requireNonNull(locked(work).block(FOLD_TIMEOUT));
   }
 
-  private Mono<Long> delete(String sql, Instant before) {
-    return database().sql(sql).bind(0, before.toString()).fetch().rowsUpdated();
+  /** Ends a portion of the xTs that have waited too long and are not offered. */
+  public List<XtTransition> expire(Instant now) {
+    var expired = rows.lockExpired(now, PORTION).collectList();
+    return result(locked(expired.flatMap(xts -> apply(xts, new XtEvent.ExpiryPassed(false), now))))
+        .transitions();
   }
 
-  /** Every xT that still may be in a block has run in a slot at or after the oldest one kept. */
-  private Mono<Long> forgetInclusions() {
-    return database()
-        .sql("DELETE FROM inclusion WHERE slot < (SELECT min(slot) FROM xt)")
-        .fetch()
-        .rowsUpdated();
+  /**
+   * Deletes a portion of the xTs whose retention is over, and returns how many. It also stores the
+   * position, which skipped records have moved since the last fold.
+   */
+  public int prune(Lease lease, LogPosition position, Instant now) {
+    var before = now.minus(queue.retention());
+    var rest = rows.pruneRest(before, now.minus(queue.abortMemory()));
+    var work =
+        rows.pruneXts(before, PORTION).delayUntil(count -> count < PORTION ? rest : Mono.empty());
+    return result(locked(positions.save(lease, position).then(work)));
   }
 
-  private DatabaseClient database() {
-    return transactions.database();
+  private Mono<Fold> load(RecordBatch batch) {
+    var instances = new JsonRows(batch.instances);
+    var xts =
+        Flux.concat(
+            new JsonRows(batch.xts).ifAny(rows::withIds),
+            new JsonRows(batch.inBlocks).ifAny(rows::inInstances),
+            Flux.fromIterable(batch.onL1).concatMap(rows::inSuperblock));
+    var superblocks = new JsonRows(batch.superblocks).ifAny(rows::superblocks);
+    if (batch.openedSlot().isPresent()) xts = xts.concatWith(rows.offered());
+    if (batch.lastValid() < Long.MAX_VALUE) {
+      xts = xts.concatWith(rows.afterSuperblock(batch.lastValid()));
+      superblocks = superblocks.concatWith(rows.builtAfter(batch.lastValid()));
+    }
+    return Mono.zip(
+            xts.collectList(),
+            superblocks.collectList(),
+            instances.ifAny(rows::inclusions).collectList())
+        .map(found -> foldOf(found.getT1(), found.getT2(), found.getT3()));
+  }
+
+  private Fold foldOf(
+      List<XtRow> xts, List<SuperblockEntry> superblocks, List<Inclusion> inclusions) {
+    var byInstance = inclusions.stream().collect(groupingBy(Inclusion::instance));
+    var entries = xts.stream().map(row -> row.entry(byInstance)).toList();
+    return new Fold(lifecycle, entries, superblocks, inclusions);
+  }
+
+  private Mono<Fold> apply(List<XtRow> xts, XtEvent event, Instant now) {
+    var fold = foldOf(xts, List.of(), List.of()).applyToAll(event, now);
+    return save(fold, now).thenReturn(fold);
+  }
+
+  private Mono<Void> save(Fold fold, Instant now) {
+    var events = JsonRows.of(fold.transitions(), NewEvent::of);
+    return Flux.concat(
+            JsonRows.of(fold.changes(), XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
+            new JsonRows(fold.newInclusions()).ifAny(rows::addInclusions),
+            new JsonRows(fold.superblocks()).ifAny(all -> rows.saveSuperblocks(all, now)))
+        .then();
+  }
+
+  private <T> Mono<T> locked(Mono<T> work) {
+    return transactions.transactional(rows.lock().then(work));
+  }
+
+  private static <T> T result(Mono<T> work) {
+    return requireNonNull(work.block(TIMEOUT));
+  }
+
+  private record NewEvent(
+      long xt, Instant at, String name, @JsonUnwrapped StatusFacts facts, Optional<String> reason) {
+
+    static NewEvent of(XtTransition event) {
+      var facts = StatusFacts.of(event.xt().status());
+      var reason = event.reason().map(XtReason::toJson);
+      return new NewEvent(event.xt().seq(), event.at(), event.name(), facts, reason);
+    }
+  }
+
+  /**
+   * The new values of an xT's row.
+   *
+   * @param at the time of its last transition; empty if only its offer ended
+   * @param waiting 1 if it returned to the queue, -1 if it left, else 0
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  private record XtUpdate(
+      long seq,
+      @JsonUnwrapped StatusFacts facts,
+      Optional<Slot> offeredSlot,
+      Optional<Instant> at,
+      Optional<String> reason,
+      Optional<ChainId> nonceGapOn,
+      int waiting) {
+
+    static XtUpdate of(Fold.XtChange change) {
+      var xt = change.after();
+      var facts = StatusFacts.of(xt.status());
+      // A start and its decision may come in one batch, and the row must still count that start.
+      for (var each : change.transitions())
+        if (each.xt().status() instanceof XtStatus.Started start) facts = facts.withRunOf(start);
+      var last = change.transitions().reversed().stream().findFirst();
+      var reason = last.flatMap(XtTransition::reason);
+      return new XtUpdate(
+          xt.seq(),
+          facts,
+          xt.offeredIn(),
+          last.map(XtTransition::at),
+          reason.map(XtReason::toJson),
+          reason
+              .filter(why -> why.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH)
+              .map(why -> why.chains().getFirst()),
+          (xt.isWaiting() ? 1 : 0) - (change.before().isWaiting() ? 1 : 0));
+    }
   }
 }

@@ -87,7 +87,7 @@ final class DryRun {
     return Optional.empty();
   }
 
-  /** Who would vote against it, and why; a message that nobody sends is missing for good. */
+  /** Lists the votes against the xT. A message that was not sent by now is missing for good. */
   public SortedMap<ChainId, VoteRefusal> refusals() {
     var refusals = new TreeMap<ChainId, VoteRefusal>();
     participants.forEach((chain, state) -> {

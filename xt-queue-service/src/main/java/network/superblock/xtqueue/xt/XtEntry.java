@@ -4,45 +4,33 @@ import java.util.Optional;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.protocol.queue.XtStatus;
 
 /**
- * One xT as the queue keeps it, without its body.
+ * One xT as the queue keeps it, without its transactions.
  *
- * @param offeredIn the slot that it stands offered for; empty once that slot started it or is over
+ * @param seq the key of its row
+ * @param offeredIn the slot for which it is offered; empty once that slot has started it or is over
  */
-public record XtEntry(XtId id, XtTerms terms, XtStatus status, Optional<Slot> offeredIn) {
+public record XtEntry(
+    long seq, XtId id, XtLifecycle.Terms terms, XtStatus status, Optional<Slot> offeredIn) {
 
-  /** Whether it takes up a place in the queue. */
+  /** Says whether it takes up a place in the queue. */
   public boolean isWaiting() {
     return status instanceof XtStatus.Queued || status instanceof XtStatus.Withdrawing;
   }
 
-  /** Whether it may be offered. */
-  public boolean isCandidate() {
-    return status instanceof XtStatus.Queued && offeredIn.isEmpty();
-  }
-
-  /** The run that is voted on or was decided 1; empty in any other status. */
+  /** Returns the instance in which it runs or was committed. */
   public Optional<InstanceId> instance() {
-    return switch (status) {
-      case XtStatus.Started s -> Optional.of(s.instance());
-      case XtStatus.Final s -> Optional.of(s.blocks().instance());
-      case XtStatus.Queued _,
-          XtStatus.Withdrawing _,
-          XtStatus.Aborted _,
-          XtStatus.Exhausted _,
-          XtStatus.Expired _,
-          XtStatus.Withdrawn _ ->
-          Optional.empty();
-    };
+    return StatusFacts.of(status).instance();
   }
 
   public XtEntry with(XtStatus next) {
-    return new XtEntry(id, terms, next, offeredIn);
+    return new XtEntry(seq, id, terms, next, offeredIn);
   }
 
   public XtEntry notOffered() {
-    return new XtEntry(id, terms, status, Optional.empty());
+    return new XtEntry(seq, id, terms, status, Optional.empty());
   }
 }

@@ -1,16 +1,16 @@
 package network.superblock.xtqueue.xt;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
 import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
+import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.xtqueue.admission.Submission;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,21 +24,18 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record XtReport(
     XtId xtId,
-    @JsonUnwrapped StatusReport status,
+    @JsonUnwrapped StatusFacts status,
     SortedSet<ChainId> chains,
     List<Address> signers,
     Instant queuedAt,
     Instant expiresAt,
-    @Nullable Reason reason,
-    @Nullable List<BlockReport> blocks,
-    @Nullable List<LegReport> transactions,
+    @Nullable XtReason reason,
+    @Nullable List<XtBlock> blocks,
+    @Nullable List<Submission.SubmittedLeg> transactions,
     @Nullable List<EventReport> timeline) {
 
-  /** What runs on one chain, in the form in which it is submitted. */
-  public record LegReport(ChainId chainId, List<Bytes> rawTransactions) {}
-
   /** A block of one of the rollups. */
-  public record BlockReport(ChainId chainId, long number, Hash32 hash) {}
+  public record XtBlock(ChainId chainId, BlockNumber number, Hash32 hash) {}
 
   /** One event of an xT. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -47,22 +44,6 @@ public record XtReport(
       XtId xtId,
       Instant at,
       String event,
-      @JsonUnwrapped StatusReport status,
-      @Nullable Reason reason) {}
-
-  /**
-   * A status and its facts.
-   *
-   * @param ended whether nothing but a settlement rollback can change it any more
-   * @param slot where it ran last
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record StatusReport(
-      String status,
-      @JsonProperty("final") boolean ended,
-      @Nullable Integer attempts,
-      @Nullable Long slot,
-      @Nullable Long sequence,
-      @Nullable Long superblock,
-      @Nullable Bytes l1Transaction) {}
+      @JsonUnwrapped StatusFacts status,
+      @Nullable XtReason reason) {}
 }

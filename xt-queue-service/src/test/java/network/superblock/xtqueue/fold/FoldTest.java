@@ -33,6 +33,7 @@ import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -41,9 +42,7 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.protocol.queue.XtStatus;
-import network.superblock.runtime.kafka.SlotPlace;
 import network.superblock.xtqueue.xt.XtEntry;
-import network.superblock.xtqueue.xt.XtTerms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,19 +73,17 @@ class FoldTest {
 
   @BeforeEach
   void queue() {
-    var terms = new XtTerms(XT.chains(), List.of(), 0, NOW, NOW.plusSeconds(600));
-    entries.put(XT.id(), new XtEntry(XT.id(), terms, new XtStatus.Queued(0), Optional.of(SLOT)));
+    var terms = new XtLifecycle.Terms(XT.chains(), NOW.plusSeconds(600));
+    entries.put(XT.id(), new XtEntry(1, XT.id(), terms, new XtStatus.Queued(0), Optional.of(SLOT)));
   }
 
-  static Stream<List<LogRecord>> orders() {
-    return interleaved(
-        List.of(ofSlot(started()), ofSlot(decided()), ofSlot(closed())),
-        List.of(accepted(A), accepted(B)));
+  static Stream<List<ProtocolMessage>> orders() {
+    return interleaved(List.of(started(), decided(), closed()), List.of(accepted(A), accepted(B)));
   }
 
   @ParameterizedTest
   @MethodSource("orders")
-  void whateverIsReadFirstAnXtIsSettledInTheEndAndEachStepIsToldOnce(List<LogRecord> order) {
+  void whateverIsReadFirstAnXtIsSettledInTheEndAndEachStepIsToldOnce(List<ProtocolMessage> order) {
     order.forEach(record -> fold(List.of(record)));
     assertThat(status()).isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
     assertThat(news).startsWith("STARTED").endsWith("SETTLED").doesNotHaveDuplicates();
@@ -100,26 +97,22 @@ class FoldTest {
 
   @Test
   void aRollBackTakesTheSuperblockAloneAndOnlyOneThatIsVoid() {
-    fold(List.of(ofSlot(started()), ofSlot(decided()), ofSlot(closed()), accepted(A), accepted(B)));
-    fold(List.of(ofSlot(rollBackTo(SUPERBLOCK))));
+    fold(List.of(started(), decided(), closed(), accepted(A), accepted(B)));
+    fold(List.of(rollBackTo(SUPERBLOCK)));
     assertThat(status()).isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
-    fold(List.of(ofSlot(rollBackTo(new SuperblockNumber(0)))));
+    fold(List.of(rollBackTo(new SuperblockNumber(0))));
     assertThat(status()).isEqualTo(new XtStatus.Included(blocks()));
     assertThat(news).last().isEqualTo("ROLLED_BACK");
   }
 
-  private void fold(List<LogRecord> records) {
-    var before =
-        new Fold.Before(
-            OpenSlot.NONE,
-            List.copyOf(entries.values()),
-            List.copyOf(superblocks.values()),
-            List.copyOf(inclusions));
-    var result = new Fold(LIFECYCLE, before).on(records).result();
-    result.changed().forEach(entry -> entries.put(entry.id(), entry));
+  private void fold(List<ProtocolMessage> records) {
+    var batch = new RecordBatch();
+    records.forEach(record -> batch.add(record, NOW));
+    var result = new Fold(LIFECYCLE, entries.values(), superblocks.values(), inclusions).on(batch);
+    entries.put(XT.id(), result.entry(XT.id()));
     result.superblocks().forEach(superblock -> superblocks.put(superblock.hash(), superblock));
-    inclusions.addAll(result.inclusions());
-    result.news().forEach(each -> news.add(each.name()));
+    inclusions.addAll(result.newInclusions());
+    result.transitions().forEach(each -> news.add(each.name()));
   }
 
   private XtStatus status() {
@@ -131,7 +124,8 @@ class FoldTest {
   }
 
   /** All orders in which two topics can be read. */
-  private static Stream<List<LogRecord>> interleaved(List<LogRecord> one, List<LogRecord> other) {
+  private static Stream<List<ProtocolMessage>> interleaved(
+      List<ProtocolMessage> one, List<ProtocolMessage> other) {
     if (one.isEmpty() || other.isEmpty())
       return Stream.of(Stream.concat(one.stream(), other.stream()).toList());
     return Stream.concat(
@@ -140,12 +134,8 @@ class FoldTest {
             .map(rest -> after(other.getFirst(), rest)));
   }
 
-  private static List<LogRecord> after(LogRecord first, List<LogRecord> rest) {
+  private static List<ProtocolMessage> after(ProtocolMessage first, List<ProtocolMessage> rest) {
     return Stream.concat(Stream.of(first), rest.stream()).toList();
-  }
-
-  private static LogRecord ofSlot(SlotRecord record) {
-    return new LogRecord.OfSlot(record, 0, NOW, SlotPlace.BEGINNING);
   }
 
   private static SlotRecord started() {
@@ -156,12 +146,10 @@ class FoldTest {
     return new SlotRecord.Decided(INSTANCE, XT.id(), new Decision.Commit(new TreeMap<>()));
   }
 
-  private static LogRecord accepted(ChainId chain) {
+  private static ProtocolMessage accepted(ChainId chain) {
     var head = new ChainHead(BLOCK.number(), BLOCK.hash(), NOW, MailboxRoots.EMPTY);
-    var block =
-        new BlockVerdict.Accepted(
-            chain, head, AbiWord.of(11), List.of(INSTANCE), CheckedBy.EVIDENCE);
-    return new LogRecord.OfTopic(block, "verdicts-0", 0, NOW);
+    return new BlockVerdict.Accepted(
+        chain, head, AbiWord.of(11), List.of(INSTANCE), CheckedBy.EVIDENCE);
   }
 
   private static SlotRecord closed() {

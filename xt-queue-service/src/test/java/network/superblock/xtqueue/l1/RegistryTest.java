@@ -99,7 +99,7 @@ class RegistryTest {
 
   @Test
   void anEndpointIsWhatIsRegisteredIfThatIsAnHttpAddress() {
-    var endpoints = new RegisteredEndpoints(registry);
+    var endpoints = new RegisteredRollups(registry, SCHEDULE, clock, halt);
     assertThatThrownBy(() -> endpoints.endpointOf(EARLY)).isInstanceOf(UnavailableException.class);
 
     registry.open();
@@ -116,7 +116,7 @@ class RegistryTest {
   @Test
   void whateverElseIsRegisteredIsNoAddress() {
     for (var text : List.of("", "not an address", "http:", "http:///rpc", "file:///etc/passwd"))
-      assertThat(RegisteredEndpoints.httpAddress(text)).as(text).isEmpty();
+      assertThat(RegisteredRollups.httpAddress(text)).as(text).isEmpty();
   }
 
   @Test
@@ -126,7 +126,7 @@ class RegistryTest {
       assertThat(without.getBeansOfType(Rollups.class)).isEmpty();
       assertThat(without.getBeansOfType(SequencerEndpoints.class)).isEmpty();
       assertThat(with.getBean(Rollups.class)).isInstanceOf(RegisteredRollups.class);
-      assertThat(with.getBean(SequencerEndpoints.class)).isInstanceOf(RegisteredEndpoints.class);
+      assertThat(with.getBean(SequencerEndpoints.class)).isInstanceOf(RegisteredRollups.class);
     }
   }
 
@@ -138,7 +138,7 @@ class RegistryTest {
     context.registerBean(InstantSource.class, () -> clock);
     context.registerBean(L1Client.class, this::client);
     context.registerBean(L1Properties.class, this::properties);
-    context.register(L1Configuration.class);
+    context.register(HaltSwitch.class, RegisteredRollups.class);
     context.refresh();
     return context;
   }

@@ -1,0 +1,105 @@
+package network.superblock.xtqueue.admission;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.QueueOrder;
+import network.superblock.protocol.queue.QueueRules;
+import network.superblock.protocol.queue.Refusal;
+import network.superblock.wire.MessageCodec;
+import network.superblock.xtqueue.admission.Admission.Refused;
+import network.superblock.xtqueue.admission.Validation.Passed;
+import network.superblock.xtqueue.xt.StatusName;
+
+/** Applies the queue's limits to one batch of requests, in their order of arrival. */
+public final class AdmissionBatch {
+
+  /** Counts a signer's waiting xTs and recent aborts. */
+  public record SignerLoad(Address signer, int waiting, int aborts) {}
+
+  /** The row of an xT that enters the queue. */
+  public record NewXt(
+      XtId id,
+      Bytes request,
+      SortedSet<ChainId> chains,
+      List<Address> signers,
+      List<Validation.LegNonce> nonces,
+      long rank,
+      Instant queuedAt,
+      Instant expiresAt) {}
+
+  private final QueueRules rules;
+  private final boolean paused;
+  private final int waiting;
+  private final Map<XtId, StatusName> known;
+  private final Map<Address, SignerLoad> loads = new HashMap<>();
+  private final List<NewXt> entered = new ArrayList<>();
+
+  /**
+   * Starts from the stored state of the queue.
+   *
+   * @param known the batch's xTs that are under way or committed already
+   * @param loads one for each signer in the batch
+   */
+  public AdmissionBatch(
+      QueueRules rules,
+      boolean paused,
+      int waiting,
+      Map<XtId, StatusName> known,
+      List<SignerLoad> loads) {
+    this.rules = rules;
+    this.paused = paused;
+    this.waiting = waiting;
+    this.known = new HashMap<>(known);
+    loads.forEach(load -> this.loads.put(load.signer(), load));
+  }
+
+  public Admission admit(Passed request) {
+    var status = known.get(request.id());
+    if (status != null) return new Admission.AlreadyKnown(request.id(), status);
+    if (paused)
+      return new Refused(Refusal.ADMISSION_PAUSED, "An operator has paused the admission");
+    if (request.objection().isPresent()) return request.objection().get();
+    if (waiting + entered.size() >= rules.maxQueued())
+      return new Refused(
+          Refusal.QUEUE_FULL, "The queue holds " + rules.maxQueued() + " xTs; try again later");
+    var signers = request.signers().stream().map(each -> requireNonNull(loads.get(each))).toList();
+    for (var load : signers)
+      if (load.waiting() >= rules.maxPerSigner())
+        return new Refused(
+            Refusal.SIGNER_LIMIT,
+            "%d xTs signed by %s wait already".formatted(rules.maxPerSigner(), load.signer()));
+    enter(request, signers);
+    return new Admission.Queued(request.id());
+  }
+
+  public List<NewXt> entered() {
+    return entered;
+  }
+
+  private void enter(Passed request, List<SignerLoad> signers) {
+    known.put(request.id(), StatusName.QUEUED);
+    for (var load : signers)
+      loads.put(load.signer(), new SignerLoad(load.signer(), load.waiting() + 1, load.aborts()));
+    var aborts = signers.stream().mapToInt(SignerLoad::aborts).max().orElse(0);
+    entered.add(
+        new NewXt(
+            request.id(),
+            MessageCodec.encodeXtRequest(request.xt()),
+            request.xt().chains(),
+            request.signers(),
+            request.nonces(),
+            QueueOrder.rank(request.receivedAt(), request.lowestTip(), aborts, rules),
+            request.receivedAt(),
+            request.expiresAt()));
+  }
+}

@@ -1,0 +1,38 @@
+package network.superblock.xtqueue.admission;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
+
+/** The result of checking a submission by itself, without looking at the queue. */
+public sealed interface Validation permits Validation.Passed, Admission.Refused {
+
+  /**
+   * The submission is a well-formed xT.
+   *
+   * @param lowestTip the lowest that any of its transactions pays per gas, in wei
+   * @param objection why the registry keeps it out now; ignored if it is in the queue already
+   */
+  record Passed(
+      XtRequest xt,
+      XtId id,
+      List<LegNonce> nonces,
+      BigInteger lowestTip,
+      Instant receivedAt,
+      Instant expiresAt,
+      Optional<Admission.Refused> objection)
+      implements Validation {
+
+    public List<Address> signers() {
+      return nonces.stream().map(LegNonce::signer).distinct().sorted().toList();
+    }
+  }
+
+  /** The nonce that one transaction of an xT uses. */
+  record LegNonce(ChainId chain, Address signer, long nonce) {}
+}

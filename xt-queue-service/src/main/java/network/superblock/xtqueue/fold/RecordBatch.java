@@ -1,0 +1,93 @@
+package network.superblock.xtqueue.fold;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SuperblockStatus;
+
+/** Collects the records for one fold, and the keys of all rows that they may change. */
+public final class RecordBatch {
+
+  record Timed(ProtocolMessage message, Instant at) {}
+
+  final List<Timed> records = new ArrayList<>();
+  public final Set<XtId> xts = new HashSet<>();
+
+  public final Set<Hash32> superblocks = new HashSet<>();
+
+  /** Accepted blocks in the batch hold these instances. */
+  public final Set<InstanceId> inBlocks = new HashSet<>();
+
+  /** The fold needs the stored inclusions of these instances. */
+  public final Set<InstanceId> instances = new HashSet<>();
+
+  /** L1 has news of these superblocks, which affects all their xTs. */
+  public final Set<SuperblockNumber> onL1 = new HashSet<>();
+
+  private Optional<OpenSlot> openedSlot = Optional.empty();
+  private long lastValid = Long.MAX_VALUE;
+
+  /** Adds a record, unless it cannot change an xT, like a heartbeat or a block without xTs. */
+  public void add(ProtocolMessage message, Instant at) {
+    switch (message) {
+      case StartSc start -> {
+        xts.add(start.id());
+        instances.add(start.instance());
+      }
+      case SlotRecord.Decided decided -> xts.add(decided.xt());
+      case SlotClosed(_, Outcome.Built built, _) when !built.xts().isEmpty() -> {
+        built.xts().values().forEach(xt -> xts.add(xt.id()));
+        superblocks.add(built.hash());
+      }
+      case Opens opens -> {
+        var opening = opens.opening();
+        openedSlot =
+            Optional.of(new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet())));
+        if (opens instanceof RollBackAndStartSlot)
+          lastValid = Math.min(lastValid, opening.ledger().number().value());
+      }
+      case SuperblockStatus status -> {
+        superblocks.add(status.hash());
+        onL1.add(status.number());
+      }
+      case BlockVerdict.Accepted block when !block.xts().isEmpty() -> {
+        inBlocks.addAll(block.xts());
+        instances.addAll(block.xts());
+      }
+      default -> {
+        return;
+      }
+    }
+    records.add(new Timed(message, at));
+  }
+
+  public boolean isEmpty() {
+    return records.isEmpty();
+  }
+
+  /** Returns the last slot that starts in the batch. A new slot affects all offered xTs. */
+  public Optional<OpenSlot> openedSlot() {
+    return openedSlot;
+  }
+
+  /** Returns the number above which a rollback in the batch voids all superblocks. */
+  public long lastValid() {
+    return lastValid;
+  }
+}

@@ -1,0 +1,208 @@
+package network.superblock.xtqueue.postgres;
+
+import java.time.Instant;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.xtqueue.admission.AdmissionBatch.SignerLoad;
+import network.superblock.xtqueue.fold.Inclusion;
+import network.superblock.xtqueue.fold.OpenSlot;
+import network.superblock.xtqueue.fold.SuperblockEntry;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * The statements of {@link QueueStore}. Each write also updates the tables that index {@code xt}.
+ */
+interface QueueRepository extends Repository<XtRow, Long> {
+
+  String XTS = "SELECT" + XtRow.COLUMNS + "FROM xt ";
+  String WITH_IDS = "WHERE id = ANY (ARRAY(SELECT jsonb_array_elements_text(:ids)::bytea))";
+
+  record QueueRow(int waiting, boolean paused) {}
+
+  @Query("SELECT waiting, paused_since IS NOT NULL AS paused FROM queue FOR UPDATE")
+  Mono<QueueRow> lock();
+
+  @Query("SELECT waiting > 0 FROM queue")
+  Mono<Boolean> hasWaiting();
+
+  @Query("UPDATE queue SET paused_since = CASE WHEN :paused THEN coalesce(paused_since, :now) END")
+  Mono<Void> pause(boolean paused, Instant now);
+
+  @Query("SELECT slot, chains FROM queue")
+  Mono<OpenSlot> openSlot();
+
+  @Query(
+      "UPDATE queue SET slot = :slot, chains = ARRAY(SELECT jsonb_array_elements_text(:chains)::bigint)")
+  Mono<Void> saveOpenSlot(Slot slot, JsonRows chains);
+
+  @Query(XTS + WITH_IDS + " AND status NOT IN " + XtRow.FAILED)
+  Flux<XtRow> notFailed(JsonRows ids);
+
+  @Query(
+      """
+      SELECT s.signer, coalesce((SELECT waiting FROM signer WHERE signer = s.signer), 0) AS waiting,
+             (SELECT count(*) FROM signer_abort WHERE signer = s.signer AND at > :since) AS aborts
+      FROM (SELECT DISTINCT jsonb_array_elements_text(:signers)::bytea AS signer) s
+      """)
+  Flux<SignerLoad> loads(JsonRows signers, Instant since);
+
+  /** Queues new xTs. An xT that has failed enters again in its old row. */
+  @Query(
+      """
+      WITH input AS (
+        SELECT * FROM jsonb_to_recordset(:xts) AS i(id bytea, request bytea, chains bigint[],
+          signers bytea[], nonces jsonb, rank bigint, queued_at timestamptz, expires_at timestamptz)
+      ), entered AS (
+        INSERT INTO xt (id, request, chains, signers, rank, queued_at, expires_at, status, attempts)
+        SELECT id, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0 FROM input
+        ON CONFLICT (id) DO UPDATE SET
+          status = 'QUEUED', attempts = 0, earlier_attempts = xt.earlier_attempts + xt.attempts,
+          rank = excluded.rank, queued_at = excluded.queued_at, expires_at = excluded.expires_at,
+          slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
+          nonce_gap_on = NULL
+        RETURNING seq, id, chains, signers, rank, queued_at
+      ), events AS (
+        INSERT INTO event (xt, at, name, status, attempts)
+        SELECT seq, queued_at, 'QUEUED', 'QUEUED', 0 FROM entered ORDER BY seq
+      ), by_chain AS (
+        INSERT INTO xt_chain SELECT unnest(chains), seq FROM entered ON CONFLICT DO NOTHING
+      ), by_signer AS (
+        INSERT INTO xt_signer SELECT unnest(signers), seq FROM entered ON CONFLICT DO NOTHING
+      ), candidates AS (
+        INSERT INTO candidate SELECT unnest(chains), rank, seq FROM entered
+      ), by_nonce AS (
+        INSERT INTO xt_nonce SELECT n.chain, n.signer, n.nonce, seq
+        FROM entered JOIN input USING (id), jsonb_populate_recordset(NULL::xt_nonce, nonces) n
+        ON CONFLICT DO NOTHING
+      ), counts AS (
+        INSERT INTO signer SELECT s, count(*) FROM entered, unnest(signers) s GROUP BY s
+        ON CONFLICT (signer) DO UPDATE SET waiting = signer.waiting + excluded.waiting
+      )
+      UPDATE queue SET waiting = waiting + (SELECT count(*) FROM entered)
+      """)
+  Mono<Void> enter(JsonRows xts);
+
+  /** Locks the row, because the leader marks offers without the queue's lock. */
+  @Query(XTS + "WHERE id = :id FOR UPDATE")
+  Mono<XtRow> lockXt(XtId id);
+
+  @Query(
+      XTS
+          + "WHERE status = 'QUEUED' AND offered_slot IS NULL AND expires_at <= :now LIMIT :limit FOR UPDATE")
+  Flux<XtRow> lockExpired(Instant now, int limit);
+
+  @Query(XTS + WITH_IDS)
+  Flux<XtRow> withIds(JsonRows ids);
+
+  @Query(
+      XTS
+          + "JOIN jsonb_to_recordset(:instances) AS i(slot bigint, sequence bigint) USING (slot, sequence)")
+  Flux<XtRow> inInstances(JsonRows instances);
+
+  @Query(XTS + "WHERE superblock = :number")
+  Flux<XtRow> inSuperblock(SuperblockNumber number);
+
+  @Query(XTS + "WHERE superblock > :number ORDER BY superblock")
+  Flux<XtRow> afterSuperblock(long number);
+
+  @Query(XTS + "WHERE offered_slot = (SELECT slot FROM queue)")
+  Flux<XtRow> offered();
+
+  /** Stores changed xTs. A row keeps its attempts and last instance if the new status has none. */
+  @Query(
+      """
+      WITH changed AS (
+        UPDATE xt x SET
+          status = u.status, attempts = coalesce(u.attempts, x.attempts),
+          slot = coalesce(u.slot, x.slot), sequence = coalesce(u.sequence, x.sequence),
+          superblock = u.superblock, l1_transaction = u.l1_transaction, offered_slot = u.offered_slot,
+          reason = CASE WHEN u.at IS NULL THEN x.reason ELSE u.reason END,
+          nonce_gap_on = CASE WHEN u.at IS NULL THEN x.nonce_gap_on ELSE u.nonce_gap_on END,
+          ended_at = CASE WHEN u.final THEN coalesce(x.ended_at, u.at) END
+        FROM jsonb_to_recordset(:xts) AS u(seq bigint, status text, final boolean, attempts int,
+          slot bigint, sequence bigint, superblock bigint, l1_transaction bytea, offered_slot bigint,
+          at timestamptz, reason text, nonce_gap_on bigint, waiting int)
+        WHERE x.seq = u.seq
+        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.ended_at, u.waiting
+      ), dequeued AS (
+        DELETE FROM candidate WHERE (chain, rank, xt) IN (
+          SELECT unnest(chains), rank, seq FROM changed WHERE waiting = -1)
+      ), requeued AS (
+        INSERT INTO candidate SELECT unnest(chains), rank, seq FROM changed
+        WHERE status = 'QUEUED' AND offered_slot IS NULL ON CONFLICT DO NOTHING
+      ), aborted AS (
+        INSERT INTO signer_abort SELECT unnest(signers), ended_at, seq FROM changed
+        WHERE status = 'ABORTED' ON CONFLICT DO NOTHING
+      ), counts AS (
+        INSERT INTO signer
+        SELECT s, sum(waiting) FROM changed, unnest(signers) s WHERE waiting <> 0 GROUP BY s
+        ON CONFLICT (signer) DO UPDATE SET waiting = signer.waiting + excluded.waiting
+      ), events AS (
+        INSERT INTO event (xt, at, name, status, attempts, slot, sequence, superblock, l1_transaction, reason)
+        SELECT xt, at, name, status, attempts, slot, sequence, superblock, l1_transaction, reason
+        FROM jsonb_populate_recordset(NULL::event, :events)
+      )
+      UPDATE queue SET waiting = waiting + (SELECT sum(waiting) FROM changed)
+      """)
+  Mono<Void> save(JsonRows xts, JsonRows events);
+
+  @Query(
+      """
+      SELECT * FROM inclusion JOIN jsonb_to_recordset(:instances) AS i(slot bigint, sequence bigint)
+      USING (slot, sequence) ORDER BY chain
+      """)
+  Flux<Inclusion> inclusions(JsonRows instances);
+
+  @Query(
+      "INSERT INTO inclusion SELECT * FROM jsonb_populate_recordset(NULL::inclusion, :rows) ON CONFLICT DO NOTHING")
+  Mono<Void> addInclusions(JsonRows rows);
+
+  @Query(
+      "SELECT * FROM superblock WHERE hash = ANY (ARRAY(SELECT jsonb_array_elements_text(:hashes)::bytea))")
+  Flux<SuperblockEntry> superblocks(JsonRows hashes);
+
+  @Query("SELECT * FROM superblock WHERE built AND number > :number")
+  Flux<SuperblockEntry> builtAfter(long number);
+
+  @Query(
+      """
+      INSERT INTO superblock
+      SELECT hash, number, built, :now, on_l1 FROM jsonb_populate_recordset(NULL::superblock, :rows)
+      ON CONFLICT (hash) DO UPDATE SET built = excluded.built, on_l1 = excluded.on_l1
+      """)
+  Mono<Void> saveSuperblocks(JsonRows rows, Instant now);
+
+  /** Deletes the xTs that ended first, and returns how many. */
+  @Query(
+      """
+      WITH old AS (
+        DELETE FROM xt WHERE seq = ANY (ARRAY(
+          SELECT seq FROM xt WHERE ended_at < :before ORDER BY ended_at LIMIT :limit))
+        RETURNING seq, chains, signers
+      ),
+      by_chain AS (DELETE FROM xt_chain WHERE (chain, xt) IN (SELECT unnest(chains), seq FROM old)),
+      by_signer AS (DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)),
+      by_nonce AS (DELETE FROM xt_nonce USING old WHERE xt = old.seq),
+      events AS (DELETE FROM event USING old WHERE xt = old.seq RETURNING id)
+      UPDATE queue SET pruned_event = greatest(pruned_event, (SELECT max(id) FROM events))
+      RETURNING (SELECT count(*)::int FROM old)
+      """)
+  Mono<Integer> pruneXts(Instant before, int limit);
+
+  /** Deletes the rows that no xT needs any more. */
+  @Query(
+      """
+      WITH aborts AS (DELETE FROM signer_abort WHERE at < :abortsBefore),
+      signers AS (DELETE FROM signer WHERE waiting = 0),
+      inclusions AS (
+        DELETE FROM inclusion WHERE slot < least((SELECT min(slot) FROM xt), (SELECT slot FROM queue)))
+      DELETE FROM superblock s
+      WHERE seen_at < :before AND NOT EXISTS (SELECT FROM xt WHERE xt.superblock = s.number)
+      """)
+  Mono<Void> pruneRest(Instant before, Instant abortsBefore);
+}

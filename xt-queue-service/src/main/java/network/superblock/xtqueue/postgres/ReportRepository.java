@@ -1,0 +1,115 @@
+package network.superblock.xtqueue.postgres;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedSet;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.runtime.http.StreamEvent;
+import network.superblock.xtqueue.xt.StatusFacts;
+import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReport.EventReport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.relational.core.mapping.Embedded;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The queries behind the REST API and the metrics. */
+public interface ReportRepository extends Repository<ReportRepository.ReportRow, Long> {
+
+  String COLUMNS = "SELECT signers, queued_at," + XtRow.COLUMNS;
+  String PAGE = " AND (:status IS NULL OR status = :status) ORDER BY seq DESC LIMIT :limit";
+  String EVENTS =
+      "SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt WHERE e.id > :after";
+
+  /** An xT as a list shows it. Only {@link #find} reads the request. */
+  record ReportRow(
+      long seq,
+      XtId id,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) StatusFacts facts,
+      SortedSet<ChainId> chains,
+      List<Address> signers,
+      Instant queuedAt,
+      Instant expiresAt,
+      @Nullable String reason,
+      @Nullable Bytes request) {}
+
+  record EventRow(
+      long id,
+      XtId xtId,
+      Instant at,
+      String name,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) StatusFacts facts,
+      @Nullable String reason) {
+
+    EventReport report() {
+      return new EventReport(id, xtId, at, name, facts, XtReason.fromJson(reason));
+    }
+
+    public StreamEvent<EventReport> streamed() {
+      return new StreamEvent<>(id, name, report());
+    }
+  }
+
+  record Depth(long waiting, @Nullable Instant oldest) {}
+
+  @Query(COLUMNS + ", request FROM xt WHERE id = :id")
+  Mono<ReportRow> find(XtId id);
+
+  @Query(COLUMNS + "FROM xt WHERE seq < :before" + PAGE)
+  Flux<ReportRow> page(@Nullable String status, long before, int limit);
+
+  @Query(
+      COLUMNS
+          + "FROM xt JOIN xt_chain c ON c.xt = seq WHERE chain = :chain AND c.xt < :before"
+          + PAGE)
+  Flux<ReportRow> pageOfChain(ChainId chain, @Nullable String status, long before, int limit);
+
+  @Query(
+      COLUMNS
+          + "FROM xt JOIN xt_signer s ON s.xt = seq WHERE signer = :signer AND s.xt < :before"
+          + " AND (:chain IS NULL OR :chain = ANY (chains))"
+          + PAGE)
+  Flux<ReportRow> pageOfSigner(
+      Address signer, @Nullable ChainId chain, @Nullable String status, long before, int limit);
+
+  /** Lists the nonces, from {@code first} on, that an account has in xTs which have not failed. */
+  @Query(
+      """
+      SELECT DISTINCT nonce FROM xt_nonce n JOIN xt ON seq = n.xt
+      WHERE chain = :chain AND signer = :signer AND nonce >= :first AND status NOT IN
+      """
+          + XtRow.FAILED
+          + " ORDER BY nonce LIMIT 10000")
+  Flux<Long> nonces(ChainId chain, Address signer, long first);
+
+  @Query(EVENTS + " ORDER BY e.id LIMIT :limit")
+  Flux<EventRow> events(long after, int limit);
+
+  @Query(EVENTS + " AND x.id = :xt ORDER BY e.id LIMIT :limit")
+  Flux<EventRow> eventsOf(XtId xt, long after, int limit);
+
+  @Query("SELECT greatest(pruned_event, (SELECT max(id) FROM event)) FROM queue")
+  Mono<Long> lastEventId();
+
+  @Query("SELECT pruned_event FROM queue")
+  Mono<Long> lastPrunedEventId();
+
+  /** Finds the event with which an xT last entered the queue; empty if the xT is not known. */
+  @Query(
+      "SELECT max(e.id) FROM event e JOIN xt x ON x.seq = e.xt WHERE x.id = :xt AND name = 'QUEUED' GROUP BY x.id")
+  Mono<Long> lastAdmission(XtId xt);
+
+  @Query(
+      "SELECT waiting, (SELECT min(queued_at) FROM xt WHERE status = 'QUEUED') AS oldest FROM queue")
+  Mono<Depth> depth();
+
+  record Pause(@Nullable Instant since) {}
+
+  @Query("SELECT paused_since AS since FROM queue")
+  Mono<Pause> pause();
+}

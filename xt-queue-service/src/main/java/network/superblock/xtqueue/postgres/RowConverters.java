@@ -1,0 +1,99 @@
+package network.superblock.xtqueue.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import io.r2dbc.spi.Row;
+import java.time.Instant;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.queue.OfferWindow.Candidate;
+import network.superblock.runtime.postgres.ProtocolConverters;
+import network.superblock.xtqueue.postgres.OfferRepository.OfferRow;
+import network.superblock.xtqueue.xt.StatusFacts;
+import network.superblock.xtqueue.xt.StatusName;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.data.convert.ConverterBuilder;
+import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
+
+/**
+ * Reads the rows that the leader loads for every step of every xT. With Spring Data's reflective
+ * mapping, reading them took more than half of the store's processor time in Java.
+ */
+@Configuration(proxyBeanMethods = false)
+class RowConverters {
+
+  @Bean
+  R2dbcCustomConversions queueConversions() {
+    return ProtocolConverters.conversions(
+        ConverterBuilder.reading(Row.class, XtRow.class, RowConverters::xt),
+        ConverterBuilder.reading(Row.class, Candidate.class, RowConverters::candidate),
+        ConverterBuilder.reading(Row.class, OfferRow.class, RowConverters::offer));
+  }
+
+  private static XtRow xt(Row row) {
+    var transaction = row.get("l1_transaction", byte[].class);
+    var facts =
+        new StatusFacts(
+            StatusName.valueOf(get(row, "status", String.class)),
+            row.get("attempts", Integer.class),
+            number(row, "slot", Slot::new),
+            number(row, "sequence", SequenceNumber::new),
+            number(row, "superblock", SuperblockNumber::new),
+            transaction == null ? null : Hash32.of(transaction));
+    return new XtRow(
+        get(row, "seq", Long.class),
+        id(row),
+        chains(row),
+        get(row, "expires_at", Instant.class),
+        facts,
+        row.get("reason", String.class),
+        number(row, "offered_slot", Slot::new));
+  }
+
+  private static Candidate candidate(Row row) {
+    return new Candidate(
+        id(row), get(row, "rank", Long.class), chains(row), get(row, "queued_at", Instant.class));
+  }
+
+  private static OfferRow offer(Row row) {
+    var offer =
+        new XtOffer(
+            new Slot(get(row, "offered_slot", Long.class)),
+            get(row, "starts", Integer.class),
+            XtRow.request(Bytes.of(get(row, "request", byte[].class))),
+            id(row),
+            get(row, "rank", Long.class),
+            get(row, "queued_at", Instant.class),
+            get(row, "expires_at", Instant.class));
+    return new OfferRow(offer, get(row, "queued", Boolean.class));
+  }
+
+  private static XtId id(Row row) {
+    return new XtId(Hash32.of(get(row, "id", byte[].class)));
+  }
+
+  private static SortedSet<ChainId> chains(Row row) {
+    return new TreeSet<>(Stream.of(get(row, "chains", Long[].class)).map(ChainId::new).toList());
+  }
+
+  private static <T> @Nullable T number(Row row, String column, Function<Long, T> make) {
+    var value = row.get(column, Long.class);
+    return value == null ? null : make.apply(value);
+  }
+
+  private static <T> T get(Row row, String column, Class<T> type) {
+    return requireNonNull(row.get(column, type), column);
+  }
+}

@@ -1,0 +1,105 @@
+package network.superblock.xtqueue.postgres;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import java.util.List;
+import java.util.Map;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
+import network.superblock.runtime.http.Cursor;
+import network.superblock.runtime.http.Page;
+import network.superblock.runtime.http.PageRequest;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.xtqueue.admission.Submission;
+import network.superblock.xtqueue.fold.Inclusion;
+import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
+import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
+import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReport;
+import network.superblock.xtqueue.xt.XtReport.EventReport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Puts the reports on xTs together from their rows, blocks and events. */
+@Component
+public final class XtReports {
+
+  private final ReportRepository reports;
+  private final QueueRepository queue;
+
+  XtReports(ReportRepository reports, QueueRepository queue) {
+    this.reports = reports;
+    this.queue = queue;
+  }
+
+  /** Reports on one xT, with its timeline; empty if the xT is not known. */
+  public Mono<XtReport> find(XtId id) {
+    var timeline = reports.eventsOf(id, 0, Integer.MAX_VALUE).map(EventRow::report).collectList();
+    return reports
+        .find(id)
+        .flatMap(row ->
+            inclusions(List.of(row))
+                .zipWith(timeline, (blocks, events) -> report(row, blocks, events)));
+  }
+
+  /** Lists the xTs that pass all given filters, newest first. */
+  public Mono<Page<XtReport>> list(
+      PageRequest request,
+      @Nullable StatusName status,
+      @Nullable ChainId chain,
+      @Nullable Address signer) {
+    var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
+    var name = status == null ? null : status.name();
+    Flux<ReportRow> rows;
+    if (signer != null) rows = reports.pageOfSigner(signer, chain, name, before, request.fetch());
+    else if (chain != null) rows = reports.pageOfChain(chain, name, before, request.fetch());
+    else rows = reports.page(name, before, request.fetch());
+    return rows.collectList()
+        .zipWhen(
+            this::inclusions,
+            (found, blocks) -> {
+              var page = Page.of(found, request, row -> Cursor.of(row.seq()));
+              return new Page<>(
+                  page.items().stream().map(row -> report(row, blocks, null)).toList(),
+                  page.next());
+            });
+  }
+
+  private Mono<Map<InstanceId, List<Inclusion>>> inclusions(List<ReportRow> rows) {
+    var instances =
+        rows.stream().flatMap(row -> row.facts().instance().stream()).distinct().toList();
+    return new JsonRows(instances)
+        .ifAny(queue::inclusions)
+        .collect(groupingBy(Inclusion::instance));
+  }
+
+  private static XtReport report(
+      ReportRow row,
+      Map<InstanceId, List<Inclusion>> inclusions,
+      @Nullable List<EventReport> timeline) {
+    var blocks =
+        row.facts().instance().map(inclusions::get).orElse(List.of()).stream()
+            .map(each -> new XtReport.XtBlock(each.chain(), each.number(), each.hash()))
+            .toList();
+    var legs =
+        row.request() != null && row.facts().wasCommitted()
+            ? Submission.of(XtRow.request(row.request())).transactions()
+            : null;
+    return new XtReport(
+        row.id(),
+        row.facts(),
+        row.chains(),
+        row.signers(),
+        row.queuedAt(),
+        row.expiresAt(),
+        XtReason.fromJson(row.reason()),
+        blocks.isEmpty() ? null : blocks,
+        legs,
+        timeline);
+  }
+}

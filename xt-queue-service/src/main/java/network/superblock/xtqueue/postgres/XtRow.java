@@ -1,0 +1,61 @@
+package network.superblock.xtqueue.postgres;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockRef;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.XtLifecycle;
+import network.superblock.wire.MessageCodec;
+import network.superblock.wire.XtDecoding;
+import network.superblock.xtqueue.fold.Inclusion;
+import network.superblock.xtqueue.xt.StatusFacts;
+import network.superblock.xtqueue.xt.XtEntry;
+import network.superblock.xtqueue.xt.XtReason;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of the table {@code xt} that a change of status needs. */
+record XtRow(
+    long seq,
+    XtId id,
+    SortedSet<ChainId> chains,
+    Instant expiresAt,
+    StatusFacts facts,
+    @Nullable String reason,
+    @Nullable Slot offeredSlot) {
+
+  static final String COLUMNS =
+      " seq, id, chains, expires_at, status, attempts, slot, sequence, superblock, l1_transaction, reason, offered_slot ";
+
+  /** An xT in one of these statuses has ended, and no rollup has executed it. */
+  static final String FAILED = "('ABORTED', 'EXHAUSTED', 'EXPIRED', 'WITHDRAWN')";
+
+  XtEntry entry(Map<InstanceId, List<Inclusion>> inclusions) {
+    var blocks = new TreeMap<ChainId, BlockRef>();
+    for (var each : facts.instance().map(inclusions::get).orElse(List.of()))
+      blocks.put(each.chain(), each.block());
+    var status = facts.toStatus(XtReason.fromJson(reason), blocks);
+    return new XtEntry(
+        seq,
+        id,
+        new XtLifecycle.Terms(chains, expiresAt),
+        status,
+        Optional.ofNullable(offeredSlot));
+  }
+
+  static XtRequest request(Bytes stored) {
+    return switch (MessageCodec.decodeXtRequest(stored)) {
+      case XtDecoding.Decoded decoded -> decoded.request();
+      case XtDecoding.Malformed malformed ->
+          throw new IllegalStateException("the store holds no XTRequest: " + malformed.reason());
+    };
+  }
+}

@@ -1,2 +1,0 @@
-/** Calls the rollups' sequencers for the queue. */
-package network.superblock.xtqueue.sequencer;

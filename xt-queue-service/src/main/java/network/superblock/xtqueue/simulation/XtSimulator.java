@@ -1,0 +1,125 @@
+package network.superblock.xtqueue.simulation;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.scp.ParticipantState.Executing;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.JsonRpcClient;
+import network.superblock.runtime.jsonrpc.JsonRpcException;
+import network.superblock.runtime.jsonrpc.MalformedResponseException;
+import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.runtime.simulation.LegQuestion;
+import network.superblock.runtime.simulation.SimulationJson;
+import network.superblock.xtqueue.SequencerEndpoints;
+import network.superblock.xtqueue.simulation.SimulationException.Kind;
+import org.springframework.stereotype.Component;
+import org.springframework.util.unit.DataSize;
+import org.springframework.web.reactive.function.client.WebClient;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Predicts whether an xT would commit. It has each rollup's sequencer execute its leg, round after
+ * round, and stores nothing. Safe for many threads.
+ */
+@Component
+public final class XtSimulator {
+
+  private static final int AT_A_TIME = 16;
+  private static final int MAX_ROUNDS = 64;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
+  private static final DataSize MAX_ANSWER = DataSize.ofMegabytes(2);
+
+  private record Client(URI endpoint, JsonRpcClient rpc) {}
+
+  private final SequencerEndpoints endpoints;
+  private final WebClient.Builder http;
+  private final JsonMapper json;
+  private final CallGuard.Registries guards;
+  private final Map<ChainId, Client> clients = new ConcurrentHashMap<>();
+  private final Semaphore free = new Semaphore(AT_A_TIME);
+
+  XtSimulator(
+      SequencerEndpoints endpoints,
+      WebClient.Builder http,
+      JsonMapper json,
+      CallGuard.Registries guards) {
+    this.endpoints = endpoints;
+    this.http = http;
+    this.json = json;
+    this.guards = guards;
+  }
+
+  /**
+   * Simulates an xT, or fails with a {@link SimulationException}.
+   *
+   * @param validation yields the xT; it runs only if there is room for another simulation
+   */
+  public Mono<SimulationReport> simulate(Mono<XtRequest> validation) {
+    var simulation =
+        validation
+            .flatMap(xt -> play(xt, new DryRun(xt), 1))
+            .timeout(TIMEOUT, fail(Kind.TOO_SLOW, "Try again, or submit it"))
+            .doFinally(_ -> free.release());
+    return Mono.defer(
+        () -> free.tryAcquire() ? simulation : fail(Kind.BUSY, "Try again in a moment"));
+  }
+
+  private Mono<SimulationReport> play(XtRequest xt, DryRun run, int round) {
+    var questions = run.questions();
+    if (questions.isEmpty()) return Mono.just(SimulationReport.of(xt, run));
+    if (round > MAX_ROUNDS
+        || questions.values().stream()
+            .anyMatch(leg -> leg.exchange().delivered().size() > LegQuestion.MAX_MESSAGES))
+      return fail(Kind.TOO_DEEP, "The xT exchanges more messages than a simulation allows");
+    return Flux.fromIterable(questions.entrySet())
+        // A failure waits for its turn, so the answer does not depend on which sequencer is faster.
+        .flatMapSequential(leg -> ask(leg.getKey(), leg.getValue()).materialize())
+        .<Map.Entry<ChainId, SimulationResult>>dematerialize()
+        .collectMap(Map.Entry::getKey, Map.Entry::getValue)
+        .doOnNext(answers -> run.answered(new TreeMap<>(answers)))
+        .flatMap(_ -> play(xt, run, round + 1));
+  }
+
+  private Mono<Map.Entry<ChainId, SimulationResult>> ask(ChainId chain, Executing leg) {
+    var question = new LegQuestion(leg.leg().transactions(), leg.exchange().delivered());
+    var who = "The sequencer of chain " + chain + ": ";
+    return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
+        .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, who + "no endpoint is registered for it"))
+        .flatMap(endpoint ->
+            client(chain, endpoint).call(LegQuestion.METHOD, SimulationJson.write(question)))
+        .map(result -> Map.entry(chain, SimulationJson.answer(result)))
+        .onErrorResume(failure ->
+            switch (failure) {
+              case UnavailableException _ ->
+                  fail(Kind.SEQUENCER_SILENT, who + "it does not answer");
+              case JsonRpcException e -> fail(Kind.SEQUENCER_DECLINED, who + e.nodeMessage());
+              case MalformedResponseException _, IllegalArgumentException _ ->
+                  fail(Kind.SEQUENCER_DECLINED, who + "its answer cannot be read");
+              default -> Mono.error(failure);
+            });
+  }
+
+  /** A sequencer that has moved gets a new client, whose guard knows no earlier failures. */
+  private JsonRpcClient client(ChainId chain, URI endpoint) {
+    var known = clients.get(chain);
+    if (known != null && known.endpoint().equals(endpoint)) return known.rpc();
+    var guard = new CallGuard("sequencer-" + chain + "@" + endpoint, CALL_TIMEOUT, guards);
+    var rpc = new JsonRpcClient(http, json, endpoint, MAX_ANSWER, guard);
+    clients.put(chain, new Client(endpoint, rpc));
+    return rpc;
+  }
+
+  private static <T> Mono<T> fail(Kind kind, String detail) {
+    return Mono.error(() -> new SimulationException(kind, detail));
+  }
+}

@@ -1,0 +1,181 @@
+package network.superblock.xtqueue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.math.BigInteger;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.superblock.embedded.postgres.PostgresDatabase;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.BlockNumber;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.leadership.Leader;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.OfferWindow.Candidate;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.runtime.postgres.LeaderElection;
+import network.superblock.runtime.postgres.TopicPositions.Lease;
+import network.superblock.xtqueue.admission.Validation;
+import network.superblock.xtqueue.admission.Validation.Passed;
+import network.superblock.xtqueue.fold.RecordBatch;
+import network.superblock.xtqueue.postgres.OfferRepository;
+import network.superblock.xtqueue.postgres.QueueStore;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Drives the store as the leader does, on a database that an earlier version has left. */
+@Timeout(240)
+class QueueStoreTest {
+
+  private static final int BATCH = 250;
+  private static final int BATCHES = 3;
+  private static final Slot SLOT = new Slot(3);
+  private static final Hash32 HASH = TestPublisher.hash("any");
+
+  private final PostgresDatabase database = TestNetwork.database(QueueStoreTest.class);
+
+  @Test
+  void upgradesAndLeavesNoRowsBehindAfterTheRetention() throws SQLException {
+    Flyway.configure()
+        .dataSource(database.jdbcUrl(), database.user(), database.password())
+        .schemas("xt_queue_service")
+        .locations("migration/xt-queue-service")
+        .target("2")
+        .load()
+        .migrate();
+    query(
+        "UPDATE fold SET slot = 3, chains = '{%s,%s}', term = 4, leader = 'a', partitions = '{p}', next_offsets = '{7}' RETURNING 1"
+            .formatted(Wallet.A, Wallet.B));
+    try (var network = new TestNetwork();
+        var queue = network.startQueue(database, Map.of())) {
+      new QueueClient(queue).awaitReady();
+      queue.getBean(LeaderElection.class).stop();
+      var store = queue.getBean(QueueStore.class);
+      var offers = queue.getBean(OfferRepository.class);
+      var now = network.clock.instant();
+      var deposed = store.takeOver();
+      var lease = store.takeOver();
+      assertThat(lease.position().others().next()).containsEntry("p", 7L);
+      assertThat(lease.position().slot().leader()).contains(new Leader(new Term(4), "a"));
+      assertThat(store.openSlot().slot()).isEqualTo(SLOT);
+
+      for (var i = 0; i < BATCHES; i++) {
+        store.admit(
+            IntStream.range(i * BATCH, (i + 1) * BATCH).mapToObj(n -> request(n, now)).toList());
+        var found = offers.candidates(new JsonRows(List.of(Wallet.A, Wallet.B)), now, BATCH);
+        var ids = new JsonRows(found.map(Candidate::id).toStream().toList());
+        assertThat(offers.mark(ids, SLOT, now, deposed.epoch()).toStream()).isEmpty();
+        var marked =
+            offers
+                .mark(ids, SLOT, now, lease.epoch())
+                .toStream()
+                .map(row -> row.offer().xt())
+                .toList();
+        runToL1(store, lease, i, marked, now);
+      }
+      assertThat(query("SELECT count(*) FROM xt WHERE status = 'FINALIZED'"))
+          .containsExactly("" + BATCH * BATCHES);
+      assertThat(store.hasWaiting()).isFalse();
+
+      query("UPDATE queue SET slot = slot + 1 RETURNING 1");
+      await()
+          .atMost(QueueScene.LONG)
+          .until(() -> store.prune(lease, lease.position(), now.plus(Duration.ofDays(8))) == 0);
+      for (var table : query("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"))
+        if (!Set.of("queue", "topic_position", "flyway_schema_history").contains(table))
+          assertThat(query("SELECT 1 FROM " + table)).as(table).isEmpty();
+    }
+  }
+
+  private static void runToL1(
+      QueueStore store, Lease lease, int round, List<XtRequest> xts, Instant now) {
+    var committed = new TreeMap<InstanceId, CommittedXt>();
+    var starts = new ArrayList<ProtocolMessage>();
+    var decisions = new ArrayList<ProtocolMessage>();
+    for (var xt : xts) {
+      var instance =
+          new InstanceId(SLOT, new SequenceNumber((long) round * BATCH + committed.size()));
+      committed.put(instance, new CommittedXt(xt.id(), xt.chains()));
+      starts.add(new SlotRecord.StartSc(instance, xt, xt.id()));
+      decisions.add(
+          new SlotRecord.Decided(instance, xt.id(), new Decision.Commit(new TreeMap<>())));
+    }
+    var head = new ChainHead(new BlockNumber(round + 1L), HASH, now, MailboxRoots.EMPTY);
+    var blocks =
+        Stream.of(Wallet.A, Wallet.B)
+            .<ProtocolMessage>map(chain ->
+                new BlockVerdict.Accepted(
+                    chain, head, HASH, List.copyOf(committed.keySet()), CheckedBy.EVIDENCE));
+    var built =
+        new Outcome.Built(
+            new SuperblockNumber(round + 1L),
+            TestPublisher.hash("" + round),
+            HASH,
+            new TreeMap<>(Map.of(Wallet.A, head)),
+            committed);
+    var closed = new SlotRecord.SlotClosed(SLOT, built, new TreeSet<>());
+    var onL1 =
+        new SuperblockStatus.Finalized(
+            built.number(), built.hash(), SLOT, HASH, new L1BlockRef(7, HASH));
+    for (var records :
+        List.<List<ProtocolMessage>>of(
+            starts, decisions, blocks.toList(), List.of(closed), List.of(onL1))) {
+      var batch = new RecordBatch();
+      records.forEach(record -> batch.add(record, now));
+      assertThat(store.fold(lease, batch, lease.position(), now).transitions()).hasSize(BATCH);
+    }
+  }
+
+  private static Passed request(int number, Instant now) {
+    var raw = List.of(TestPublisher.hash("" + number).bytes());
+    var xt =
+        new XtRequest(
+            List.of(new TransactionRequest(Wallet.A, raw), new TransactionRequest(Wallet.B, raw)));
+    var signer = Address.fromHex("%040x".formatted(number % 64));
+    var nonces =
+        xt.chains().stream().map(chain -> new Validation.LegNonce(chain, signer, number)).toList();
+    return new Passed(
+        xt, xt.id(), nonces, BigInteger.ONE, now, now.plusSeconds(600), Optional.empty());
+  }
+
+  private List<String> query(String sql) throws SQLException {
+    try (var connection =
+            DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+        var statement = connection.createStatement()) {
+      connection.setSchema("xt_queue_service");
+      var values = new ArrayList<String>();
+      for (var rows = statement.executeQuery(sql); rows.next(); ) values.add(rows.getString(1));
+      return values;
+    }
+  }
+}
