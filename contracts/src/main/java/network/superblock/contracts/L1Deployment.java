@@ -14,7 +14,7 @@ public record L1Deployment(Address registry, Address settlement) {
    * @param deployer an account that has sent no transaction on L1 yet
    */
   public static L1Deployment by(Address deployer) {
-    return new L1Deployment(CreatedAddress.of(deployer, 0), CreatedAddress.of(deployer, 1));
+    return new L1Deployment(Abi.created(deployer, 0), Abi.created(deployer, 1));
   }
 
   /**

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.protocol.Address;
+import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
-import network.superblock.protocol.abi.MalformedAbiException;
 import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.ethereum.ContractLog;
 import network.superblock.protocol.mailbox.MailboxAccess;
@@ -84,7 +84,20 @@ public record MailboxView(ChainId chain, Address mailbox) {
 
   private Stream<MailboxMessage> write(CallFrame frame) {
     if (!frame.runs(mailbox) || frame.kind() != CallFrame.Kind.CALL) return Stream.empty();
-    return MailboxWrite.message(frame.input(), chain, frame.from()).stream();
+    return writtenBy(frame.input(), frame.from()).stream();
+  }
+
+  /** Returns the message if the input is a well-formed call of {@code write}. */
+  Optional<MailboxMessage> writtenBy(Bytes input, Address caller) {
+    var selector = input.slice(0, Math.min(Abi.SELECTOR_SIZE, input.size()));
+    if (!selector.equals(ContractArtifact.MAILBOX.selector("write"))) return Optional.empty();
+    var v = new AbiValues(input.slice(Abi.SELECTOR_SIZE, input.size()));
+    try {
+      var header = new MailboxHeader(chain, v.chainId(), caller, v.address(), v.word(), v.bytes());
+      return Optional.of(new MailboxMessage(header, v.bytes()));
+    } catch (MalformedAbiException _) {
+      return Optional.empty();
+    }
   }
 
   private Stream<MailboxAccess> access(ContractLog log) {
@@ -93,7 +106,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
           .flatMap(event ->
               event instanceof MailboxAccess access ? Optional.of(access) : Optional.empty())
           .stream();
-    } catch (MalformedAbiException e) {
+    } catch (network.superblock.protocol.abi.MalformedAbiException e) {
       throw new IllegalStateException("the contract at " + mailbox + " is no mailbox", e);
     }
   }

@@ -6,8 +6,4 @@ public final class MalformedAbiException extends RuntimeException {
   MalformedAbiException(String message) {
     super(message);
   }
-
-  MalformedAbiException(String message, Throwable cause) {
-    super(message, cause);
-  }
 }

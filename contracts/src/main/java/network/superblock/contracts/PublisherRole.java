@@ -15,7 +15,7 @@ public enum PublisherRole {
   }
 
   /** The role's number on L1. */
-  int number() {
+  public int number() {
     return number;
   }
 

@@ -26,10 +26,10 @@ public record RegisteredRollup(
     Slot startingSlot,
     boolean active) {
 
-  static RegisteredRollup of(Values values) {
+  static RegisteredRollup of(AbiValues values) {
     return new RegisteredRollup(
         values.chainId(),
-        new BlockRef(new BlockNumber(values.number()), values.hash()),
+        new BlockRef(new BlockNumber(values.number()), values.word()),
         values.address(),
         values.address(),
         values.address(),

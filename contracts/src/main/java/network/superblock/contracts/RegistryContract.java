@@ -1,21 +1,11 @@
 package network.superblock.contracts;
 
-import static network.superblock.contracts.Abi.address;
-import static network.superblock.contracts.Abi.bytes32;
-import static network.superblock.contracts.Abi.call;
-import static network.superblock.contracts.Abi.text;
-import static network.superblock.contracts.Abi.uint256;
-import static network.superblock.contracts.Abi.uint64;
-import static network.superblock.contracts.Abi.uint8;
-import static network.superblock.contracts.ContractCall.returning;
+import static network.superblock.contracts.ContractArtifact.REGISTRY;
 
 import java.util.List;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
-import org.web3j.abi.TypeReference;
-import org.web3j.abi.datatypes.Bool;
-import org.web3j.abi.datatypes.DynamicArray;
 
 /**
  * Calls of the rollup registry on L1. See docs/protocol.md, "L1". Read it at a finalized block.
@@ -27,7 +17,7 @@ public final class RegistryContract {
   private RegistryContract() {}
 
   public static Bytes creation(Address owner) {
-    return ContractArtifact.ROLLUP_REGISTRY.creation(address(owner));
+    return REGISTRY.creation(owner);
   }
 
   /**
@@ -36,16 +26,16 @@ public final class RegistryContract {
    * @param rollup its {@code active} is not sent: it becomes active
    */
   public static Bytes register(RegisteredRollup rollup) {
-    return call(
+    return REGISTRY.call(
         "register",
-        uint256(rollup.chain()),
-        uint64(rollup.anchor().number().value()),
-        bytes32(rollup.anchor().hash()),
-        address(rollup.sequencer()),
-        address(rollup.coordinator()),
-        address(rollup.mailbox()),
-        text(rollup.endpoint()),
-        uint64(rollup.startingSlot().value()));
+        rollup.chain(),
+        rollup.anchor().number().value(),
+        rollup.anchor().hash(),
+        rollup.sequencer(),
+        rollup.coordinator(),
+        rollup.mailbox(),
+        rollup.endpoint(),
+        rollup.startingSlot().value());
   }
 
   /**
@@ -54,56 +44,53 @@ public final class RegistryContract {
    * @param rollup its anchor, starting slot and {@code active} are not sent: they stay
    */
   public static Bytes update(RegisteredRollup rollup) {
-    return call(
+    return REGISTRY.call(
         "update",
-        uint256(rollup.chain()),
-        address(rollup.sequencer()),
-        address(rollup.coordinator()),
-        address(rollup.mailbox()),
-        text(rollup.endpoint()));
+        rollup.chain(),
+        rollup.sequencer(),
+        rollup.coordinator(),
+        rollup.mailbox(),
+        rollup.endpoint());
   }
 
   public static Bytes deactivate(ChainId chain) {
-    return call("deactivate", uint256(chain));
+    return REGISTRY.call("deactivate", chain);
   }
 
   /**
    * Demands a verifying client for a rollup, which need not be registered yet, or lifts the demand.
    */
   public static Bytes requireVerification(ChainId chain, boolean required) {
-    return call("requireVerification", uint256(chain), new Bool(required));
+    return REGISTRY.call("requireVerification", chain, required);
   }
 
   /** Halts cross-chain transactions, or lets them go on. */
   public static Bytes haltXts(boolean halted) {
-    return call("haltXts", new Bool(halted));
+    return REGISTRY.call("haltXts", halted);
   }
 
   /**
    * Says whether xTs are halted. Read this at the latest block: a halt must not wait for finality.
    */
   public static ContractCall<Boolean> xtsHalted() {
-    return returning("bool", Values::flag, call("xtsHalted"));
+    return REGISTRY.query(AbiValues::flag, "xtsHalted");
   }
 
   public static Bytes addPublisherKey(PublisherKey key) {
-    return call("addPublisherKey", uint8(key.role().number()), address(key.key()));
+    return REGISTRY.call("addPublisherKey", key.role(), key.key());
   }
 
   public static Bytes removePublisherKey(PublisherKey key) {
-    return call("removePublisherKey", uint8(key.role().number()), address(key.key()));
+    return REGISTRY.call("removePublisherKey", key.role(), key.key());
   }
 
   /** Every rollup ever registered, in order of registration, the inactive ones too. */
   public static ContractCall<List<RegisteredRollup>> rollups() {
-    return new ContractCall<>(
-        call("rollups"),
-        Abi.types(new TypeReference<DynamicArray<RollupTuple>>() {}),
-        values -> values.structs().map(RegisteredRollup::of).toList());
+    return REGISTRY.query(v -> v.list(each -> RegisteredRollup.of(each.nested())), "rollups");
   }
 
   /** Every key that may sign now, by role. */
   public static ContractCall<List<PublisherKey>> publisherKeys() {
-    return new ContractCall<>(call("publisherKeys"), PublisherKey::listOf);
+    return REGISTRY.query(v -> v.list(PublisherKey::of), "publisherKeys");
   }
 }

@@ -3,9 +3,11 @@ package network.superblock.contracts;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.mailbox.MailboxHeader;
+import tools.jackson.databind.JsonNode;
 
 /** Why a call reverted, as its return data says it. */
 public sealed interface Revert {
@@ -80,6 +82,47 @@ public sealed interface Revert {
 
   /** Reads the return data of a call that reverted. Never throws: anyone can write such data. */
   static Revert of(Bytes data) {
-    return CustomErrors.read(data).orElseGet(() -> new Unknown(data));
+    if (data.size() < Abi.SELECTOR_SIZE) return new Unknown(data);
+    var selector = data.slice(0, Abi.SELECTOR_SIZE);
+    var arguments = data.slice(Abi.SELECTOR_SIZE, data.size());
+    var values = new AbiValues(arguments);
+    try {
+      if (selector.equals(Abi.selector("Error(string)"))) return new Reason(values.text());
+      if (selector.equals(Abi.selector("Panic(uint256)"))) return new Panic(values.integer());
+      var error = ContractArtifact.error(selector);
+      if (error.isEmpty()) return new Unknown(data);
+      var custom = custom(error.get(), values);
+      return custom.name().equals("MessageNotFound") ? notFound(arguments, custom) : custom;
+    } catch (MalformedAbiException _) {
+      return new Unknown(data);
+    }
+  }
+
+  /** With an impossible chain id it stays an ordinary error, because no message could help. */
+  private static Revert notFound(Bytes arguments, Custom otherwise) {
+    var v = new AbiValues(arguments);
+    try {
+      return new MessageNotFound(
+          new MailboxHeader(
+              v.chainId(), v.chainId(), v.address(), v.address(), v.word(), v.bytes()));
+    } catch (MalformedAbiException _) {
+      return otherwise;
+    }
+  }
+
+  private static Custom custom(JsonNode error, AbiValues values) {
+    var arguments = new ArrayList<Argument>();
+    for (var input : error.required("inputs")) {
+      var value =
+          switch (input.required("type").stringValue()) {
+            case "address" -> values.address();
+            case "bytes" -> values.bytes();
+            case "bytes32" -> values.word();
+            case "string" -> values.text();
+            default -> values.integer();
+          };
+      arguments.add(new Argument(input.required("name").stringValue(), value.toString()));
+    }
+    return new Custom(error.required("name").stringValue(), arguments);
   }
 }

@@ -19,14 +19,14 @@ public record RollupDeployment(
    * @param deployer an account that has sent no transaction on the rollup yet
    */
   public static RollupDeployment by(Address deployer) {
-    Address bridge = CreatedAddress.of(deployer, 2);
+    Address bridge = Abi.created(deployer, 2);
     // A contract's own nonce starts at 1.
     return new RollupDeployment(
-        CreatedAddress.of(deployer, 0),
-        CreatedAddress.of(deployer, 1),
+        Abi.created(deployer, 0),
+        Abi.created(deployer, 1),
         bridge,
-        CreatedAddress.of(bridge, 1),
-        CreatedAddress.of(deployer, 3));
+        Abi.created(bridge, 1),
+        Abi.created(deployer, 3));
   }
 
   /**

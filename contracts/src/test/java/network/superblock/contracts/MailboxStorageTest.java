@@ -38,8 +38,8 @@ class MailboxStorageTest {
       chain.block(
           Stream.of(
                   begin,
-                  MailboxContract.write(sent),
-                  MailboxContract.read(received.header()).input(),
+                  TestCalls.write(sent),
+                  TestCalls.read(received.header()).input(),
                   MailboxContract.end())
               .map(input -> new TestChain.Sending(app, mailbox, input))
               .toList());

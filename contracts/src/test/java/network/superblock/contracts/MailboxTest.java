@@ -154,11 +154,11 @@ class MailboxTest {
   @Test
   void obeysItsCoordinatorOnly() {
     Bytes begin = MailboxContract.begin(chain.nextBlock(), XT, List.of(incoming("PONG")));
-    for (Bytes input : List.of(begin, MailboxContract.end(), MailboxContract.setCoordinator(APP)))
+    for (Bytes input : List.of(begin, MailboxContract.end(), TestCalls.setCoordinator(APP)))
       assertThat(chain.refusal(APP, mailbox, input).text())
           .isEqualTo("NotCoordinator[caller=" + APP + "]");
 
-    chain.send(coordinator, mailbox, MailboxContract.setCoordinator(APP));
+    chain.send(coordinator, mailbox, TestCalls.setCoordinator(APP));
 
     assertThat(chain.read(mailbox, MailboxContract.coordinator())).isEqualTo(APP);
     assertThat(refusals(mined(begin(XT))))
@@ -238,7 +238,7 @@ class MailboxTest {
   @Test
   void refusesToWriteToItsOwnChain() {
     var header = new MailboxHeader(own, own, APP, PEER_APP, AbiWord.of(42), text("PING"));
-    Bytes write = MailboxContract.write(message(header, "Hello"));
+    Bytes write = TestCalls.write(message(header, "Hello"));
 
     assertThat(refusals(mined(begin(XT), new Sending(APP, mailbox, write))))
         .containsExactly("", "InvalidRecipientChain[chainId=77777]");
@@ -266,11 +266,11 @@ class MailboxTest {
   }
 
   private Sending read(String label) {
-    return new Sending(APP, mailbox, MailboxContract.read(header(label)).input());
+    return new Sending(APP, mailbox, TestCalls.read(header(label)).input());
   }
 
   private Sending write(String label) {
-    return new Sending(APP, mailbox, MailboxContract.write(outgoing(label)));
+    return new Sending(APP, mailbox, TestCalls.write(outgoing(label)));
   }
 
   private static List<Outcome> mined(Sending... transactions) {
@@ -289,7 +289,7 @@ class MailboxTest {
   }
 
   private static Bytes readBy(Outcome outcome) {
-    return MailboxContract.read(header("")).read(outcome.trace().output());
+    return TestCalls.read(header("")).read(outcome.trace().output());
   }
 
   /** Calls {@code target} with whatever it is called with, and reverts as that does. */

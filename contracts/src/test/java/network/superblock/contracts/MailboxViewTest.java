@@ -119,7 +119,7 @@ class MailboxViewTest {
         Kind.CALL,
         APP,
         Optional.of(MAILBOX),
-        MailboxContract.write(message(data)),
+        TestCalls.write(message(data)),
         Bytes.EMPTY,
         Optional.empty(),
         List.of(),
@@ -128,12 +128,12 @@ class MailboxViewTest {
 
   private static CallFrame missingRead() {
     // The error has the same arguments as the function that computes the key.
-    Bytes arguments = MailboxContract.messageKey(awaited()).input();
+    Bytes arguments = TestCalls.messageKey(awaited()).input();
     return new CallFrame(
         Kind.CALL,
         APP,
         Optional.of(MAILBOX),
-        MailboxContract.read(awaited()).input(),
+        TestCalls.read(awaited()).input(),
         MESSAGE_NOT_FOUND.concat(arguments.slice(4, arguments.size())),
         REVERTED,
         List.of(),

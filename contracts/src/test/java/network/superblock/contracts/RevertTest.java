@@ -27,9 +27,9 @@ class RevertTest {
 
   @Test
   void readsSoliditysOwnErrors() {
-    assertThat(Revert.of(Abi.call("Error", Abi.text("no luck"))))
+    assertThat(Revert.of(Abi.call("Error(string)", "no luck")))
         .isEqualTo(new Revert.Reason("no luck"));
-    Revert panic = Revert.of(Abi.call("Panic", Abi.uint256(BigInteger.valueOf(0x11))));
+    Revert panic = Revert.of(Abi.call("Panic(uint256)", BigInteger.valueOf(0x11)));
     assertThat(panic).isEqualTo(new Revert.Panic(BigInteger.valueOf(0x11)));
     assertThat(panic.text()).isEqualTo("panic 0x11");
   }
@@ -80,18 +80,18 @@ class RevertTest {
     var outgoing = new MailboxHeader(A, B, APP, PEER_APP, AbiWord.of(7), Bytes.of((byte) 0xff));
     var message = new MailboxMessage(outgoing, text("data"));
 
-    assertThat(MailboxWrite.message(MailboxContract.write(message), A, APP)).contains(message);
-    assertThat(MailboxWrite.message(MailboxContract.read(HEADER).input(), A, APP)).isEmpty();
+    assertThat(new MailboxView(A, APP).writtenBy(TestCalls.write(message), APP)).contains(message);
+    assertThat(new MailboxView(A, APP).writtenBy(TestCalls.read(HEADER).input(), APP)).isEmpty();
   }
 
   @Test
   void survivesEveryInput() {
     List<Bytes> starts =
         List.of(
-            MailboxContract.write(new MailboxMessage(HEADER, text("data"))),
-            MailboxContract.read(HEADER).input(),
+            TestCalls.write(new MailboxMessage(HEADER, text("data"))),
+            TestCalls.read(HEADER).input(),
             messageNotFound(BigInteger.valueOf(88888)),
-            Abi.call("Error", Abi.text("no luck")));
+            Abi.call("Error(string)", "no luck"));
     var random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
       byte[] mutated = starts.get(i % starts.size()).toArray();
@@ -100,7 +100,7 @@ class RevertTest {
       }
       Bytes input = Bytes.of(mutated).slice(0, random.nextInt(mutated.length + 1));
       assertThat(Revert.of(input).text()).isNotNull();
-      assertThat(MailboxWrite.message(input, A, APP)).isNotNull();
+      assertThat(new MailboxView(A, APP).writtenBy(input, APP)).isNotNull();
     }
   }
 
@@ -114,12 +114,12 @@ class RevertTest {
 
   private static Bytes messageNotFound(BigInteger source) {
     return Abi.call(
-        "MessageNotFound",
-        Abi.uint256(source),
-        Abi.uint256(A),
-        Abi.address(PEER_APP),
-        Abi.address(APP),
-        Abi.uint256(AbiWord.of(42)),
-        Abi.bytes(text("PONG")));
+        "MessageNotFound(uint256,uint256,address,address,uint256,bytes)",
+        source,
+        A,
+        PEER_APP,
+        APP,
+        AbiWord.of(42),
+        text("PONG"));
   }
 }

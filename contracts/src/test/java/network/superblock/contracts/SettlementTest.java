@@ -137,7 +137,7 @@ class SettlementTest {
   void hashesASuperblockAsTheProtocolDoes() {
     Superblock superblock = superblock(7, 1234, AbiWord.of(3));
 
-    var call = SettlementContract.superblockHash(superblock.header());
+    var call = TestCalls.superblockHash(superblock.header());
     assertThat(l1.read(settlement, call)).isEqualTo(superblock.hash());
   }
 
@@ -176,7 +176,7 @@ class SettlementTest {
     assertThat(SettlementLog.of(logs.getFirst()))
         .contains(new SettlementLog.RolledBack(1, number(1), first.hash(), number(2)));
     assertThat(head()).isEqualTo(head(1, first.hash(), 5));
-    assertThat(l1.read(settlement, SettlementContract.lastSlot())).isEqualTo(new Slot(9));
+    assertThat(l1.read(settlement, TestCalls.lastSlot())).isEqualTo(new Slot(9));
     assertThat(refusal(superblock(2, 9, first.hash())))
         .isEqualTo("SlotNotIncreasing[last=9, offered=9]");
     Superblock replacement = superblock(2, 10, first.hash());
@@ -223,12 +223,12 @@ class SettlementTest {
   void replacesThePublisher() {
     Address next = l1.newAccount();
 
-    List<ContractLog> logs = l1.send(authority, settlement, SettlementContract.setPublisher(next));
+    List<ContractLog> logs = l1.send(authority, settlement, TestCalls.setPublisher(next));
 
     assertThat(SettlementLog.of(logs.getFirst()))
         .contains(new SettlementLog.PublisherChanged(publisher, next));
     assertThat(refusal(superblock(1, 5, GENESIS))).startsWith("NotPublisher");
-    assertThat(l1.refusal(next, settlement, SettlementContract.setPublisher(next)).text())
+    assertThat(l1.refusal(next, settlement, TestCalls.setPublisher(next)).text())
         .startsWith("NotSettlementAuthority");
   }
 

@@ -55,8 +55,7 @@ class TwoRollupsTest {
   @Test
   void contractsHaveTheSameAddressesWhateverTheirConstructorsGet() {
     for (TestChain chain : List.of(a, b))
-      assertThat(chain.read(contracts.bridge(), BridgeContract.token()))
-          .isEqualTo(contracts.token());
+      assertThat(chain.read(contracts.bridge(), TestCalls.token())).isEqualTo(contracts.token());
     assertThat(a.read(contracts.token(), BridgeContract.totalSupply())).isEqualTo(SUPPLY);
     assertThat(b.read(contracts.token(), BridgeContract.totalSupply())).isZero();
   }
@@ -103,7 +102,7 @@ class TwoRollupsTest {
   void bridgeMintsATransferOnce() {
     Address bridge = contracts.bridge();
     var header = new MailboxHeader(a.id(), b.id(), bridge, bridge, SESSION, text("TRANSFER"));
-    Bytes transfer = Abi.encode(Abi.address(alice), Abi.address(bob), Abi.uint256(SUPPLY));
+    Bytes transfer = Abi.encode(alice, bob, SUPPLY);
     Leg receive = receive(b, bob, a);
 
     List<Outcome> twice =
@@ -118,7 +117,7 @@ class TwoRollupsTest {
 
   @Test
   void tokenObeysItsBridgeOnly() {
-    Bytes mint = Abi.call("mint", Abi.address(alice), Abi.uint256(SUPPLY));
+    Bytes mint = Abi.call("mint(address,uint256)", alice, SUPPLY);
 
     assertThat(a.refusal(alice, contracts.token(), mint).text())
         .isEqualTo("NotBridge[caller=" + alice + "]");
