@@ -19,14 +19,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** Says what is wrong with a network and what to do. */
 @Command(
     name = "doctor",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = "Checks brokers, topics, services, nodes, database and keys.")
-final class DoctorCommand extends Shown implements Callable<Integer> {
+final class DoctorCommand implements Callable<Integer> {
 
   @Mixin private KafkaOption kafka = new KafkaOption();
 
   @Mixin private L1Option l1 = new L1Option();
+  @Mixin private NetworkOption network = new NetworkOption();
+  @Mixin private Output output = new Output();
 
   @Option(
       names = "--l2",
@@ -46,13 +46,10 @@ final class DoctorCommand extends Shown implements Callable<Integer> {
   @Override
   public Integer call() {
     var findings = new ArrayList<>(Doctor.kafka(kafka.broker()));
-    var asked = services();
-    for (var service :
-        List.of(asked.slot(), asked.xtQueue(), asked.blockStore(), asked.superblock())) {
-      findings.add(Doctor.service(service));
-    }
-    findings.add(LostRecords.find(kafka.broker(), asked.blockStore()));
-    findings.addAll(Doctor.clocks(asked.slot().at(), ThisMachine::now));
+    for (var name : List.of("slot", "xt-queue", "block-store", "superblock"))
+      findings.add(Doctor.service(network.service(name + "-service")));
+    findings.add(LostRecords.find(kafka.broker(), network.service("block-store-service")));
+    findings.addAll(Doctor.clocks(network.queue().at(), ThisMachine::now));
     findings.add(node("L1", l1.url()));
     l2.forEach(each -> findings.add(node("L2", each)));
     if (postgres != null) findings.add(Doctor.postgres(postgres));
@@ -66,11 +63,9 @@ final class DoctorCommand extends Shown implements Callable<Integer> {
   }
 
   private void print(Finding finding) {
-    if (wantsJson()) out().println(JsonMapper.shared().valueToTree(finding).toString());
-    else {
-      out().printf("%s  %s %s%n", finding.good() ? "ok " : "BAD", finding.place(), finding.what());
-      if (!finding.good()) out().printf("     %s%n", finding.remedy());
-    }
-    out().flush();
+    var verdict = finding.good() ? "ok   " : "BAD  ";
+    if (output.isJson()) output.println(JsonMapper.shared().writeValueAsString(finding));
+    else output.println(verdict + finding.place() + " " + finding.what());
+    if (!output.isJson() && !finding.good()) output.println("     " + finding.remedy());
   }
 }

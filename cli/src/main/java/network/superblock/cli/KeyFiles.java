@@ -3,8 +3,10 @@ package network.superblock.cli;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import network.superblock.wire.signature.SigningKey;
 
 /** Files that hold a secret. */
 final class KeyFiles {
@@ -25,5 +27,16 @@ final class KeyFiles {
           file + " exists, and a key is never overwritten. Choose another file");
     }
     Files.writeString(file, secret + "\n");
+  }
+
+  static SigningKey read(Path key) throws IOException {
+    try {
+      return SigningKey.read(key);
+    } catch (NoSuchFileException e) {
+      throw new RefusedException("there is no key file " + key);
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException(
+          key + " is not a signing key. 'superblock keys generate' creates one");
+    }
   }
 }

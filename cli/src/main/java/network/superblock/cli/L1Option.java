@@ -7,12 +7,14 @@ import java.math.BigInteger;
 import java.net.URI;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.MalformedAbiException;
+import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import org.jspecify.annotations.Nullable;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.RawTransaction;
 import org.web3j.crypto.TransactionEncoder;
 import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.request.Transaction;
@@ -66,10 +68,22 @@ final class L1Option implements AutoCloseable {
     }
   }
 
+  static String address(String hex) {
+    try {
+      return Address.fromHex(hex).toString();
+    } catch (IllegalArgumentException _) {
+      throw new RefusedException("a contract's address is 0x and 40 hex digits, not " + hex);
+    }
+  }
+
   <R> R read(String contract, ContractCall<R> function) {
+    return read(contract, function, LATEST);
+  }
+
+  <R> R read(String contract, ContractCall<R> function, DefaultBlockParameterName block) {
     var call = Transaction.createEthCallTransaction(null, contract, function.input().toString());
     try {
-      return function.read(Bytes.fromHex(ask(connection().ethCall(call, LATEST)).getValue()));
+      return function.read(Bytes.fromHex(ask(connection().ethCall(call, block)).getValue()));
     } catch (MalformedAbiException _) {
       throw new RefusedException("L1 has no contract at " + contract + ". Check --l1");
     }

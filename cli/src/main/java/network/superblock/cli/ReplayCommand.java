@@ -1,34 +1,27 @@
 package network.superblock.cli;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import network.superblock.cli.replay.LogFile;
 import network.superblock.cli.replay.LogLine;
 import network.superblock.cli.replay.Replay;
 import network.superblock.cli.replay.SlotTopic;
-import network.superblock.cli.replay.Told;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Folds the slot topic of a network again and prints what it decided. */
 @Command(
     name = "replay",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = "Replays the slot topic and prints each decision with the state after it.")
 final class ReplayCommand implements Callable<Integer> {
 
-  @Spec private @Nullable CommandSpec spec;
   @Mixin private KafkaOption kafka = new KafkaOption();
-  @Mixin private JsonOption json = new JsonOption();
+  @Mixin private Output output = new Output();
   @ArgGroup private Saved saved = new Saved();
 
   private static final class Saved {
@@ -48,15 +41,11 @@ final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (spec == null) throw new IllegalStateException("not run by a command line");
-    var out = spec.commandLine().getOut();
     var replay = new Replay();
-    try {
-      read(line -> tell(replay, line, out));
-    } finally {
-      out.flush();
-    }
-    out.println(end(replay));
+    read(line -> print(replay, line));
+    var end = JsonMapper.shared().createObjectNode().put("records", replay.records());
+    if (output.isJson()) output.println(end.put("state", replay.state()));
+    else output.println(replay.records() + " records, then " + replay.state());
     return Exit.OK;
   }
 
@@ -66,31 +55,18 @@ final class ReplayCommand implements Callable<Integer> {
       SlotTopic.read(kafka.broker(), reader);
       return;
     }
-    // What contradicts itself is wanted whole.
+    // Saving comes first, because the replay stops where a log contradicts itself.
     if (saved.save != null) LogFile.write(file, writer -> SlotTopic.read(kafka.broker(), writer));
     LogFile.read(file, reader);
   }
 
-  private void tell(Replay replay, LogLine line, PrintWriter out) {
+  private void print(Replay replay, LogLine line) {
     try {
-      replay.tell(line).map(this::shown).ifPresent(out::println);
+      var shown = replay.tell(line).map(record -> output.isJson() ? record.json() : record.line());
+      shown.ifPresent(output::println);
     } catch (IllegalStateException e) {
       throw new RefusedException(
           "the log contradicts itself at offset %d: %s".formatted(line.offset(), e.getMessage()));
     }
-  }
-
-  private String shown(Told told) {
-    return json.wanted() ? told.json().toString() : told.line();
-  }
-
-  private String end(Replay replay) {
-    return json.wanted()
-        ? JsonMapper.shared()
-            .createObjectNode()
-            .put("records", replay.records())
-            .put("state", replay.state())
-            .toString()
-        : "%d records, then %s".formatted(replay.records(), replay.state());
   }
 }

@@ -14,12 +14,8 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Calls the settlement contract as its authority. With --settlement it needs only L1. */
-@Command(
-    name = "rollback",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = "Voids the superblocks on L1 after the last valid one.")
-final class RollbackCommand extends Shown implements Callable<Integer> {
+@Command(name = "rollback", description = "Voids the superblocks on L1 after the last valid one.")
+final class RollbackCommand implements Callable<Integer> {
   @Option(
       names = "--last-valid",
       required = true,
@@ -40,15 +36,17 @@ final class RollbackCommand extends Shown implements Callable<Integer> {
   private @Nullable String settlement;
 
   @Mixin private L1Option l1 = new L1Option();
+  @Mixin private NetworkOption network = new NetworkOption();
+  @Mixin private Output output = new Output();
 
   @Override
   public Integer call() throws IOException {
-    var contract =
-        settlement != null
-            ? settlement
-            : services().superblock().get("/api/v1/settlement").path("contract").asString("");
+    var publisher = network.service("superblock-service");
+    var contract = settlement;
+    if (contract == null)
+      contract = publisher.get("/api/v1/settlement").path("contract").asString("");
     try (var _ = l1) {
-      rollBack(RotateCommand.address(contract).toString());
+      rollBack(L1Option.address(contract));
       return Exit.OK;
     }
   }
@@ -58,7 +56,7 @@ final class RollbackCommand extends Shown implements Callable<Integer> {
     if (lastValid < 0 || lastValid >= head)
       throw new RefusedException("the last superblock on L1 is " + head + ". Name an earlier one");
     var authority = l1.read(contract, SettlementContract.settlementAuthority()).toString();
-    var key = keyFile == null ? null : Credentials.create(RotateCommand.read(keyFile).exportHex());
+    var key = keyFile == null ? null : Credentials.create(KeyFiles.read(keyFile).exportHex());
     if (key == null ? !dryRun : !key.getAddress().equals(authority))
       throw new RefusedException("--key-file must hold the key of the authority " + authority);
 
@@ -69,6 +67,6 @@ final class RollbackCommand extends Shown implements Callable<Integer> {
     facts.put("firstVoid", lastValid + 1).put("lastVoid", head);
     facts.put("from", authority).put("to", contract).put("data", data).put("gas", gas);
     if (key != null && !dryRun) facts.put("transaction", l1.send(call, key));
-    answer().print(facts);
+    output.print(facts);
   }
 }

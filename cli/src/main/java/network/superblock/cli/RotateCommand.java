@@ -2,36 +2,30 @@ package network.superblock.cli;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.concurrent.Callable;
-import network.superblock.cli.service.Registry;
-import network.superblock.cli.service.Service;
+import network.superblock.contracts.PublisherKey;
+import network.superblock.contracts.PublisherRole;
+import network.superblock.contracts.RegistryContract;
 import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
 import network.superblock.wire.Role;
 import network.superblock.wire.signature.SigningKey;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Replaces a signing key by another, once the network believes the other. */
 @Command(
     name = "rotate",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Replaces the signing key in a file.",
       "The first run creates <file>.next and prints the call that the registry's owner must make.",
@@ -40,27 +34,22 @@ import tools.jackson.databind.json.JsonMapper;
     })
 final class RotateCommand implements Callable<Integer> {
 
+  private static final String MUST_CALL = "the registry's owner must call ";
+
   @Parameters(paramLabel = "<file>", description = "the key file in use")
   private Path file = Path.of("");
 
   @ArgGroup(multiplicity = "1")
-  private Whose whose = new Whose();
+  private Owner owner = new Owner();
 
   @Option(names = "--registry", required = true, description = "RollupRegistry's address on L1")
   private String registry = "";
 
-  @Option(
-      names = "--l1",
-      paramLabel = "<url>",
-      defaultValue = "${env:SUPERBLOCK_L1:-http://127.0.0.1:18545}",
-      description = "L1's JSON-RPC (${DEFAULT-VALUE})")
-  private URI l1 = URI.create("http://127.0.0.1:18545");
+  @Mixin private L1Option l1 = new L1Option();
 
-  @Mixin private JsonOption json = new JsonOption();
-  @Spec private @Nullable CommandSpec spec;
+  @Mixin private Output output = new Output();
 
-  /** Who signs with it. */
-  static final class Whose {
+  static final class Owner {
 
     @Option(names = "--service", description = "slot-service, xt-queue-service and so on")
     private @Nullable String service;
@@ -71,81 +60,52 @@ final class RotateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    var next = beside(".next");
-    var inUse = read(file);
+    var next = Path.of(file + ".next");
+    var old = KeyFiles.read(file).address();
     if (!Files.exists(next))
       KeyFiles.writeNew(next, SigningKey.generate(new SecureRandom()).exportHex());
-    var address = read(next).address();
-    if (!isFinal(address)) {
-      tell(false, address, what(address, inUse.address()));
-      return Exit.NO;
+    var key = KeyFiles.read(next).address();
+    var rotated = isFinal(key);
+    if (rotated) {
+      Files.copy(file, Path.of(file + ".old"), REPLACE_EXISTING);
+      Files.move(next, file, ATOMIC_MOVE);
     }
-    Files.copy(file, beside(".old"), REPLACE_EXISTING);
-    Files.move(next, file, ATOMIC_MOVE);
-    tell(true, address, "once no service signs with the old key, " + without(inUse.address()));
-    return Exit.OK;
+    var advice =
+        rotated
+            ? "once no service signs with the old key, " + removal(old)
+            : MUST_CALL + registration(key, old) + "; then run this again when the call is final";
+    var facts = JsonMapper.shared().createObjectNode().put("rotated", rotated);
+    output.print(facts.put("address", key.toString()).put("next", advice));
+    return rotated ? Exit.OK : Exit.NO;
   }
 
   private boolean isFinal(Address key) {
-    var at = new Registry(new Service("L1", l1), address(registry));
-    if (whose.chain != null) return at.isSequencer(new ChainId(whose.chain), key);
-    return at.mayBeSignedBy(role(), key);
-  }
-
-  private String what(Address key, Address inUse) {
-    return whose.chain != null
-        ? "the registry's owner must call update(uint256,address,address,address,string) with sequencer "
-            + key
-            + " instead of "
-            + inUse
-            + "; then run this again when the call is final"
-        : "the registry's owner must call addPublisherKey(%d, %s); then run this again when the call is final"
-            .formatted(Registry.numberOf(role()), key);
-  }
-
-  private String without(Address old) {
-    return whose.chain != null
-        ? "remove its file"
-        : "the registry's owner must call removePublisherKey(%d, %s)"
-            .formatted(Registry.numberOf(role()), old);
-  }
-
-  private Role role() {
-    return Arrays.stream(Role.values())
-        .filter(role -> role != Role.SEQUENCER && role.wireName().equals(whose.service))
-        .findFirst()
-        .orElseThrow(() ->
-            new RefusedException(
-                "there is no service " + whose.service + ". See --help for the names"));
-  }
-
-  static Address address(String hex) {
-    try {
-      return Address.fromHex(hex);
-    } catch (IllegalArgumentException e) {
-      throw new RefusedException("--registry takes 0x and 40 hex digits, not " + hex);
+    var contract = L1Option.address(registry);
+    var chain = owner.chain;
+    try (var _ = l1) {
+      if (chain != null)
+        return l1.read(contract, RegistryContract.rollups(), FINALIZED).stream()
+            .anyMatch(rollup -> rollup.chain().value() == chain && rollup.sequencer().equals(key));
+      var wanted = new PublisherKey(role(), key);
+      return l1.read(contract, RegistryContract.publisherKeys(), FINALIZED).contains(wanted);
     }
   }
 
-  static SigningKey read(Path key) throws IOException {
-    try {
-      return SigningKey.read(key);
-    } catch (NoSuchFileException e) {
-      throw new RefusedException("there is no key file " + key);
-    } catch (IllegalArgumentException e) {
-      throw new RefusedException(
-          key + " is not a signing key. 'superblock keys generate' creates one");
-    }
+  private String registration(Address key, Address old) {
+    if (owner.chain == null) return "addPublisherKey(%d, %s)".formatted(role().number(), key);
+    return "update(uint256,address,address,address,string) with sequencer %s instead of %s"
+        .formatted(key, old);
   }
 
-  private Path beside(String suffix) {
-    return file.resolveSibling(file.getFileName() + suffix);
+  private String removal(Address old) {
+    if (owner.chain != null) return "remove its file";
+    return MUST_CALL + "removePublisherKey(%d, %s)".formatted(role().number(), old);
   }
 
-  private void tell(boolean done, Address address, String next) {
-    if (spec == null) throw new IllegalStateException("not run by a command line");
-    var facts = JsonMapper.shared().createObjectNode();
-    facts.put("rotated", done).put("address", address.toString()).put("next", next);
-    new Answer(spec.commandLine().getOut(), json).print(facts);
+  private PublisherRole role() {
+    for (var role : PublisherRole.values())
+      if (Role.valueOf(role.name()).wireName().equals(owner.service)) return role;
+    throw new RefusedException(
+        "there is no service " + owner.service + ". See --help for the names");
   }
 }

@@ -4,19 +4,21 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
-import java.util.LinkedHashMap;
 import org.apache.kafka.common.KafkaException;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The commands that ask a running network. */
 @Command(
     name = "superblock",
+    scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
+    sortOptions = false,
     version = "superblock 0.2.0",
     description = "Runs, inspects and controls a network for cross-chain transactions (xTs).",
     exitCodeListHeading = "%nExit codes:%n",
@@ -25,24 +27,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "1:the network refused, found nothing, or has a problem",
       "2:an option or argument is wrong",
       "3:a broker or a service does not answer"
-    },
-    subcommands = {
-      TailCommand.class,
-      ReplayCommand.class,
-      TracesCommand.class,
-      XtCommand.class,
-      SlotsCommand.class,
-      SuperblocksCommand.class,
-      BlocksCommand.class,
-      PeersCommand.class,
-      PauseCommand.class,
-      ResumeCommand.class,
-      DrainCommand.class,
-      HaltCommand.class,
-      RollbackCommand.class,
-      KeysCommand.class,
-      DoctorCommand.class,
-      RestoreLogCommand.class
     })
 public final class SuperblockCli {
 
@@ -54,11 +38,17 @@ public final class SuperblockCli {
   /** Builds the program, with more commands from modules that this one does not know. */
   public static CommandLine commandLine(Class<?>... more) {
     var program = new CommandLine(new SuperblockCli());
-    var own = new LinkedHashMap<>(program.getSubcommands());
     // The help lists the added commands first, because newcomers need those.
-    own.keySet().forEach(program.getCommandSpec()::removeSubcommand);
     for (var command : more) program.addSubcommand(command);
-    own.forEach(program::addSubcommand);
+    program.addSubcommand(XtCommand.class);
+    CommandLine.getCommandMethods(NetworkCommand.class, null).forEach(program::addSubcommand);
+    program
+        .addSubcommand(RollbackCommand.class)
+        .addSubcommand(KeysCommand.class)
+        .addSubcommand(DoctorCommand.class)
+        .addSubcommand(TailCommand.class)
+        .addSubcommand(ReplayCommand.class)
+        .addSubcommand(TracesCommand.class);
     var completion = new CommandLine(new GenerateCompletion());
     completion
         .getCommandSpec()

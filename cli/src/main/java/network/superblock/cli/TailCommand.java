@@ -1,11 +1,10 @@
 package network.superblock.cli;
 
-import java.util.Arrays;
-import java.util.Optional;
+import java.time.format.DateTimeParseException;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import network.superblock.cli.topic.Beginning;
-import network.superblock.cli.topic.RecordFilter;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.cli.topic.ShownRecord;
 import network.superblock.cli.topic.TopicTail;
 import network.superblock.wire.MessageType;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +19,12 @@ import picocli.CommandLine.Spec;
 /** Shows a topic's records, one line each. */
 @Command(
     name = "tail",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = "Prints a Kafka topic's records, one per line. It does not check signatures.")
 final class TailCommand implements Callable<Integer> {
 
-  @Spec private @Nullable CommandSpec spec;
+  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private KafkaOption kafka = new KafkaOption();
-  @Mixin private JsonOption json = new JsonOption();
+  @Mixin private Output output = new Output();
 
   @Parameters(
       paramLabel = "<topic>",
@@ -37,7 +34,6 @@ final class TailCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       paramLabel = "<where>",
-      defaultValue = "beginning",
       description = "beginning, end, an offset, or a time in ISO 8601 (${DEFAULT-VALUE})")
   private String from = "beginning";
 
@@ -69,47 +65,35 @@ final class TailCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (spec == null) throw new IllegalStateException("not run by a command line");
-    var out = spec.commandLine().getOut();
-    var filter =
-        new RecordFilter(
-            Optional.ofNullable(key),
-            Optional.ofNullable(type).map(this::typeNamed),
-            Optional.ofNullable(chain),
-            Optional.ofNullable(slot));
-    new TopicTail(kafka.broker(), topic, filter, json.wanted())
-        .read(
-            beginning(),
-            follow,
-            limit,
-            line -> {
-              out.println(line);
-              out.flush();
-            });
+    var types = Stream.of(MessageType.values()).map(MessageType::wireName).toList();
+    if (type != null && !types.contains(type))
+      throw wrong("--type " + type + ": choose one of " + String.join(", ", types));
+    var seek = seeking();
+    try (var tail = new TopicTail(kafka.broker(), topic)) {
+      seek.accept(tail);
+      var shown = tail.records(follow).filter(this::isWanted).limit(Math.max(0, limit));
+      shown.forEach(record -> output.println(output.isJson() ? record.json() : record.line()));
+    }
     return Exit.OK;
   }
 
-  private Beginning beginning() {
+  private boolean isWanted(ShownRecord record) {
+    return (key == null || record.key().equals(key))
+        && (type == null || record.hasType(type))
+        && (slot == null || record.names(slot.toString(), "slot"))
+        && (chain == null || record.namesChain(chain.toString()));
+  }
+
+  private Consumer<TopicTail> seeking() {
     try {
-      return Beginning.parse(from);
-    } catch (IllegalArgumentException e) {
-      throw wrong("--from " + from + ": " + e.getMessage());
+      return TopicTail.seeking(from);
+    } catch (DateTimeParseException _) {
+      var advice = "write 'beginning', 'end', an offset, or a time such as 2026-01-31T12:00:00Z";
+      throw wrong("--from " + from + ": " + advice);
     }
   }
 
-  private MessageType typeNamed(String name) {
-    return MessageType.named(name)
-        .orElseThrow(() -> wrong("--type " + name + ": choose one of " + names()));
-  }
-
-  private static String names() {
-    return Arrays.stream(MessageType.values())
-        .map(MessageType::wireName)
-        .collect(Collectors.joining(", "));
-  }
-
   private ParameterException wrong(String message) {
-    if (spec == null) throw new IllegalStateException("not run by a command line");
     return new ParameterException(spec.commandLine(), message);
   }
 }

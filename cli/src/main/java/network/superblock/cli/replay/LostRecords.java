@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
 import network.superblock.cli.RefusedException;
@@ -121,24 +120,17 @@ public record LostRecords(long from, long next) {
         requireOffset(at + sent.size(), record.offset());
         sent.add(producer.send(toKafka(record)));
       }
-      for (var each : sent) requireOffset(at++, acknowledged(each).offset());
+      for (var each : sent) requireOffset(at++, Broker.await(each).offset());
       progress.accept(at);
     }
   }
 
   private static KafkaProducer<byte[], byte[]> producer(Broker broker) {
-    var settings =
-        broker.settings(
-            Map.of(
-                ProducerConfig.ACKS_CONFIG,
-                "all",
-                // A new partition may refuse the first of several requests and take the others.
-                ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
-                1,
-                ProducerConfig.COMPRESSION_TYPE_CONFIG,
-                "zstd",
-                ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
-                2 * Topic.SLOT.maxMessageBytes()));
+    var settings = broker.settings(Map.of(ProducerConfig.ACKS_CONFIG, "all"));
+    // A new partition may refuse the first of several requests and take the others.
+    settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
+    settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd");
+    settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, 2 * Topic.SLOT.maxMessageBytes());
     var bytes = new ByteArraySerializer();
     return new KafkaProducer<>(settings, bytes, bytes);
   }
@@ -163,18 +155,6 @@ public record LostRecords(long from, long next) {
         Utils.toNullableArray(record.key()),
         Utils.toNullableArray(record.value()),
         List.of(record.headers()));
-  }
-
-  private static RecordMetadata acknowledged(Future<RecordMetadata> sent) throws IOException {
-    try {
-      return sent.get();
-    } catch (ExecutionException e) {
-      var cause = Optional.ofNullable(e.getCause()).orElse(e);
-      throw new IOException("Kafka refuses the records: " + cause.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
   }
 
   private static void requireOffset(long expected, long found) {

@@ -6,18 +6,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import network.superblock.cli.topic.Broker;
 import network.superblock.protocol.Bytes;
 import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.EnvelopeHeader;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /** The slot topic as it stands in Kafka. */
@@ -71,18 +68,8 @@ public final class SlotTopic {
     if (!broker.topics().containsKey(PARTITION.topic()))
       throw new RefusedException(
           "there is no topic %s at %s".formatted(PARTITION.topic(), broker.bootstrapServers()));
-    var settings =
-        broker.settings(
-            Map.of(
-                ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
-                false,
-                // Retention that overtakes the reading is an error, not a gap.
-                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                "none"));
-    var bytes = new ByteArrayDeserializer();
-    var consumer = new KafkaConsumer<>(settings, bytes, bytes);
-    consumer.assign(List.of(PARTITION));
-    return consumer;
+    // The reading must fail if retention overtakes it.
+    return broker.consumer(List.of(PARTITION), "none");
   }
 
   private static LogLine lineOf(ConsumerRecord<byte[], byte[]> record) {

@@ -1,18 +1,17 @@
 package network.superblock.cli.replay;
 
+import static network.superblock.cli.topic.Broker.await;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import network.superblock.cli.topic.Broker;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -64,18 +63,6 @@ record TopicRenewal(Admin admin, TopicPartition partition) implements AutoClosea
   void forgetBefore(long offset) throws IOException {
     if (offset > 0)
       await(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset))).all());
-  }
-
-  private static <T> T await(KafkaFuture<T> answer) throws IOException {
-    try {
-      return answer.get();
-    } catch (ExecutionException e) {
-      var cause = Optional.ofNullable(e.getCause()).orElse(e);
-      throw new IOException("Kafka refuses: " + cause.getMessage(), cause);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
   }
 
   @Override

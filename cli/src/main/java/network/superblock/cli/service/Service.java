@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param key the API key to show; none when empty
  */
-public record Service(String name, URI at, Optional<ApiKey> key) {
+public record Service(String name, URI at, Optional<String> key) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -50,12 +50,18 @@ public record Service(String name, URI at, Optional<ApiKey> key) {
     return required(request(path).POST(BodyPublishers.noBody()).build());
   }
 
+  /** Leaves the key out. */
+  @Override
+  public String toString() {
+    return name + " " + at;
+  }
+
   private HttpRequest.Builder request(String path) {
     // All services have the same actuator paths, so the console needs the service's name.
     var routed = path.startsWith("/actuator/") ? "/services/" + name + path : path;
     // Resolving an empty path would drop the last segment, where L1 providers put their key.
     var request = HttpRequest.newBuilder(path.isEmpty() ? at : at.resolve(routed)).timeout(TIMEOUT);
-    key.ifPresent(shown -> request.header("Authorization", "Bearer " + shown.value()));
+    key.ifPresent(shown -> request.header("Authorization", "Bearer " + shown));
     return request;
   }
 

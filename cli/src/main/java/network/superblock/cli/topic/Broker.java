@@ -1,22 +1,27 @@
 package network.superblock.cli.topic;
 
-import java.time.Duration;
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
 import network.superblock.cli.UnreachableException;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * What a Kafka cluster says of itself.
@@ -25,7 +30,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
  */
 public record Broker(String bootstrapServers, Map<String, String> login) {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  private static final int TIMEOUT_MILLIS = 8_000;
 
   /**
    * Its topics by name.
@@ -33,22 +38,37 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
    * @throws UnreachableException if no broker answers
    */
   public SortedMap<String, TopicDescription> topics() {
-    var patience = (int) PATIENCE.toMillis();
-    try (var admin =
-        Admin.create(
-            settings(
-                Map.of(
-                    AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
-                    patience,
-                    AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                    patience)))) {
-      var names = admin.listTopics().names().get(PATIENCE.toSeconds() * 2, TimeUnit.SECONDS);
-      var found = admin.describeTopics(names).allTopicNames();
-      return new TreeMap<>(found.get(PATIENCE.toSeconds() * 2, TimeUnit.SECONDS));
-    } catch (ExecutionException | TimeoutException e) {
-      throw unreachable(Optional.ofNullable(e.getCause()).orElse(e));
+    var settings = settings(Map.of());
+    settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+    settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+    try (var admin = Admin.create(settings)) {
+      var names = await(admin.listTopics().names());
+      return new TreeMap<>(await(admin.describeTopics(names).allTopicNames()));
+    } catch (IOException e) {
+      throw unreachable(requireNonNull(e.getCause()));
     } catch (KafkaException e) {
       throw unreachable(e);
+    }
+  }
+
+  /** Opens a consumer without a group. */
+  public KafkaConsumer<byte[], byte[]> consumer(List<TopicPartition> partitions, String reset) {
+    var settings = settings(Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, reset));
+    settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+    settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+    var bytes = new ByteArrayDeserializer();
+    var consumer = new KafkaConsumer<>(settings, bytes, bytes);
+    consumer.assign(partitions);
+    return consumer;
+  }
+
+  /** Waits for Kafka's answer. A refusal becomes the cause of an {@link IOException}. */
+  public static <T> T await(Future<T> answer) throws IOException {
+    try {
+      return answer.get();
+    } catch (ExecutionException e) {
+      var cause = requireNonNull(e.getCause());
+      throw new IOException("Kafka refuses: " + cause.getMessage(), cause);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
@@ -68,14 +88,10 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     while (inner.getCause() != null) inner = inner.getCause();
     // A certificate or a password is not repaired by another address.
     return new UnreachableException(
-        isAboutLogin(cause)
+        cause instanceof AuthenticationException || cause instanceof AuthorizationException
             ? "Kafka at %s refuses the login (%s): check --kafka-config, and that its certificates are valid"
                 .formatted(bootstrapServers, inner.getMessage())
             : "no Kafka broker answers at %s (%s). Start the network, or correct --kafka"
                 .formatted(bootstrapServers, inner.getMessage()));
-  }
-
-  private static boolean isAboutLogin(Throwable cause) {
-    return cause instanceof AuthenticationException || cause instanceof AuthorizationException;
   }
 }

@@ -20,7 +20,7 @@ public final class ReadableRecords implements MessageFormatter {
 
   @Override
   public void writeTo(ConsumerRecord<byte[], byte[]> record, PrintStream output) {
-    var shown = ShownRecord.of(record);
+    var shown = new ShownRecord(record);
     output.println(asJson ? shown.json() : shown.line());
   }
 }

@@ -5,13 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.superblock.cli.narration.MessageText;
 import network.superblock.cli.narration.PlainJson;
 import network.superblock.protocol.Bytes;
-import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.wire.Decoding;
 import network.superblock.wire.MessageCodec;
 import network.superblock.wire.MessageType;
@@ -24,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * A record as it is shown: decoded, its headers read, its signature not verified. What cannot be
  * read is shown as such, with the reason.
  */
-final class ShownRecord {
+public final class ShownRecord {
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneId.systemDefault());
@@ -33,25 +31,20 @@ final class ShownRecord {
   private final Decoding decoding;
   private final JsonNode message;
 
-  private ShownRecord(ConsumerRecord<byte[], byte[]> record, Decoding decoding) {
+  ShownRecord(ConsumerRecord<byte[], byte[]> record) {
     this.record = record;
-    this.decoding = decoding;
+    this.decoding =
+        record.value() == null
+            ? new Decoding.Malformed("it has no value")
+            : MessageCodec.decode(Bytes.of(record.value()));
     this.message =
         decoding instanceof Decoding.Decoded decoded
             ? PlainJson.of(decoded.message())
             : JsonMapper.shared().nullNode();
   }
 
-  static ShownRecord of(ConsumerRecord<byte[], byte[]> record) {
-    return new ShownRecord(
-        record,
-        record.value() == null
-            ? new Decoding.Malformed("it has no value")
-            : MessageCodec.decode(Bytes.of(record.value())));
-  }
-
   /** One line, with the local time of day, place and sender. */
-  String line() {
+  public String line() {
     var refusal = header(EnvelopeHeader.REFUSAL).map(text -> "  refused: " + text).orElse("");
     return "%s  %d:%d  %s  %s%s"
         .formatted(
@@ -63,7 +56,7 @@ final class ShownRecord {
             refusal);
   }
 
-  JsonNode json() {
+  public JsonNode json() {
     var json = JsonMapper.shared().createObjectNode();
     json.put("topic", record.topic()).put("partition", record.partition());
     json.put("offset", record.offset()).put("time", time().toString());
@@ -77,33 +70,26 @@ final class ShownRecord {
     return json;
   }
 
-  String key() {
+  public String key() {
     return record.key() == null ? "" : new String(record.key(), UTF_8);
   }
 
-  Optional<MessageType> type() {
-    return message().map(MessageType::of);
+  public boolean hasType(String name) {
+    return decoding instanceof Decoding.Decoded(_, var decoded)
+        && MessageType.of(decoded).wireName().equals(name);
+  }
+
+  public boolean namesChain(String chain) {
+    return key().equals(chain)
+        || names(chain, "chain", "from", "source", "destination", "requests", "blocks", "heads");
   }
 
   /** Whether the message names a value anywhere under one of the names. */
-  boolean names(String value, String... fields) {
-    var found = new ArrayList<String>();
-    for (var field : fields) collect(message, field, found);
-    return found.contains(value);
-  }
-
-  private static void collect(JsonNode node, String field, List<String> found) {
-    if (node.isObject())
-      node.properties()
-          .forEach(property -> {
-            var value = property.getValue();
-            if (property.getKey().equals(field))
-              if (value.isObject()) found.addAll(value.propertyNames());
-              else if (value.isArray()) value.forEach(each -> found.add(each.asString()));
-              else found.add(value.asString());
-            collect(value, field, found);
-          });
-    else if (node.isArray()) node.forEach(each -> collect(each, field, found));
+  public boolean names(String value, String... fields) {
+    return Stream.of(fields)
+        .flatMap(field -> message.findValues(field).stream())
+        .flatMap(found -> found.isArray() ? found.valueStream() : Stream.of(found))
+        .anyMatch(found -> found.has(value) || found.asString("").equals(value));
   }
 
   private String text() {
@@ -113,12 +99,6 @@ final class ShownRecord {
           "unreadable record of %d bytes: %s"
               .formatted(Math.max(record.serializedValueSize(), 0), reason);
     };
-  }
-
-  private Optional<ProtocolMessage> message() {
-    return decoding instanceof Decoding.Decoded decoded
-        ? Optional.of(decoded.message())
-        : Optional.empty();
   }
 
   private Instant time() {

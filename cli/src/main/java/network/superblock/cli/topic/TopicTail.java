@@ -1,101 +1,83 @@
 package network.superblock.cli.topic;
 
 import static java.util.Comparator.comparingLong;
+import static java.util.stream.Collectors.toMap;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import network.superblock.cli.RefusedException;
-import network.superblock.wire.Topic;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads a topic's records in the order of their times, and shows them. Blocks. */
-public final class TopicTail {
+/** Reads all partitions of a topic. Each poll's records come in the order of their times. */
+public final class TopicTail implements AutoCloseable {
 
   private static final Duration POLL = Duration.ofMillis(200);
 
-  private final Broker broker;
-  private final String topic;
-  private final RecordFilter filter;
-  private final boolean asJson;
+  private final KafkaConsumer<byte[], byte[]> consumer;
+  private final List<TopicPartition> partitions = new ArrayList<>();
 
-  /**
-   * Reads nothing yet.
-   *
-   * @param topic a topic's name; {@code slot} stands for {@code sbcp.slot}
-   */
-  public TopicTail(Broker broker, String topic, RecordFilter filter, boolean asJson) {
-    this.broker = broker;
-    this.topic = topic;
-    this.filter = filter;
-    this.asJson = asJson;
-  }
-
-  /**
-   * Shows what there is and, if told to, what comes.
-   *
-   * @param limit ends after so many shown records
-   * @throws RefusedException if there is no such topic
-   */
-  public void read(Beginning from, boolean follow, long limit, Consumer<String> line) {
-    var partitions = partitions();
-    try (var consumer =
-        new KafkaConsumer<>(settings(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-      consumer.assign(partitions);
-      from.seek(consumer, partitions);
-      var ends = consumer.endOffsets(partitions);
-      var left = limit;
-      while (left > 0
-          && (follow
-              || ends.entrySet().stream()
-                  .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())))
-        left = show(consumer, left, line);
-    }
-  }
-
-  private long show(KafkaConsumer<byte[], byte[]> consumer, long limit, Consumer<String> line) {
-    var left = limit;
-    var records = new ArrayList<ConsumerRecord<byte[], byte[]>>();
-    consumer.poll(POLL).forEach(records::add);
-    records.sort(comparingLong(ConsumerRecord::timestamp));
-    for (var record : records) {
-      var shown = ShownRecord.of(record);
-      if (left == 0 || !filter.shows(shown)) continue;
-      line.accept(asJson ? shown.json().toString() : shown.line());
-      left--;
-    }
-    return left;
-  }
-
-  private List<TopicPartition> partitions() {
+  /** Opens a topic by its name; {@code slot} stands for {@code sbcp.slot}. */
+  public TopicTail(Broker broker, String topic) {
     var topics = broker.topics();
-    var name = topics.containsKey(topic) ? topic : "sbcp." + topic;
-    var description = topics.get(name);
-    if (description == null)
+    var found = topics.getOrDefault(topic, topics.get("sbcp." + topic));
+    if (found == null)
       throw new RefusedException(
           "there is no topic '%s' at %s; there are: %s"
               .formatted(topic, broker.bootstrapServers(), String.join(", ", topics.keySet())));
-    return description.partitions().stream()
-        .map(partition -> new TopicPartition(name, partition.partition()))
-        .toList();
+    for (var each : found.partitions())
+      partitions.add(new TopicPartition(found.name(), each.partition()));
+    this.consumer = broker.consumer(partitions, "earliest");
   }
 
-  private Map<String, Object> settings() {
-    return broker.settings(
-        Map.of(
-            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
-            false,
-            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-            false,
-            ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-            "earliest",
-            ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
-            Topic.BLOCK.maxMessageBytes()));
+  /**
+   * Reads {@code beginning}, {@code end}, an offset or a time, and returns the move to there.
+   *
+   * @throws java.time.format.DateTimeParseException if the text is none of them
+   */
+  public static Consumer<TopicTail> seeking(String text) {
+    if (text.equals("beginning")) return tail -> tail.consumer.seekToBeginning(tail.partitions);
+    if (text.equals("end")) return tail -> tail.consumer.seekToEnd(tail.partitions);
+    if (text.matches("\\d{1,18}"))
+      return tail -> tail.partitions.forEach(p -> tail.consumer.seek(p, Long.parseLong(text)));
+    var time = Instant.parse(text);
+    return tail -> tail.seek(time);
+  }
+
+  /** Streams the records up to the topic's present end, or without end if it is to follow. */
+  public Stream<ShownRecord> records(boolean follow) {
+    var ends = consumer.endOffsets(partitions).entrySet();
+    return Stream.generate(
+            () -> ends.stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue()))
+        .takeWhile(hasMore -> hasMore || follow)
+        .flatMap(_ -> poll());
+  }
+
+  @Override
+  public void close() {
+    consumer.close();
+  }
+
+  private void seek(Instant time) {
+    var ends = consumer.endOffsets(partitions);
+    var found =
+        consumer.offsetsForTimes(
+            partitions.stream().collect(toMap(p -> p, _ -> time.toEpochMilli())));
+    ends.forEach((partition, end) -> {
+      var first = found.get(partition);
+      consumer.seek(partition, first == null ? end : first.offset());
+    });
+  }
+
+  private Stream<ShownRecord> poll() {
+    return StreamSupport.stream(consumer.poll(POLL).spliterator(), false)
+        .sorted(comparingLong(ConsumerRecord::timestamp))
+        .map(ShownRecord::new);
   }
 }

@@ -6,25 +6,34 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import network.superblock.contracts.PublisherKey;
+import network.superblock.contracts.PublisherRole;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
+import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.abi.AbiWord;
+import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.wire.signature.SigningKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.web3j.crypto.Credentials;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.http.HttpService;
 import org.web3j.tx.RawTransactionManager;
 import org.web3j.tx.response.PollingTransactionReceiptProcessor;
 
-class RollbackTest {
+class L1CommandsTest {
   /** The key of anvil's second account is public knowledge. */
   private static final String KEY =
       "59c6995e998f97a5a0044966f0945389dc9e86dae88c7a8412f4603b6b78690d";
@@ -54,6 +63,46 @@ class RollbackTest {
       assertThat(run(command + contract, right).err()).contains("the last superblock on L1 is 1");
       l1.stop();
       assertThat(run(command + contract, right).code()).isEqualTo(Exit.UNREACHABLE);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--service=block-store-service, 'addPublisherKey(2, 0x'", "--chain=7, update("})
+  void aSigningKeyIsReplacedOnceItIsFinal(String whose, String advice, @TempDir Path directory)
+      throws Exception {
+    try (var l1 = EthereumNode.start(NodeOptions.l2(1).mining(new Mining.EveryTransaction()))) {
+      var owner = SigningKey.fromHex(KEY).address();
+      var registry = send(l1, "", RegistryContract.creation(owner));
+      var file = Files.writeString(directory.resolve("key"), KEY);
+      var command = "keys rotate --l1 " + l1.rpc() + " --registry " + registry;
+      assertThat(run(command, file.toString(), whose).err()).contains("L1 has no contract at");
+      assertThat(run(command, file.toString(), "--service=nobody").err())
+          .contains("there is no service nobody");
+
+      var next = SigningKey.read(directory.resolve("key.next")).address();
+      var anchor = new BlockRef(new BlockNumber(0), AbiWord.of(1));
+      var rollup =
+          new RegisteredRollup(
+              new ChainId(7), anchor, next, owner, owner, "http://a", new Slot(1), true);
+      send(l1, registry, RegistryContract.register(rollup));
+      send(
+          l1,
+          registry,
+          RegistryContract.addPublisherKey(
+              new PublisherKey(PublisherRole.BLOCK_STORE_SERVICE, next)));
+      var waiting = run(command, file.toString(), whose);
+      assertThat(waiting.code()).isEqualTo(Exit.NO);
+      assertThat(waiting.out()).contains(advice);
+      assertThat(file).hasContent(KEY);
+
+      // These two blocks make the registration final.
+      var halt = "halt --l1 " + l1.rpc() + " --registry " + registry;
+      assertThat(run(halt, "--key-file=" + file).out()).contains("are halted");
+      assertThat(run(halt, "--key-file=" + file, "--lift").out()).contains("may run");
+      assertThat(run(command, file.toString(), whose).code()).isZero();
+      assertThat(SigningKey.read(file).address()).isEqualTo(next);
+      assertThat(directory.resolve("key.old")).hasContent(KEY);
+      assertThat(directory.resolve("key.next")).doesNotExist();
     }
   }
 

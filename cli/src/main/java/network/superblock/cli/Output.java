@@ -1,44 +1,48 @@
 package network.superblock.cli;
 
-import java.io.PrintWriter;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Prints a service's answer: as it came for tools, a line for each fact or item for people. What is
- * inside something else is named with a dot: {@code closing.outcome}.
- */
-final class Answer {
+/** Prints results as JSON for tools, or as one line for each fact or item. */
+final class Output {
 
-  private final PrintWriter out;
-  private final JsonOption json;
+  @Spec private CommandSpec spec = CommandSpec.create();
 
-  Answer(PrintWriter out, JsonOption json) {
-    this.out = out;
-    this.json = json;
+  @Option(names = "--json", description = "print JSON")
+  private boolean json;
+
+  boolean isJson() {
+    return json;
+  }
+
+  void println(Object line) {
+    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().flush();
+  }
+
+  /** Writes to standard error, which keeps the result clean for pipes. */
+  void note(String line) {
+    spec.commandLine().getErr().println(line);
   }
 
   void print(JsonNode answer) {
-    if (json.wanted()) out.println(answer);
+    if (json) println(answer);
     else if (answer.isArray()) answer.forEach(this::item);
     else if (answer.path("items").isArray()) answer.get("items").forEach(this::item);
     else facts("", answer).forEach(this::fact);
-    out.flush();
   }
 
-  /** One line, or one JSON object in a line. */
   void item(JsonNode item) {
-    out.println(json.wanted() ? item : line(item));
-    out.flush();
+    println(json ? item : line(item));
   }
 
   private void fact(Fact fact) {
-    if (!fact.isList()) out.printf("%-16s %s%n", fact.name(), fact.text());
-    else {
-      out.println(fact.name());
-      fact.value().forEach(item -> out.println("  " + line(item)));
-    }
+    println(fact.isList() ? fact.name() : "%-16s %s".formatted(fact.name(), fact.text()));
+    if (fact.isList()) fact.value().forEach(item -> println("  " + line(item)));
   }
 
   private static String line(JsonNode item) {
@@ -47,7 +51,7 @@ final class Answer {
         .collect(Collectors.joining("  "));
   }
 
-  /** Of an object, whatever is in it; nothing of what is empty. */
+  /** Flattens nested objects to names such as {@code closing.outcome}, and skips empty values. */
   private static Stream<Fact> facts(String name, JsonNode value) {
     if (value.isNull() || (value.isContainer() && value.isEmpty())) return Stream.empty();
     if (!value.isObject()) return Stream.of(new Fact(name, value));
@@ -58,7 +62,6 @@ final class Answer {
 
   private record Fact(String name, JsonNode value) {
 
-    /** Of objects, each of which has a line of its own. */
     boolean isList() {
       return value.isArray() && value.get(0).isContainer();
     }
