@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import network.superblock.runtime.http.ProblemType;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
 import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
@@ -24,6 +25,7 @@ import reactor.netty.http.client.HttpClient;
 class Routes {
 
   private static final String FORWARDED_FOR = "X-Forwarded-For";
+  private static final List<String> CREDENTIALS = List.of("Authorization", "Cookie");
   private static final ProblemType UNREACHABLE =
       new ProblemType(
           "service-unreachable", HttpStatus.SERVICE_UNAVAILABLE, "A service does not answer");
@@ -37,6 +39,7 @@ class Routes {
       var away = unreachable(service.name());
       var url = service.url();
       var own = service.prefix();
+      var secrets = hideCredentials(service);
       for (var path : service.paths())
         routes.route(own + path, r -> r.path(path).filters(f -> f.filter(away)).uri(url));
       // `superblock doctor` reads health and metrics.
@@ -47,17 +50,30 @@ class Routes {
                       own + "/api/**",
                       own + "/actuator/health/**",
                       own + "/actuator/metrics/superblock.*")
-                  .filters(f -> f.stripPrefix(2).filter(away))
+                  .filters(f -> f.stripPrefix(2).filter(away).filter(secrets))
                   .uri(url));
       if (service.chainId() == null) continue;
       var rpc = "/rpc/" + service.chainId();
       var probe = probeBeforeUpgrade(client, url);
       routes.route(
-          rpc, r -> r.path(rpc).filters(f -> f.setPath("/").filter(away).filter(probe)).uri(url));
+          rpc,
+          r ->
+              r.path(rpc)
+                  .filters(f -> f.setPath("/").filter(away).filter(secrets).filter(probe))
+                  .uri(url));
     }
     var demos = properties.demos();
     if (demos != null) routes.route("demos", r -> r.path("/api/v1/demos/**").uri(demos));
     return routes.build();
+  }
+
+  /** Another team may run a sequencer, and could use a caller's key at the other services. */
+  private static GatewayFilter hideCredentials(Upstream service) {
+    return (exchange, chain) -> {
+      if (service.kind() != Upstream.Kind.SEQUENCER) return chain.filter(exchange);
+      var request = exchange.getRequest().mutate().headers(all -> CREDENTIALS.forEach(all::remove));
+      return chain.filter(exchange.mutate().request(request.build()).build());
+    };
   }
 
   private static GatewayFilter unreachable(String name) {

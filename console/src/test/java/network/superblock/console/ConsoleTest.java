@@ -19,7 +19,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.runtime.security.AccessRule;
+import network.superblock.runtime.security.AccessRules;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,6 +35,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.server.RouterFunction;
@@ -39,6 +43,7 @@ import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.reactive.handler.SimpleUrlHandlerMapping;
 import org.springframework.web.reactive.socket.WebSocketHandler;
+import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.WebsocketClientSpec;
@@ -76,6 +81,21 @@ class ConsoleTest {
   /** This has no component annotation, so that the console's scan does not find it. */
   @EnableAutoConfiguration
   static class Guarded {
+
+    @Bean
+    AccessRules access() {
+      return AccessRules.of(AccessRule.open(HttpMethod.POST, "/"));
+    }
+
+    @Bean
+    WebFilter recordCredentials() {
+      return (exchange, chain) -> {
+        for (var name : List.of("Authorization", "Cookie"))
+          credentials.addAll(exchange.getRequest().getHeaders().getOrEmpty(name));
+        return chain.filter(exchange);
+      };
+    }
+
     @Bean
     SimpleUrlHandlerMapping echo() {
       WebSocketHandler echo =
@@ -114,6 +134,7 @@ class ConsoleTest {
   private static final HttpClient client = HttpClient.newHttpClient();
   private static ConfigurableApplicationContext context;
   private static URI base;
+  private static final List<String> credentials = new CopyOnWriteArrayList<>();
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
@@ -239,9 +260,24 @@ class ConsoleTest {
     assertThatThrownBy(() -> echoed("/rpc/5")).hasMessageContaining("503");
   }
 
+  @Test
+  void sequencersNeverSeeACallersCredentials() throws Exception {
+    credentials.clear();
+    var headers = new String[] {"Authorization", "Bearer " + KEY, "Cookie", "session=1"};
+    assertThat(send("POST", "/rpc/77777", headers).statusCode()).isEqualTo(200);
+    assertThat(
+            send("GET", "/services/sequencer-77777/actuator/health/liveness", headers).statusCode())
+        .isEqualTo(200);
+    assertThat(echoed("/rpc/77777")).startsWith("ask");
+    assertThat(credentials).isEmpty();
+
+    send("POST", "/api/v1/xts", headers);
+    assertThat(credentials).contains("Bearer " + KEY);
+  }
+
   private static String echoed(String path) {
     return reactor.netty.http.client.HttpClient.newConnection()
-        .headers(headers -> headers.set("Origin", DAPP))
+        .headers(headers -> headers.set("Origin", DAPP).set("Authorization", "Bearer " + KEY))
         .websocket(WebsocketClientSpec.builder().maxFramePayloadLength(1 << 20).build())
         .uri(base + path)
         .handle((in, out) ->
