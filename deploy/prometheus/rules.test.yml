@@ -436,6 +436,7 @@ tests:
       - { series: 'superblock_queue_leads', values: '1x2 stale' }
       - { series: 'superblock_blocks_leads', values: '1x5' }
       - { series: 'superblock_known_number', values: '1x5' }
+      - { series: 'superblock_console_streams', values: '0x5' }
     alert_rule_test:
       - { eval_time: 2m, alertname: ServiceDown, exp_alerts: [] }
       - eval_time: 5m

@@ -16,6 +16,7 @@ groups:
           label_replace(absent(superblock_queue_leads), "service", "xt-queue-service", "", "")
           or label_replace(absent(superblock_blocks_leads), "service", "block-store-service", "", "")
           or label_replace(absent(superblock_known_number), "service", "superblock-service", "", "")
+          or label_replace(absent(superblock_console_streams), "service", "console", "", "")
         for: 1m
         labels: { severity: page }
         annotations:

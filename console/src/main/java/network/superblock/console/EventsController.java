@@ -3,6 +3,8 @@ package network.superblock.console;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
 import java.util.List;
@@ -47,11 +49,16 @@ class EventsController {
   private final Semaphore streams;
   private final Sinks.Empty<Void> closed = Sinks.empty();
 
-  EventsController(ConsoleProperties properties, HttpProperties http, WebClient client) {
+  EventsController(
+      ConsoleProperties properties, HttpProperties http, WebClient client, MeterRegistry meters) {
     this.services = properties.services();
     this.client = client;
     this.keepAlive = http.keepAlive();
     this.streams = new Semaphore(properties.maxStreams());
+    Gauge.builder(
+            "superblock.console.streams",
+            () -> properties.maxStreams() - streams.availablePermits())
+        .register(meters);
   }
 
   @GetMapping(path = "/api/v1/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)

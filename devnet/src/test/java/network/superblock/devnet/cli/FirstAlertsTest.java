@@ -44,7 +44,11 @@ class FirstAlertsTest {
       var metrics =
           new RecordedMetrics(
               List.of(
-                  sequencer, at.xtQueueService(), at.blockStoreService(), at.superblockService()),
+                  at.console(),
+                  sequencer,
+                  at.xtQueueService(),
+                  at.blockStoreService(),
+                  at.superblockService()),
               LIMIT);
       network.finalizePingPong();
 
@@ -57,6 +61,13 @@ class FirstAlertsTest {
       assertThat(new RunningService(sequencer).get("/actuator/prometheus").body())
           .as("counters exist from the start")
           .contains("superblock_sequencer_alarms_total{", "superblock_dead_letters_total{");
+
+      network.devnet().stop("console");
+      metrics.scrape(14);
+      metrics.expect(ALERTS, "{alertname='ServiceDown'}");
+      network.devnet().restart("console");
+      metrics.scrape(1);
+      metrics.expect(ALERTS);
 
       reorgASuperblock(network, l1);
       awaitAbove(at.superblockService(), "superblock_l1_reorged_total", 0);
