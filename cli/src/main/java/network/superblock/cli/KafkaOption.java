@@ -10,7 +10,7 @@ import network.superblock.cli.topic.Broker;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which brokers to ask, and how to log in to them. */
+/** Names the Kafka brokers and the settings for logging in. */
 final class KafkaOption {
 
   @Option(

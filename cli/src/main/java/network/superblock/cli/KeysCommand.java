@@ -71,7 +71,7 @@ final class KeysCommand {
     if (!output.isJson()) output.note("the key is in " + file);
   }
 
-  /** What an API key may do, as services know it. */
+  /** The services know the same roles. */
   enum ApiRole {
     SUBMIT,
     PUBLISH,

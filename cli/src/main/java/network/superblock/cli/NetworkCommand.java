@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import network.superblock.cli.replay.LostRecords;
-import network.superblock.cli.service.Service;
+import network.superblock.cli.service.ServiceClient;
 import network.superblock.contracts.RegistryContract;
 import org.jspecify.annotations.Nullable;
 import org.web3j.crypto.Credentials;
@@ -110,7 +110,7 @@ final class NetworkCommand {
     }
   }
 
-  private static String statusesInside(Service queue) {
+  private static String statusesInside(ServiceClient queue) {
     return UNFINISHED.stream()
         .filter(each -> !queue.get("/api/v1/xts?limit=1&status=" + each).path("items").isEmpty())
         .collect(joining(" "));

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import network.superblock.cli.service.Service;
+import network.superblock.cli.service.ServiceClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,11 +23,11 @@ final class NetworkOption {
       description = "a file that holds the API key; or set " + VARIABLE)
   private @Nullable Path file;
 
-  Service service(String name) {
-    return new Service(name, network.url(), apiKey());
+  ServiceClient service(String name) {
+    return new ServiceClient(name, network.url(), apiKey());
   }
 
-  Service queue() {
+  ServiceClient queue() {
     return service("xt-queue-service");
   }
 

@@ -1,6 +1,6 @@
 package network.superblock.cli;
 
-/** What was asked for does not exist, or was refused; the message says why. */
+/** The network refused a request or found nothing. The message says why. */
 public final class RefusedException extends RuntimeException {
 
   public RefusedException(String message) {

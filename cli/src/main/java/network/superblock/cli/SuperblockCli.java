@@ -88,7 +88,7 @@ public final class SuperblockCli {
     return URI.create(text);
   }
 
-  /** In a line or two: a page of usage would hide what is wrong. */
+  /** Prints only the mistake, because a page of usage would hide it. */
   private static int explain(ParameterException e, String[] words) {
     var line = e.getCommandLine();
     line.getErr().println("superblock: " + e.getMessage());

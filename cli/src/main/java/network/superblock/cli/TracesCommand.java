@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** Listens as a collector and shows the traces that come. */
 @Command(
     name = "traces",
-    description = "Collects the services' spans (OTLP over HTTP)" + " and prints each xT's trace.")
+    description = "Collects the services' spans (OTLP over HTTP) and prints each xT's trace.")
 final class TracesCommand implements Callable<Integer> {
 
   private static final int BATCHES_WAITING = 256;

@@ -34,12 +34,12 @@ public final class BridgeContract {
     return BRIDGE.call("receiveTokens", source, session);
   }
 
-  /** By a call of the token. */
+  /** Calls the token. */
   public static ContractCall<BigInteger> balanceOf(Address account) {
     return TOKEN.query(AbiValues::integer, "balanceOf", account);
   }
 
-  /** By a call of the token. */
+  /** Calls the token. */
   public static ContractCall<BigInteger> totalSupply() {
     return TOKEN.query(AbiValues::integer, "totalSupply");
   }

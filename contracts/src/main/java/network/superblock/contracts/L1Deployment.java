@@ -9,7 +9,7 @@ import network.superblock.protocol.Hash32;
 public record L1Deployment(Address registry, Address settlement) {
 
   /**
-   * Where the contracts come to stand.
+   * Computes the contracts' addresses.
    *
    * @param deployer an account that has sent no transaction on L1 yet
    */

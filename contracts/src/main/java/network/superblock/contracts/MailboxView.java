@@ -15,8 +15,8 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * What a transaction had to do with one chain's mailbox, by its call trace and its logs. See
- * docs/protocol.md, "The mailbox".
+ * Reads a transaction's use of a mailbox from its call trace and logs. See docs/protocol.md, "The
+ * mailbox".
  */
 public record MailboxView(ChainId chain, Address mailbox) {
 
@@ -40,7 +40,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
         .anyMatch(frame -> frame.runs(mailbox) && frame.kind().runsInTheCallersName());
   }
 
-  /** What the transaction folded, in order. */
+  /** Lists the messages that the transaction wrote and consumed, in order. */
   public List<MailboxAccess> accessesOf(List<ContractLog> logs) {
     return logs.stream()
         .filter(log -> log.contract().equals(mailbox))
@@ -63,11 +63,11 @@ public record MailboxView(ChainId chain, Address mailbox) {
         && !frame.kind().runsInTheCallersName()
         && Revert.of(frame.output()) instanceof Revert.MessageNotFound(var header))
       return Optional.of(new MissingRead(header, List.of()));
-    List<CallFrame> calls = frame.calls();
-    for (int i = calls.size() - 1; i >= 0; i--) {
-      Optional<MissingRead> found = missingIn(calls.get(i));
+    var calls = frame.calls();
+    for (var i = calls.size() - 1; i >= 0; i--) {
+      var found = missingIn(calls.get(i));
       if (found.isPresent()) {
-        List<CallFrame> before = calls.subList(0, i);
+        var before = calls.subList(0, i);
         return found.map(missing -> new MissingRead(missing.header(), writes(before, missing)));
       }
     }

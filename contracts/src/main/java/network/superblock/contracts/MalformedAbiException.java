@@ -1,6 +1,6 @@
 package network.superblock.contracts;
 
-/** What a node or contract returned is not what the contract's ABI says: the wrong contract. */
+/** Data does not match the contract's ABI. Usually the contract's address is wrong. */
 public final class MalformedAbiException extends RuntimeException {
 
   MalformedAbiException(String message) {

@@ -20,7 +20,7 @@ public enum PublisherRole {
   }
 
   static PublisherRole of(long number) {
-    for (PublisherRole role : values()) {
+    for (var role : values()) {
       if (role.number == number) return role;
     }
     throw new MalformedAbiException("unknown publisher role: " + number);

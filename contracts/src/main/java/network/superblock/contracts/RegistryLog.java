@@ -7,7 +7,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.ethereum.ContractLog;
 import network.superblock.protocol.message.BlockRef;
 
-/** What the rollup registry says that changed. */
+/** An event of the rollup registry. */
 public sealed interface RegistryLog {
 
   record RollupRegistered(RegisteredRollup rollup) implements RegistryLog {}

@@ -9,7 +9,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import tools.jackson.databind.JsonNode;
 
-/** Why a call reverted, as its return data says it. */
+/** The reason for a revert, decoded from the return data. */
 public sealed interface Revert {
 
   /** One line for a reader. */
@@ -31,7 +31,7 @@ public sealed interface Revert {
 
     /** Labels are bytes, most of them words. */
     private static String readable(Bytes label) {
-      String word = new String(label.toArray(), US_ASCII);
+      var word = new String(label.toArray(), US_ASCII);
       return word.matches("\\p{Graph}+") ? word : label.toString();
     }
   }

@@ -14,12 +14,12 @@ public record RollupDeployment(
     Address mailbox, Address pingPong, Address bridge, Address token, Address relay) {
 
   /**
-   * Where the contracts come to stand.
+   * Computes the contracts' addresses.
    *
    * @param deployer an account that has sent no transaction on the rollup yet
    */
   public static RollupDeployment by(Address deployer) {
-    Address bridge = Abi.created(deployer, 2);
+    var bridge = Abi.created(deployer, 2);
     // A contract's own nonce starts at 1.
     return new RollupDeployment(
         Abi.created(deployer, 0),

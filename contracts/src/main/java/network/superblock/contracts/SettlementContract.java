@@ -22,7 +22,7 @@ public final class SettlementContract {
   /** A superblock as the contract knows it; number 0 is genesis, in slot 0. */
   public record Head(SuperblockNumber number, Hash32 hash, Slot slot) {}
 
-  /** What the contract keeps of a superblock. */
+  /** The contract stores these fields of each superblock. */
   public record Stored(Hash32 hash, Hash32 blocksRoot, Slot slot) {}
 
   private SettlementContract() {}
@@ -66,7 +66,6 @@ public final class SettlementContract {
         v -> new Stored(v.word(), v.word(), v.slot()), "superblock", number.value());
   }
 
-  /** How many rollbacks there were. */
   public static ContractCall<Long> rollBackCount() {
     return SETTLEMENT.query(AbiValues::number, "rollBackCount");
   }

@@ -7,7 +7,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.ethereum.ContractLog;
 import network.superblock.protocol.superblock.SuperblockHeader;
 
-/** What the settlement contract says that it did. */
+/** An event of the settlement contract. */
 public sealed interface SettlementLog {
 
   record Published(SuperblockHeader header, Hash32 hash) implements SettlementLog {}

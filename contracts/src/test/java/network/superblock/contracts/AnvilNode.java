@@ -41,10 +41,10 @@ final class AnvilNode implements AutoCloseable {
             "--order=fifo",
             "--chain-id=" + chain);
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      var process = new ProcessBuilder(command).redirectErrorStream(true).start();
       Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-      BufferedReader output = process.inputReader(UTF_8);
-      URI endpoint = awaitListening(output);
+      var output = process.inputReader(UTF_8);
+      var endpoint = awaitListening(output);
       // Whoever does not read a process's output stops it sooner or later.
       Thread.ofVirtual().start(() -> drain(output));
       return new AnvilNode(process, endpoint);
@@ -70,7 +70,7 @@ final class AnvilNode implements AutoCloseable {
 
   private static URI awaitListening(BufferedReader output) throws IOException {
     var seen = new StringBuilder();
-    for (String line = output.readLine(); line != null; line = output.readLine()) {
+    for (var line = output.readLine(); line != null; line = output.readLine()) {
       var matcher = LISTENING.matcher(line);
       if (matcher.find()) return URI.create("http://" + matcher.group(1));
       seen.append(line).append('\n');
@@ -87,7 +87,7 @@ final class AnvilNode implements AutoCloseable {
   }
 
   private static Path binary() {
-    String path = System.getenv().getOrDefault("PATH", "");
+    var path = System.getenv().getOrDefault("PATH", "");
     return Stream.concat(
             Stream.of(path.split(java.io.File.pathSeparator)).map(dir -> Path.of(dir, "anvil")),
             Stream.of(PINNED))

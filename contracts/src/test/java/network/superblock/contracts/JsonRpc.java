@@ -26,14 +26,14 @@ final class JsonRpc implements AutoCloseable {
 
   /** The result; an error fails the test. */
   JsonNode result(String method, Object... params) {
-    JsonNode answer = answer(method, params);
+    var answer = answer(method, params);
     if (answer.has("error")) throw new AssertionError(method + ": " + answer.get("error"));
     return answer.required("result");
   }
 
   /** The error; a result fails the test. */
   JsonNode error(String method, Object... params) {
-    JsonNode answer = answer(method, params);
+    var answer = answer(method, params);
     if (!answer.has("error")) throw new AssertionError(method + " succeeded: " + answer);
     return answer.required("error");
   }

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.XtId;
@@ -29,12 +27,12 @@ class MailboxStorageTest {
   @Test
   void provesTheRoots() {
     try (var chain = TestChain.start(77777)) {
-      Address app = chain.newAccount();
-      Address mailbox = chain.deploy(app, MailboxContract.creation(app));
+      var app = chain.newAccount();
+      var mailbox = chain.deploy(app, MailboxContract.creation(app));
       var sent = message(new MailboxHeader(chain.id(), PEER, app, app, SESSION, text("PING")));
       var received = message(new MailboxHeader(PEER, chain.id(), app, app, SESSION, text("PONG")));
       var xt = new XtId(Hash32.ZERO);
-      Bytes begin = MailboxContract.begin(chain.nextBlock(), xt, List.of(received));
+      var begin = MailboxContract.begin(chain.nextBlock(), xt, List.of(received));
       chain.block(
           Stream.of(
                   begin,

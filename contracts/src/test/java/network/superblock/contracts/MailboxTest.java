@@ -9,7 +9,6 @@ import java.util.List;
 import network.superblock.contracts.TestChain.Outcome;
 import network.superblock.contracts.TestChain.Sending;
 import network.superblock.protocol.Address;
-import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -68,8 +67,7 @@ class MailboxTest {
 
   @Test
   void theLegsOfAnXtReadWhatWasDeliveredAndWrite() {
-    List<Outcome> block =
-        succeeding(begin(XT, incoming("PONG")), read("PONG"), write("PING"), end());
+    var block = succeeding(begin(XT, incoming("PONG")), read("PONG"), write("PING"), end());
 
     assertThat(readBy(block.get(1))).isEqualTo(text("Hello"));
     assertThat(block)
@@ -86,8 +84,7 @@ class MailboxTest {
 
   @Test
   void aSecondReadReturnsTheMessageAndFoldsNothing() {
-    List<Outcome> block =
-        succeeding(begin(XT, incoming("PONG")), read("PONG"), read("PONG"), end());
+    var block = succeeding(begin(XT, incoming("PONG")), read("PONG"), read("PONG"), end());
 
     assertThat(readBy(block.get(2))).isEqualTo(text("Hello"));
     assertThat(block.get(2).logs()).isEmpty();
@@ -99,7 +96,7 @@ class MailboxTest {
     var wordy = message(incoming("LONG").header(), "more than one word, ".repeat(9));
     var empty = message(incoming("").header(), "");
 
-    List<Outcome> block =
+    var block =
         succeeding(
             begin(XT, wordy, incoming("PONG")),
             write("PING"),
@@ -123,7 +120,7 @@ class MailboxTest {
     assertThat(chain.refusal(coordinator, mailbox, MailboxContract.end()).text())
         .isEqualTo("Closed[]");
 
-    List<Outcome> block =
+    var block =
         mined(write("PING"), begin(XT, incoming("PONG")), end(), read("PONG"), write("PING"));
 
     assertThat(refusals(block)).containsExactly("Closed[]", "", "", "Closed[]", "Closed[]");
@@ -140,11 +137,11 @@ class MailboxTest {
 
   @Test
   void beginsInNoBlockButTheOneItNames() {
-    BlockNumber next = chain.nextBlock();
-    Bytes late = MailboxContract.begin(next, XT, List.of(incoming("PONG")));
+    var next = chain.nextBlock();
+    var late = MailboxContract.begin(next, XT, List.of(incoming("PONG")));
     succeeding(begin(XT), end());
 
-    List<Outcome> block = mined(new Sending(coordinator, mailbox, late), read("PONG"));
+    var block = mined(new Sending(coordinator, mailbox, late), read("PONG"));
 
     assertThat(refusals(block))
         .containsExactly(
@@ -153,8 +150,8 @@ class MailboxTest {
 
   @Test
   void obeysItsCoordinatorOnly() {
-    Bytes begin = MailboxContract.begin(chain.nextBlock(), XT, List.of(incoming("PONG")));
-    for (Bytes input : List.of(begin, MailboxContract.end(), TestCalls.setCoordinator(APP)))
+    var begin = MailboxContract.begin(chain.nextBlock(), XT, List.of(incoming("PONG")));
+    for (var input : List.of(begin, MailboxContract.end(), TestCalls.setCoordinator(APP)))
       assertThat(chain.refusal(APP, mailbox, input).text())
           .isEqualTo("NotCoordinator[caller=" + APP + "]");
 
@@ -168,10 +165,10 @@ class MailboxTest {
   /** Not even in the coordinator's own transaction may a contract open or close the mailbox. */
   @Test
   void aLegCannotBeginOrEnd() {
-    Address contract = chain.deploy(APP, forwarder(mailbox));
-    Bytes begin = MailboxContract.begin(chain.nextBlock(), NEXT_XT, List.of(incoming("FORGED")));
+    var contract = chain.deploy(APP, forwarder(mailbox));
+    var begin = MailboxContract.begin(chain.nextBlock(), NEXT_XT, List.of(incoming("FORGED")));
 
-    List<Outcome> block =
+    var block =
         mined(
             begin(XT, incoming("PONG")),
             new Sending(APP, contract, begin),
@@ -180,7 +177,7 @@ class MailboxTest {
             read("PONG"),
             end());
 
-    String refused = "NotCoordinator[caller=" + contract + "]";
+    var refused = "NotCoordinator[caller=" + contract + "]";
     assertThat(refusals(block))
         .containsExactly(
             "", refused, refused, new Revert.MessageNotFound(header("FORGED")).text(), "", "");
@@ -188,12 +185,11 @@ class MailboxTest {
 
   @Test
   void whatAnXtDidNotReadIsVoidInTheNext() {
-    List<Outcome> sameBlock =
-        mined(begin(XT, incoming("PONG")), begin(NEXT_XT), read("PONG"), end());
+    var sameBlock = mined(begin(XT, incoming("PONG")), begin(NEXT_XT), read("PONG"), end());
     succeeding(begin(XT, incoming("PONG")), end());
-    List<Outcome> nextBlock = mined(begin(NEXT_XT, incoming("NEW")), read("PONG"));
+    var nextBlock = mined(begin(NEXT_XT, incoming("NEW")), read("PONG"));
 
-    String missing = new Revert.MessageNotFound(header("PONG")).text();
+    var missing = new Revert.MessageNotFound(header("PONG")).text();
     assertThat(refusals(sameBlock)).containsExactly("", "", missing, "");
     assertThat(refusals(nextBlock)).containsExactly("", missing);
     assertThat(inboxRoot()).isEqualTo(Hash32.ZERO);
@@ -202,7 +198,7 @@ class MailboxTest {
   /** Its first run stayed without its message; the second gets it, and another one beside it. */
   @Test
   void anXtRunsAgain() {
-    List<Outcome> first = mined(begin(XT), write("PING"), read("PONG"), end());
+    var first = mined(begin(XT), write("PING"), read("PONG"), end());
     assertThat(refusals(first).get(2)).startsWith("no message");
 
     succeeding(
@@ -219,10 +215,10 @@ class MailboxTest {
   /** Within an xT a receiver could not tell the two apart; in another xT it is another message. */
   @Test
   void takesAHeaderOnceInAnXt() {
-    List<Outcome> block =
+    var block =
         mined(begin(XT), write("PING"), write("PING"), begin(NEXT_XT), write("PING"), end());
 
-    String exists = "MessageExists[key=" + MailboxKey.of(outgoing("PING").header()) + "]";
+    var exists = "MessageExists[key=" + MailboxKey.of(outgoing("PING").header()) + "]";
     assertThat(refusals(block)).containsExactly("", "", exists, "", "", "");
     assertThat(outboxRoot()).isEqualTo(folded(outgoing("PING"), outgoing("PING")));
   }
@@ -238,7 +234,7 @@ class MailboxTest {
   @Test
   void refusesToWriteToItsOwnChain() {
     var header = new MailboxHeader(own, own, APP, PEER_APP, AbiWord.of(42), text("PING"));
-    Bytes write = TestCalls.write(message(header, "Hello"));
+    var write = TestCalls.write(message(header, "Hello"));
 
     assertThat(refusals(mined(begin(XT), new Sending(APP, mailbox, write))))
         .containsExactly("", "InvalidRecipientChain[chainId=77777]");
@@ -278,7 +274,7 @@ class MailboxTest {
   }
 
   private static List<Outcome> succeeding(Sending... transactions) {
-    List<Outcome> block = mined(transactions);
+    var block = mined(transactions);
     assertThat(refusals(block)).containsOnly("");
     return block;
   }
@@ -318,8 +314,8 @@ class MailboxTest {
   }
 
   private static Hash32 folded(MailboxMessage... messages) {
-    Hash32 root = Hash32.ZERO;
-    for (MailboxMessage message : messages) root = MailboxFold.fold(root, message);
+    var root = Hash32.ZERO;
+    for (var message : messages) root = MailboxFold.fold(root, message);
     return root;
   }
 

@@ -31,7 +31,7 @@ class MailboxViewTest {
 
   @Test
   void writesBeforeTheMissingReadCount() {
-    CallFrame root = undone(write("1"), write("2"), missingRead());
+    var root = undone(write("1"), write("2"), missingRead());
 
     assertThat(missing(root).header()).isEqualTo(awaited());
     assertThat(missing(root).writesBefore()).containsExactly(message("1"), message("2"));
@@ -45,7 +45,7 @@ class MailboxViewTest {
 
   @Test
   void writesOfSubCallsThatWereUndoneDoNotCount() {
-    CallFrame undoneBefore = undone(write("1"));
+    var undoneBefore = undone(write("1"));
     CallFrame lasting = frame(Kind.CALL, APP, Optional.empty(), write("2"));
 
     assertThat(missing(undone(undoneBefore, lasting, missingRead())).writesBefore())
@@ -54,7 +54,7 @@ class MailboxViewTest {
 
   @Test
   void aReadDeepInsideIsFoundWithTheWritesOfEveryLevel() {
-    CallFrame inner = undone(write("2"), missingRead());
+    var inner = undone(write("2"), missingRead());
 
     assertThat(missing(undone(write("1"), inner)).writesBefore())
         .containsExactly(message("1"), message("2"));
@@ -62,8 +62,8 @@ class MailboxViewTest {
 
   @Test
   void theLastMissingReadIsTheCause() {
-    CallFrame caught = undone(missingRead());
-    CallFrame fatal = undone(write("1"), missingRead());
+    var caught = undone(missingRead());
+    var fatal = undone(write("1"), missingRead());
 
     assertThat(missing(undone(caught, fatal)).writesBefore()).containsExactly(message("1"));
   }
@@ -128,7 +128,7 @@ class MailboxViewTest {
 
   private static CallFrame missingRead() {
     // The error has the same arguments as the function that computes the key.
-    Bytes arguments = TestCalls.messageKey(awaited()).input();
+    var arguments = TestCalls.messageKey(awaited()).input();
     return new CallFrame(
         Kind.CALL,
         APP,

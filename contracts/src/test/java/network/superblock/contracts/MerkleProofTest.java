@@ -3,7 +3,6 @@ package network.superblock.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -60,9 +59,9 @@ class MerkleProofTest {
 
   @Test
   void verifiesEachBlockOfASuperblock() {
-    for (Tree tree : trees) {
+    for (var tree : trees) {
       publish(tree);
-      for (Leaf leaf : tree.leaves()) {
+      for (var leaf : tree.leaves()) {
         assertThat(verify(FIRST, leaf.chain(), leaf.block(), leaf.proof())).isTrue();
       }
       deploy();
@@ -71,13 +70,13 @@ class MerkleProofTest {
 
   @Test
   void theProtocolsTreeIsTheOracles() {
-    for (Tree tree : trees) {
+    for (var tree : trees) {
       var blocks = new TreeMap<ChainId, BlockRef>();
       tree.leaves().forEach(leaf -> blocks.put(leaf.chain(), leaf.block()));
-      BlocksTree ours = BlocksTree.of(blocks);
+      var ours = BlocksTree.of(blocks);
 
       assertThat(ours.root()).isEqualTo(tree.root());
-      for (Leaf leaf : tree.leaves()) {
+      for (var leaf : tree.leaves()) {
         assertThat(ours.proofOf(leaf.chain())).isEqualTo(leaf.proof());
       }
     }
@@ -85,13 +84,13 @@ class MerkleProofTest {
 
   @Test
   void refusesABlockThatDiffersInAnything() {
-    Tree tree = trees.getLast();
+    var tree = trees.getLast();
     publish(tree);
-    Leaf leaf = tree.leaves().getFirst();
-    Leaf other = tree.leaves().get(1);
+    var leaf = tree.leaves().getFirst();
+    var other = tree.leaves().get(1);
     var next = new BlockRef(leaf.block().number().next(), leaf.block().hash());
     var otherHash = new BlockRef(leaf.block().number(), other.block().hash());
-    List<Hash32> shortened = leaf.proof().subList(0, leaf.proof().size() - 1);
+    var shortened = leaf.proof().subList(0, leaf.proof().size() - 1);
 
     assertThat(verify(FIRST, other.chain(), leaf.block(), leaf.proof())).isFalse();
     assertThat(verify(FIRST, leaf.chain(), next, leaf.proof())).isFalse();
@@ -103,9 +102,9 @@ class MerkleProofTest {
 
   @Test
   void verifiesNothingInASuperblockThatIsNotThere() {
-    Tree tree = trees.getFirst();
+    var tree = trees.getFirst();
     publish(tree);
-    Leaf leaf = tree.leaves().getFirst();
+    var leaf = tree.leaves().getFirst();
 
     assertThat(verify(FIRST.next(), leaf.chain(), leaf.block(), leaf.proof())).isFalse();
     assertThat(verify(new SuperblockNumber(0), leaf.chain(), leaf.block(), leaf.proof())).isFalse();
@@ -125,10 +124,10 @@ class MerkleProofTest {
 
   private static List<Tree> trees() throws IOException {
     var trees = new ArrayList<Tree>();
-    try (InputStream in = MerkleProofTest.class.getResourceAsStream("/merkle-vectors.json")) {
-      for (JsonNode tree : JsonMapper.shared().readTree(Objects.requireNonNull(in))) {
+    try (var in = MerkleProofTest.class.getResourceAsStream("/merkle-vectors.json")) {
+      for (var tree : JsonMapper.shared().readTree(Objects.requireNonNull(in))) {
         var leaves = new ArrayList<Leaf>();
-        for (JsonNode leaf : tree.required("leaves")) leaves.add(leaf(leaf));
+        for (var leaf : tree.required("leaves")) leaves.add(leaf(leaf));
         trees.add(new Tree(hash(tree.required("root")), leaves));
       }
     }
@@ -137,7 +136,7 @@ class MerkleProofTest {
 
   private static Leaf leaf(JsonNode leaf) {
     var proof = new ArrayList<Hash32>();
-    for (JsonNode sibling : leaf.required("proof")) proof.add(hash(sibling));
+    for (var sibling : leaf.required("proof")) proof.add(hash(sibling));
     long number = Long.parseLong(leaf.required("blockNumber").stringValue());
     return new Leaf(
         new ChainId(Long.parseLong(leaf.required("chainId").stringValue())),

@@ -52,7 +52,7 @@ class RegistryTest {
   void listsRollupsInOrderOfRegistration() {
     assertThat(rollups()).isEmpty();
 
-    List<ContractLog> logs = send(RegistryContract.register(rollup(B)));
+    var logs = send(RegistryContract.register(rollup(B)));
     send(RegistryContract.register(rollup(A)));
 
     assertThat(RegistryLog.of(logs.getFirst()))
@@ -63,7 +63,7 @@ class RegistryTest {
   @Test
   void updatesKeysMailboxAndEndpoint() {
     send(RegistryContract.register(rollup(A)));
-    RegisteredRollup changed =
+    var changed =
         new RegisteredRollup(
             A,
             rollup(A).anchor(),
@@ -74,7 +74,7 @@ class RegistryTest {
             rollup(A).startingSlot(),
             true);
 
-    List<ContractLog> logs = send(RegistryContract.update(changed));
+    var logs = send(RegistryContract.update(changed));
 
     assertThat(rollups()).containsExactly(changed);
     assertThat(RegistryLog.of(logs.getFirst()))
@@ -85,7 +85,7 @@ class RegistryTest {
 
   @Test
   void demandsAVerifyingClientAndLiftsTheDemand() {
-    for (boolean required : List.of(true, false))
+    for (var required : List.of(true, false))
       assertThat(RegistryLog.of(send(RegistryContract.requireVerification(A, required)).getFirst()))
           .contains(new RegistryLog.VerificationRequired(A, required));
   }
@@ -94,7 +94,7 @@ class RegistryTest {
   void keepsADeactivatedRollupsEntry() {
     send(RegistryContract.register(rollup(A)));
 
-    List<ContractLog> logs = send(RegistryContract.deactivate(A));
+    var logs = send(RegistryContract.deactivate(A));
 
     assertThat(RegistryLog.of(logs.getFirst())).contains(new RegistryLog.RollupDeactivated(A));
     assertThat(rollups()).extracting(RegisteredRollup::active).containsExactly(false);
@@ -107,9 +107,8 @@ class RegistryTest {
     send(RegistryContract.register(rollup(A)));
     send(RegistryContract.deactivate(A));
 
-    RegisteredRollup back =
-        rollup(A, new BlockRef(new BlockNumber(4_711), AbiWord.of(0xabc)), new Slot(50));
-    List<ContractLog> logs = send(RegistryContract.register(back));
+    var back = rollup(A, new BlockRef(new BlockNumber(4_711), AbiWord.of(0xabc)), new Slot(50));
+    var logs = send(RegistryContract.register(back));
 
     assertThat(rollups()).containsExactly(back);
     assertThat(RegistryLog.of(logs.getFirst())).contains(new RegistryLog.RollupRegistered(back));
@@ -138,7 +137,7 @@ class RegistryTest {
 
   @Test
   void refusesAChainIdThatNoChainCanHave() {
-    Bytes register = RegistryContract.register(rollup(A));
+    var register = RegistryContract.register(rollup(A));
     var zero = register.slice(0, 4).concat(Hash32.ZERO.bytes()).concat(rest(register));
     var huge =
         register
@@ -156,13 +155,13 @@ class RegistryTest {
     var second = new PublisherKey(SLOT_SERVICE, account(0x62));
     var other = new PublisherKey(SUPERBLOCK_SERVICE, account(0x61));
 
-    List<ContractLog> added = send(RegistryContract.addPublisherKey(first));
+    var added = send(RegistryContract.addPublisherKey(first));
     send(RegistryContract.addPublisherKey(other));
     send(RegistryContract.addPublisherKey(second));
     assertThat(keys()).containsExactly(first, second, other);
     assertThat(refusal(RegistryContract.addPublisherKey(first))).startsWith("PublisherKeyExists");
 
-    List<ContractLog> removed = send(RegistryContract.removePublisherKey(first));
+    var removed = send(RegistryContract.removePublisherKey(first));
     assertThat(keys()).containsExactly(second, other);
     assertThat(refusal(RegistryContract.removePublisherKey(first)))
         .startsWith("UnknownPublisherKey");
@@ -174,7 +173,7 @@ class RegistryTest {
 
   @Test
   void knowsEveryRole() {
-    for (PublisherRole role : PublisherRole.values()) {
+    for (var role : PublisherRole.values()) {
       send(RegistryContract.addPublisherKey(new PublisherKey(role, account(0x70))));
     }
 
@@ -184,10 +183,10 @@ class RegistryTest {
   @Test
   void obeysItsOwnerOnly() {
     send(RegistryContract.register(rollup(A)));
-    Address stranger = l1.newAccount();
+    var stranger = l1.newAccount();
     var key = new PublisherKey(SLOT_SERVICE, stranger);
 
-    for (Bytes input :
+    for (var input :
         List.of(
             RegistryContract.register(rollup(B)),
             RegistryContract.update(rollup(A)),
@@ -243,7 +242,7 @@ class RegistryTest {
   }
 
   private static Address account(int number) {
-    byte[] bytes = new byte[20];
+    var bytes = new byte[20];
     bytes[19] = (byte) number;
     return Address.of(bytes);
   }

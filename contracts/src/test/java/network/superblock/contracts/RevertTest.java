@@ -29,7 +29,7 @@ class RevertTest {
   void readsSoliditysOwnErrors() {
     assertThat(Revert.of(Abi.call("Error(string)", "no luck")))
         .isEqualTo(new Revert.Reason("no luck"));
-    Revert panic = Revert.of(Abi.call("Panic(uint256)", BigInteger.valueOf(0x11)));
+    var panic = Revert.of(Abi.call("Panic(uint256)", BigInteger.valueOf(0x11)));
     assertThat(panic).isEqualTo(new Revert.Panic(BigInteger.valueOf(0x11)));
     assertThat(panic.text()).isEqualTo("panic 0x11");
   }
@@ -43,7 +43,7 @@ class RevertTest {
 
   @Test
   void doesNotCallAMessageMissingThatNoChainCouldSend() {
-    Bytes error = messageNotFound(BigInteger.TWO.pow(255));
+    var error = messageNotFound(BigInteger.TWO.pow(255));
 
     assertThat(Revert.of(error))
         .isInstanceOfSatisfying(
@@ -69,8 +69,8 @@ class RevertTest {
 
   @Test
   void survivesTruncatedErrors() {
-    Bytes error = messageNotFound(BigInteger.valueOf(88888));
-    for (int size = 0; size < error.size() - 32; size++) {
+    var error = messageNotFound(BigInteger.valueOf(88888));
+    for (var size = 0; size < error.size() - 32; size++) {
       assertThat(Revert.of(error.slice(0, size))).isInstanceOf(Revert.Unknown.class);
     }
   }
@@ -86,19 +86,19 @@ class RevertTest {
 
   @Test
   void survivesEveryInput() {
-    List<Bytes> starts =
+    var starts =
         List.of(
             TestCalls.write(new MailboxMessage(HEADER, text("data"))),
             TestCalls.read(HEADER).input(),
             messageNotFound(BigInteger.valueOf(88888)),
             Abi.call("Error(string)", "no luck"));
     var random = new Random(1);
-    for (int i = 0; i < 20_000; i++) {
-      byte[] mutated = starts.get(i % starts.size()).toArray();
-      for (int changes = random.nextInt(4); changes >= 0; changes--) {
+    for (var i = 0; i < 20_000; i++) {
+      var mutated = starts.get(i % starts.size()).toArray();
+      for (var changes = random.nextInt(4); changes >= 0; changes--) {
         mutated[random.nextInt(mutated.length)] = (byte) random.nextInt();
       }
-      Bytes input = Bytes.of(mutated).slice(0, random.nextInt(mutated.length + 1));
+      var input = Bytes.of(mutated).slice(0, random.nextInt(mutated.length + 1));
       assertThat(Revert.of(input).text()).isNotNull();
       assertThat(new MailboxView(A, APP).writtenBy(input, APP)).isNotNull();
     }

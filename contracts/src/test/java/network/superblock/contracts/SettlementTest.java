@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
@@ -64,10 +63,10 @@ class SettlementTest {
 
   @Test
   void publishesWhatExtendsTheHead() {
-    Superblock first = superblock(1, 5, GENESIS);
-    Superblock second = superblock(2, 9, first.hash());
+    var first = superblock(1, 5, GENESIS);
+    var second = superblock(2, 9, first.hash());
 
-    List<ContractLog> logs = publish(first);
+    var logs = publish(first);
     publish(second);
 
     assertThat(head()).isEqualTo(head(2, second.hash(), 9));
@@ -135,7 +134,7 @@ class SettlementTest {
 
   @Test
   void hashesASuperblockAsTheProtocolDoes() {
-    Superblock superblock = superblock(7, 1234, AbiWord.of(3));
+    var superblock = superblock(7, 1234, AbiWord.of(3));
 
     var call = TestCalls.superblockHash(superblock.header());
     assertThat(l1.read(settlement, call)).isEqualTo(superblock.hash());
@@ -143,7 +142,7 @@ class SettlementTest {
 
   @Test
   void refusesWhatDoesNotExtendTheHead() {
-    Superblock first = superblock(1, 5, GENESIS);
+    var first = superblock(1, 5, GENESIS);
     publish(first);
 
     assertThat(refusal(superblock(1, 6, first.hash())))
@@ -158,7 +157,7 @@ class SettlementTest {
 
   @Test
   void letsOnlyThePublisherPublish() {
-    Bytes input = SettlementContract.publish(superblock(1, 5, GENESIS).header());
+    var input = SettlementContract.publish(superblock(1, 5, GENESIS).header());
 
     assertThat(l1.refusal(authority, settlement, input).text())
         .isEqualTo("NotPublisher[caller=" + authority + "]");
@@ -166,12 +165,12 @@ class SettlementTest {
 
   @Test
   void resetsTheHeadButNotTheSlotsWhenRolledBack() {
-    Superblock first = superblock(1, 5, GENESIS);
-    Superblock second = superblock(2, 9, first.hash());
+    var first = superblock(1, 5, GENESIS);
+    var second = superblock(2, 9, first.hash());
     publish(first);
     publish(second);
 
-    List<ContractLog> logs = rollBack(1);
+    var logs = rollBack(1);
 
     assertThat(SettlementLog.of(logs.getFirst()))
         .contains(new SettlementLog.RolledBack(1, number(1), first.hash(), number(2)));
@@ -179,18 +178,18 @@ class SettlementTest {
     assertThat(l1.read(settlement, TestCalls.lastSlot())).isEqualTo(new Slot(9));
     assertThat(refusal(superblock(2, 9, first.hash())))
         .isEqualTo("SlotNotIncreasing[last=9, offered=9]");
-    Superblock replacement = superblock(2, 10, first.hash());
+    var replacement = superblock(2, 10, first.hash());
     publish(replacement);
     assertThat(head()).isEqualTo(head(2, replacement.hash(), 10));
   }
 
   @Test
   void forgetsWhatWasRolledBack() {
-    Superblock first = superblock(1, 5, GENESIS);
+    var first = superblock(1, 5, GENESIS);
     publish(first);
     rollBack(0);
 
-    Bytes lookup = SettlementContract.superblock(number(1)).input();
+    var lookup = SettlementContract.superblock(number(1)).input();
     assertThat(l1.refusal(authority, settlement, lookup).text())
         .isEqualTo("UnknownSuperblock[number=1]");
   }
@@ -200,7 +199,7 @@ class SettlementTest {
     publish(superblock(1, 5, GENESIS));
     publish(superblock(2, 6, superblock(1, 5, GENESIS).hash()));
     rollBack(1);
-    List<ContractLog> second = rollBack(0);
+    var second = rollBack(0);
 
     assertThat(l1.read(settlement, SettlementContract.rollBackCount())).isEqualTo(2);
     assertThat(SettlementLog.of(second.getFirst()))
@@ -212,7 +211,7 @@ class SettlementTest {
   void rollsBackOnlyBelowTheHeadAndOnlyForTheAuthority() {
     publish(superblock(1, 5, GENESIS));
 
-    Bytes input = SettlementContract.rollBack(number(1));
+    var input = SettlementContract.rollBack(number(1));
     assertThat(l1.refusal(authority, settlement, input).text())
         .isEqualTo("CannotRollBack[head=1, lastValidNumber=1]");
     assertThat(l1.refusal(publisher, settlement, input).text())
@@ -221,9 +220,9 @@ class SettlementTest {
 
   @Test
   void replacesThePublisher() {
-    Address next = l1.newAccount();
+    var next = l1.newAccount();
 
-    List<ContractLog> logs = l1.send(authority, settlement, TestCalls.setPublisher(next));
+    var logs = l1.send(authority, settlement, TestCalls.setPublisher(next));
 
     assertThat(SettlementLog.of(logs.getFirst()))
         .contains(new SettlementLog.PublisherChanged(publisher, next));
@@ -241,7 +240,7 @@ class SettlementTest {
   }
 
   private String refusal(Superblock superblock) {
-    Bytes input = SettlementContract.publish(superblock.header());
+    var input = SettlementContract.publish(superblock.header());
     return l1.refusal(publisher, settlement, input).text();
   }
 

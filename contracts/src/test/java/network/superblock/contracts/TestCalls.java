@@ -35,7 +35,7 @@ final class TestCalls {
 
   /** Writes a message as its sender: the source and sender are the chain and the caller. */
   static Bytes write(MailboxMessage message) {
-    MailboxHeader header = message.header();
+    var header = message.header();
     return MAILBOX.call(
         "write",
         header.destination(),

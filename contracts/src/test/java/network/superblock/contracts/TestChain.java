@@ -73,14 +73,13 @@ final class TestChain implements AutoCloseable {
   }
 
   Address deploy(Address from, Bytes creation) {
-    JsonNode receipt =
-        mine(Map.of("from", from.toString(), "data", creation.toString(), "gas", GAS));
+    var receipt = mine(Map.of("from", from.toString(), "data", creation.toString(), "gas", GAS));
     return Address.fromHex(receipt.required("contractAddress").stringValue());
   }
 
   /** Sends a transaction that must succeed; its logs. */
   List<ContractLog> send(Address from, Address to, Bytes input) {
-    JsonNode receipt =
+    var receipt =
         mine(
             Map.of(
                 "from", from.toString(),
@@ -93,7 +92,7 @@ final class TestChain implements AutoCloseable {
   /** Mines one block of these transactions, in this order; they may fail. */
   List<Outcome> block(List<Sending> transactions) {
     var hashes = new ArrayList<String>();
-    for (Sending sending : transactions) {
+    for (var sending : transactions) {
       var transaction = new HashMap<>(request(sending.from(), sending.to(), sending.input()));
       transaction.put("gas", SHARED_GAS);
       hashes.add(rpc.result("eth_sendTransaction", transaction).stringValue());
@@ -127,7 +126,7 @@ final class TestChain implements AutoCloseable {
 
   /** Why a call that must revert does so. */
   Revert refusal(Address from, Address to, Bytes input) {
-    JsonNode error = rpc.error("eth_call", request(from, to, input), "latest");
+    var error = rpc.error("eth_call", request(from, to, input), "latest");
     return Revert.of(error.has("data") ? bytes(error.required("data")) : Bytes.EMPTY);
   }
 
@@ -139,15 +138,14 @@ final class TestChain implements AutoCloseable {
 
   /** What the node proves of a storage slot under the last block's state root. */
   Proven<Hash32> prove(Address contract, Hash32 slot) {
-    JsonNode block = rpc.result("eth_getBlockByNumber", "latest", false);
-    JsonNode proof =
-        rpc.result("eth_getProof", contract.toString(), List.of(slot.toString()), "latest");
-    Proven<AccountState> account =
+    var block = rpc.result("eth_getBlockByNumber", "latest", false);
+    var proof = rpc.result("eth_getProof", contract.toString(), List.of(slot.toString()), "latest");
+    var account =
         StateProof.account(
             hash(block.required("stateRoot")), contract, nodes(proof.required("accountProof")));
     assertThat(account).isInstanceOf(Proven.Present.class);
     var state = ((Proven.Present<AccountState>) account).value();
-    JsonNode storage = proof.required("storageProof").get(0);
+    var storage = proof.required("storageProof").get(0);
     return StateProof.storage(state.storageRoot(), slot, nodes(storage.required("proof")));
   }
 
@@ -158,23 +156,23 @@ final class TestChain implements AutoCloseable {
   }
 
   private JsonNode mine(Map<String, String> transaction) {
-    String hash = rpc.result("eth_sendTransaction", transaction).stringValue();
+    var hash = rpc.result("eth_sendTransaction", transaction).stringValue();
     rpc.result("evm_mine");
-    JsonNode receipt = rpc.result("eth_getTransactionReceipt", hash);
+    var receipt = rpc.result("eth_getTransactionReceipt", hash);
     assertThat(receipt.required("status").stringValue()).as("receipt %s", receipt).isEqualTo("0x1");
     return receipt;
   }
 
   private Outcome outcome(String hash) {
-    JsonNode receipt = rpc.result("eth_getTransactionReceipt", hash);
-    JsonNode trace = rpc.result("debug_traceTransaction", hash, Map.of("tracer", "callTracer"));
+    var receipt = rpc.result("eth_getTransactionReceipt", hash);
+    var trace = rpc.result("debug_traceTransaction", hash, Map.of("tracer", "callTracer"));
     return new Outcome(frame(trace), logs(receipt), number(receipt.required("gasUsed")));
   }
 
   /** Without the logs, which the receipt has. */
   private static CallFrame frame(JsonNode call) {
     var calls = new ArrayList<CallFrame>();
-    for (JsonNode inner : call.path("calls")) calls.add(frame(inner));
+    for (var inner : call.path("calls")) calls.add(frame(inner));
     return new CallFrame(
         CallFrame.Kind.valueOf(call.required("type").stringValue()),
         address(call.required("from")),
@@ -188,9 +186,9 @@ final class TestChain implements AutoCloseable {
 
   private static List<ContractLog> logs(JsonNode receipt) {
     var logs = new ArrayList<ContractLog>();
-    for (JsonNode log : receipt.required("logs")) {
+    for (var log : receipt.required("logs")) {
       var topics = new ArrayList<Hash32>();
-      for (JsonNode topic : log.required("topics")) topics.add(hash(topic));
+      for (var topic : log.required("topics")) topics.add(hash(topic));
       logs.add(
           new ContractLog(address(log.required("address")), topics, bytes(log.required("data"))));
     }
@@ -207,7 +205,7 @@ final class TestChain implements AutoCloseable {
 
   private static List<Bytes> nodes(JsonNode proof) {
     var nodes = new ArrayList<Bytes>();
-    for (JsonNode node : proof) nodes.add(bytes(node));
+    for (var node : proof) nodes.add(bytes(node));
     return nodes;
   }
 

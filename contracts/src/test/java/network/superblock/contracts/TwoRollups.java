@@ -31,7 +31,7 @@ final class TwoRollups {
   private int xts;
 
   TwoRollups(TestChain a, TestChain b, List<Address> holdersOnA, BigInteger amount) {
-    Address deployer = account(a, b);
+    var deployer = account(a, b);
     coordinator = account(a, b);
     contracts = RollupDeployment.by(deployer);
     contracts.creations(coordinator, holdersOnA, amount).forEach(code -> a.deploy(deployer, code));
@@ -54,9 +54,9 @@ final class TwoRollups {
     var xt = new XtId(AbiWord.of(++xts));
     var inboxOfOne = new ArrayList<MailboxMessage>();
     var inboxOfOther = new ArrayList<MailboxMessage>();
-    boolean oneRan = false;
-    boolean otherRan = false;
-    for (int round = 0; round < MANY_ROUNDS; round++) {
+    var oneRan = false;
+    var otherRan = false;
+    for (var round = 0; round < MANY_ROUNDS; round++) {
       if (!oneRan) oneRan = run(xt, one, inboxOfOne, inboxOfOther);
       if (!otherRan) otherRan = run(xt, other, inboxOfOther, inboxOfOne);
       if (oneRan && otherRan) return;
@@ -72,10 +72,10 @@ final class TwoRollups {
   /** Whether the leg ran through; if it did not, its block is taken back. */
   private boolean run(
       XtId xt, Leg leg, List<MailboxMessage> inbox, Collection<MailboxMessage> peersInbox) {
-    TestChain chain = leg.chain();
+    var chain = leg.chain();
     var mailbox = new MailboxView(chain.id(), contracts.mailbox());
-    String before = chain.snapshot();
-    Outcome outcome = block(xt, inbox, leg).getFirst();
+    var before = chain.snapshot();
+    var outcome = block(xt, inbox, leg).getFirst();
     Stream<MailboxMessage> writes;
     if (outcome.trace().failed()) {
       chain.revertTo(before);
@@ -96,12 +96,12 @@ final class TwoRollups {
   }
 
   private List<Outcome> block(XtId xt, List<MailboxMessage> messages, Leg... legs) {
-    TestChain chain = legs[0].chain();
-    Address mailbox = contracts.mailbox();
+    var chain = legs[0].chain();
+    var mailbox = contracts.mailbox();
     var block = new ArrayList<Sending>();
     var begin = MailboxContract.begin(chain.nextBlock(), xt, messages);
     block.add(new Sending(coordinator, mailbox, begin));
-    for (Leg leg : legs) block.add(new Sending(leg.from(), leg.to(), leg.input()));
+    for (var leg : legs) block.add(new Sending(leg.from(), leg.to(), leg.input()));
     block.add(new Sending(coordinator, mailbox, MailboxContract.end()));
     return chain.block(block).subList(1, 1 + legs.length);
   }

@@ -8,7 +8,6 @@ import java.util.List;
 import network.superblock.contracts.TestChain.Outcome;
 import network.superblock.contracts.TwoRollups.Leg;
 import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.mailbox.MailboxHeader;
@@ -54,7 +53,7 @@ class TwoRollupsTest {
 
   @Test
   void contractsHaveTheSameAddressesWhateverTheirConstructorsGet() {
-    for (TestChain chain : List.of(a, b))
+    for (var chain : List.of(a, b))
       assertThat(chain.read(contracts.bridge(), TestCalls.token())).isEqualTo(contracts.token());
     assertThat(a.read(contracts.token(), BridgeContract.totalSupply())).isEqualTo(SUPPLY);
     assertThat(b.read(contracts.token(), BridgeContract.totalSupply())).isZero();
@@ -62,7 +61,7 @@ class TwoRollupsTest {
 
   @Test
   void pingPongIsATrueCycle() {
-    Address app = contracts.pingPong();
+    var app = contracts.pingPong();
     var ping = PingPongContract.ping(b.id(), app, SESSION, text("how are you?"));
     var pong = PingPongContract.pong(a.id(), app, SESSION, text("fine"));
 
@@ -73,7 +72,7 @@ class TwoRollupsTest {
 
   @Test
   void relayHopsThereAndBackAgain() {
-    Address app = contracts.relay();
+    var app = contracts.relay();
     var lead = RelayContract.lead(b.id(), app, SESSION, 5, text("hello"));
     var follow = RelayContract.follow(a.id(), app, SESSION, 5);
 
@@ -100,13 +99,12 @@ class TwoRollupsTest {
    */
   @Test
   void bridgeMintsATransferOnce() {
-    Address bridge = contracts.bridge();
+    var bridge = contracts.bridge();
     var header = new MailboxHeader(a.id(), b.id(), bridge, bridge, SESSION, text("TRANSFER"));
-    Bytes transfer = Abi.encode(alice, bob, SUPPLY);
-    Leg receive = receive(b, bob, a);
+    var transfer = Abi.encode(alice, bob, SUPPLY);
+    var receive = receive(b, bob, a);
 
-    List<Outcome> twice =
-        rollups.mine(List.of(new MailboxMessage(header, transfer)), receive, receive);
+    var twice = rollups.mine(List.of(new MailboxMessage(header, transfer)), receive, receive);
     List<Outcome> later = rollups.mine(List.of(), receive);
 
     assertThat(twice.get(0).refusal()).isEmpty();
@@ -117,14 +115,14 @@ class TwoRollupsTest {
 
   @Test
   void tokenObeysItsBridgeOnly() {
-    Bytes mint = Abi.call("mint(address,uint256)", alice, SUPPLY);
+    var mint = Abi.call("mint(address,uint256)", alice, SUPPLY);
 
     assertThat(a.refusal(alice, contracts.token(), mint).text())
         .isEqualTo("NotBridge[caller=" + alice + "]");
   }
 
   private Leg send(TestChain from, Address sender, TestChain to, Address receiver, long amount) {
-    Bytes input = BridgeContract.send(to.id(), receiver, BigInteger.valueOf(amount), SESSION);
+    var input = BridgeContract.send(to.id(), receiver, BigInteger.valueOf(amount), SESSION);
     return new Leg(from, sender, contracts.bridge(), input);
   }
 
@@ -134,8 +132,8 @@ class TwoRollupsTest {
   }
 
   private void assertRootsMirror() {
-    Hash32 fromA = a.read(contracts.mailbox(), MailboxContract.outboxRoot(b.id()));
-    Hash32 fromB = b.read(contracts.mailbox(), MailboxContract.outboxRoot(a.id()));
+    var fromA = a.read(contracts.mailbox(), MailboxContract.outboxRoot(b.id()));
+    var fromB = b.read(contracts.mailbox(), MailboxContract.outboxRoot(a.id()));
     assertThat(fromA)
         .isNotEqualTo(Hash32.ZERO)
         .isEqualTo(b.read(contracts.mailbox(), MailboxContract.inboxRoot(a.id())));

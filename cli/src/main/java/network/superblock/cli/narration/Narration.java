@@ -15,7 +15,7 @@ import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 
-/** Chooses what is worth a line to one who watches the network; confined to one thread. */
+/** Chooses the messages that are news to a person who watches the network. Not thread-safe. */
 public final class Narration {
 
   private final Set<Term> terms = new HashSet<>();

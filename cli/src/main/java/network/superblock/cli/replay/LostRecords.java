@@ -12,7 +12,7 @@ import java.util.function.LongConsumer;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import network.superblock.cli.service.Finding;
-import network.superblock.cli.service.Service;
+import network.superblock.cli.service.ServiceClient;
 import network.superblock.cli.topic.Broker;
 import network.superblock.protocol.Bytes;
 import network.superblock.wire.Topic;
@@ -37,16 +37,16 @@ public record LostRecords(long from, long next) {
   private static final String PATH = "/api/v1/slot-log";
   private static final int PAGE = 500;
 
-  /** What is lost; empty if nothing is. */
-  public static Optional<LostRecords> of(Broker broker, Service blockStore) {
+  /** Finds the lost records, if there are any. */
+  public static Optional<LostRecords> of(Broker broker, ServiceClient blockStore) {
     // The copy is asked first: the topic may have grown since, and that is no loss.
     var next = blockStore.get(PATH).path("next").asLong(0);
     var end = SlotTopic.end(broker);
     return end < next ? Optional.of(new LostRecords(end, next)) : Optional.empty();
   }
 
-  /** The same for people who want to know what is wrong. */
-  public static Finding find(Broker broker, Service blockStore) {
+  /** Reports a loss for {@code superblock doctor}. */
+  public static Finding find(Broker broker, ServiceClient blockStore) {
     var place = Topic.SLOT.topicName();
     try {
       return of(broker, blockStore)
@@ -59,7 +59,7 @@ public record LostRecords(long from, long next) {
                       + " no xT starts until then"))
           .orElseGet(() -> Finding.good(place, "has lost nothing"));
     } catch (RefusedException | UnreachableException | KafkaException e) {
-      return Finding.bad(place, "cannot be compared with its copy", String.valueOf(e.getMessage()));
+      return Finding.bad(place, "cannot be compared with its copy", e);
     }
   }
 
@@ -70,7 +70,8 @@ public record LostRecords(long from, long next) {
    * @throws RefusedException if they no longer fit, since somebody has written to the topic: it can
    *     be {@link #rebuild rebuilt}
    */
-  public void putBack(Broker broker, Service blockStore, LongConsumer progress) throws IOException {
+  public void putBack(Broker broker, ServiceClient blockStore, LongConsumer progress)
+      throws IOException {
     if (from > 0 && !endsLikeTheCopy(broker, blockStore))
       throw new RefusedException(
           "a service wrote to sbcp.slot after the loss, so the lost records no longer fit. Run superblock"
@@ -80,7 +81,7 @@ public record LostRecords(long from, long next) {
     }
   }
 
-  private boolean endsLikeTheCopy(Broker broker, Service blockStore) throws IOException {
+  private boolean endsLikeTheCopy(Broker broker, ServiceClient blockStore) throws IOException {
     var copied = copied(blockStore, from - 1, 1).getFirst();
     return copied.offset() == from - 1
         && Arrays.equals(
@@ -91,7 +92,7 @@ public record LostRecords(long from, long next) {
    * Makes the topic anew of all that is copied, each record at its old offset. What stood before is
    * gone. It can be called again after a failure, once the topic exists.
    */
-  public static void rebuild(Broker broker, Service blockStore, LongConsumer progress)
+  public static void rebuild(Broker broker, ServiceClient blockStore, LongConsumer progress)
       throws IOException {
     var copy = blockStore.get(PATH);
     var all = new LostRecords(copy.path("oldest").asLong(0), copy.path("next").asLong(0));
@@ -112,7 +113,7 @@ public record LostRecords(long from, long next) {
   }
 
   private void append(
-      KafkaProducer<byte[], byte[]> producer, Service blockStore, LongConsumer progress)
+      KafkaProducer<byte[], byte[]> producer, ServiceClient blockStore, LongConsumer progress)
       throws IOException {
     for (var at = from; at < next; ) {
       var sent = new ArrayList<Future<RecordMetadata>>();
@@ -135,7 +136,7 @@ public record LostRecords(long from, long next) {
     return new KafkaProducer<>(settings, bytes, bytes);
   }
 
-  private static List<Record> copied(Service blockStore, long from, int limit) {
+  private static List<Record> copied(ServiceClient blockStore, long from, int limit) {
     var page = blockStore.post("%s/records?from=%d&limit=%d".formatted(PATH, from, limit));
     var records = new ArrayList<Record>();
     for (var item : page) {

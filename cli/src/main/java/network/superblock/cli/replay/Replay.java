@@ -59,7 +59,7 @@ public final class Replay {
     try {
       return Optional.of(new Leader(new Term(line.term()), Sender.parse(line.sender()).name()));
     } catch (IllegalArgumentException e) {
-      // Whoever wrote it, it was no replica.
+      // No replica has such a name.
       return Optional.empty();
     }
   }
@@ -69,24 +69,25 @@ public final class Replay {
    *
    * @throws IllegalStateException if no leader could have written it: the log contradicts itself
    */
-  public Optional<Told> tell(LogLine line) {
+  public Optional<ReplayedRecord> tell(LogLine line) {
     var wasLed = isLed;
     var record = fold(line);
     if (record.isEmpty())
-      return Optional.of(wasLed ? Told.ignored(line) : Told.beforeAnyClaim(line));
+      return Optional.of(
+          wasLed ? ReplayedRecord.ignored(line) : ReplayedRecord.beforeAnyClaim(line));
     return narration
         .tell(record.get())
-        .map(words -> new Told(line.offset(), words, record, Optional.of(state())));
+        .map(words -> new ReplayedRecord(line.offset(), words, record, Optional.of(state())));
   }
 
-  /** Where the publisher stands after all records so far. */
+  /** Names the publisher's state after the records so far. */
   public String state() {
     return state
         .map(known -> known.getClass().getSimpleName())
         .orElse("unknown until a slot starts");
   }
 
-  /** How many were folded, those that do not count included. */
+  /** Counts the records, including the ignored ones. */
   public long records() {
     return records;
   }

@@ -17,7 +17,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** The slot topic as it stands in Kafka. */
+/** Reads the slot topic from Kafka without verifying it. */
 public final class SlotTopic {
 
   static final TopicPartition PARTITION = new TopicPartition(Topic.SLOT.topicName(), 0);

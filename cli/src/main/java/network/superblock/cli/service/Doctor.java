@@ -20,7 +20,7 @@ import network.superblock.wire.Topic;
 import network.superblock.wire.signature.SigningKey;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Looks at what a network stands on and says what is wrong and what to do. */
+/** Checks the parts of a network, and says what is wrong and what to do. */
 public final class Doctor {
 
   private static final Duration TOLERATED = Duration.ofMillis(500);
@@ -54,21 +54,21 @@ public final class Doctor {
       }
       return findings;
     } catch (UnreachableException e) {
-      return List.of(Finding.bad(place, "does not answer", String.valueOf(e.getMessage())));
+      return List.of(Finding.bad(place, "does not answer", e));
     }
   }
 
   /** Checks that a service is ready and reaches everything that it depends on, L1 included. */
-  public static Finding service(Service service) {
+  public static Finding service(ServiceClient service) {
     var place = service.name() + " " + service.at();
     try {
       service.get("/actuator/health/dependencies");
       service.get("/actuator/health/readiness");
       return Finding.good(place, "is ready");
     } catch (RefusedException e) {
-      return Finding.bad(place, "is not ready", String.valueOf(e.getMessage()));
+      return Finding.bad(place, "is not ready", e);
     } catch (UnreachableException e) {
-      return Finding.bad(place, "does not answer", String.valueOf(e.getMessage()));
+      return Finding.bad(place, "does not answer", e);
     }
   }
 
@@ -77,17 +77,17 @@ public final class Doctor {
     var offsets = new TreeMap<>(Map.of("this machine", 0L));
     var findings = new ArrayList<Finding>();
     try {
-      for (var service : new Service("console", network).get("/api/v1/network").path("services")) {
+      for (var service :
+          new ServiceClient("console", network).get("/api/v1/network").path("services")) {
         var name = service.path("name").asString("");
         try {
-          offsets.put(name, millisAhead(new Service(name, network), clock));
+          offsets.put(name, millisAhead(new ServiceClient(name, network), clock));
         } catch (RefusedException | UnreachableException e) {
-          findings.add(
-              Finding.bad("clock of " + name, "cannot be read", String.valueOf(e.getMessage())));
+          findings.add(Finding.bad("clock of " + name, "cannot be read", e));
         }
       }
     } catch (RefusedException | UnreachableException e) {
-      return List.of(Finding.bad("clocks", "cannot be read", String.valueOf(e.getMessage())));
+      return List.of(Finding.bad("clocks", "cannot be read", e));
     }
     long median = offsets.values().stream().sorted().toList().get(offsets.size() / 2);
     offsets.forEach((name, offset) -> {
@@ -100,7 +100,7 @@ public final class Doctor {
   }
 
   /** Any time between the question and the answer counts as right. */
-  private static long millisAhead(Service service, InstantSource clock) {
+  private static long millisAhead(ServiceClient service, InstantSource clock) {
     var before = clock.millis();
     var gauge = service.get("/actuator/metrics/superblock.clock");
     var there = Math.round(1_000 * gauge.at("/measurements/0/value").asDouble(0));
@@ -108,7 +108,7 @@ public final class Doctor {
   }
 
   /** An Ethereum node, and how old its newest block is against this machine's clock. */
-  public static Finding node(String name, Service node, Instant now) {
+  public static Finding node(String name, ServiceClient node, Instant now) {
     var place = name + " " + node.at();
     var question = JsonMapper.shared().createObjectNode();
     question.put("jsonrpc", "2.0").put("id", 1).put("method", "eth_getBlockByNumber");
@@ -131,7 +131,7 @@ public final class Doctor {
                       Long.decode(block.path("number").asString("0x0")),
                       Math.max(0, ahead.negated().toSeconds())));
     } catch (RefusedException | UnreachableException e) {
-      return Finding.bad(place, "does not answer", String.valueOf(e.getMessage()));
+      return Finding.bad(place, "does not answer", e);
     }
   }
 

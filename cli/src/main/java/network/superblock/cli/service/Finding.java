@@ -1,7 +1,7 @@
 package network.superblock.cli.service;
 
 /**
- * What the doctor found in one place.
+ * The result of one of the doctor's checks.
  *
  * @param remedy what to do about it, empty if nothing is wrong
  */
@@ -13,5 +13,9 @@ public record Finding(String place, boolean good, String what, String remedy) {
 
   public static Finding bad(String place, String what, String remedy) {
     return new Finding(place, false, what, remedy);
+  }
+
+  public static Finding bad(String place, String what, Exception cause) {
+    return bad(place, what, String.valueOf(cause.getMessage()));
   }
 }

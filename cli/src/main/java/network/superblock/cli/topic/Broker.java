@@ -24,7 +24,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * What a Kafka cluster says of itself.
+ * Opens clients of a Kafka cluster.
  *
  * @param login Kafka's own settings of a client's security; empty where there is none
  */

@@ -1,10 +1,10 @@
 package network.superblock.cli.trace;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.Span;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,21 +16,12 @@ final class SpanDecoding {
 
   private SpanDecoding() {}
 
-  /** The spans of one request; throws {@link IllegalArgumentException} for anything else. */
-  static List<TracedSpan> decode(byte[] request) {
+  static List<TracedSpan> decode(byte[] request) throws IOException {
     var spans = new ArrayList<TracedSpan>();
-    for (var resource : parse(request).getResourceSpansList())
+    for (var resource : ExportTraceServiceRequest.parseFrom(request).getResourceSpansList())
       for (var scope : resource.getScopeSpansList())
         for (var span : scope.getSpansList()) spans.add(decode(resource.getResource(), span));
     return spans;
-  }
-
-  private static ExportTraceServiceRequest parse(byte[] request) {
-    try {
-      return ExportTraceServiceRequest.parseFrom(request);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("no spans", e);
-    }
   }
 
   private static TracedSpan decode(Resource resource, Span span) {

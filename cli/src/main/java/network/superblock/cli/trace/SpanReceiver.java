@@ -11,10 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/**
- * Takes spans by OTLP over HTTP, in protobuf, on loopback: what a collector does, without keeping
- * anything. For people who debug, and for tests.
- */
+/** Receives spans on loopback, as an OTLP/HTTP collector does. */
 public final class SpanReceiver implements AutoCloseable {
 
   private static final String PATH = "/v1/traces";
@@ -45,7 +42,7 @@ public final class SpanReceiver implements AutoCloseable {
     return receiver;
   }
 
-  /** What a service's {@code superblock.tracing.endpoint} is to be. */
+  /** Returns the value for {@code superblock.tracing.endpoint}. */
   public URI endpoint() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + PATH);
   }
@@ -72,7 +69,7 @@ public final class SpanReceiver implements AutoCloseable {
         taken.accept(spans);
       }
       return 200;
-    } catch (IllegalArgumentException _) {
+    } catch (IOException _) {
       return 400;
     }
   }

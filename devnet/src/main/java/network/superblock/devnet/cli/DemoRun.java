@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.cli.RefusedException;
-import network.superblock.cli.service.Service;
+import network.superblock.cli.service.ServiceClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
@@ -23,7 +23,7 @@ record DemoRun(URI url, SortedMap<ChainId, URI> rollups, Terminal terminal) {
   /** Asks the network at this address for its rollups. */
   static DemoRun at(URI url, Terminal terminal) {
     var rollups = new TreeMap<ChainId, URI>();
-    for (var id : new Service("console", url).get("/api/v1/network").findValues("chainId"))
+    for (var id : new ServiceClient("console", url).get("/api/v1/network").findValues("chainId"))
       rollups.put(new ChainId(id.asLong()), url.resolve("/rpc/" + id));
     if (rollups.size() < 2)
       throw new RefusedException("a demo needs two rollups. Check console.sequencers at " + url);

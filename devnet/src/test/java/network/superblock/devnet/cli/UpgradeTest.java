@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import network.superblock.cli.replay.Replay;
+import network.superblock.cli.replay.ReplayedRecord;
 import network.superblock.cli.replay.SlotTopic;
-import network.superblock.cli.replay.Told;
 import network.superblock.cli.topic.Broker;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient;
@@ -91,7 +91,7 @@ class UpgradeTest {
     var decisions = new ArrayList<String>();
     SlotTopic.read(
         new Broker(network.devnet().endpoints().kafka(), Map.of()),
-        line -> replay.tell(line).map(Told::line).ifPresent(decisions::add));
+        line -> replay.tell(line).map(ReplayedRecord::line).ifPresent(decisions::add));
     return decisions;
   }
 

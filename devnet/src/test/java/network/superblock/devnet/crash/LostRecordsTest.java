@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import network.superblock.cli.replay.LostRecords;
-import network.superblock.cli.service.Service;
+import network.superblock.cli.service.ServiceClient;
 import network.superblock.cli.topic.Broker;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.embedded.DataDirectory;
@@ -35,13 +35,13 @@ class LostRecordsTest {
 
   private final CrashNetwork network;
   private final Broker broker;
-  private final Service blockStore;
+  private final ServiceClient blockStore;
 
   LostRecordsTest(CrashNetwork network) {
     this.network = network;
     var endpoints = network.devnet().endpoints();
     this.broker = new Broker(endpoints.kafka(), Map.of());
-    this.blockStore = new Service("block-store-service", endpoints.blockStoreService());
+    this.blockStore = new ServiceClient("block-store-service", endpoints.blockStoreService());
   }
 
   @Test

@@ -5,7 +5,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.message.BlockEvidence.StorageProof;
 
 /**
- * What a client proves of an account (EIP-1186).
+ * The proof of an account and its storage (EIP-1186).
  *
  * @param account the trie nodes from the state root to the account
  */

@@ -3,7 +3,7 @@ package network.superblock.runtime.execution;
 import java.util.Optional;
 import network.superblock.protocol.Address;
 
-/** What became of building a block. */
+/** The result of building a block. */
 public sealed interface BuildResult {
 
   /** The block is built. The client has neither executed it again nor adopted it. */

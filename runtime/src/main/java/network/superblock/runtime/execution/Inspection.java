@@ -5,7 +5,7 @@ import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.ethereum.Receipt;
 
 /**
- * What came of a block's transactions.
+ * The results of a block's transactions.
  *
  * @param receipts one for each transaction
  * @param traces the call of each transaction, with those that it made

@@ -1,6 +1,6 @@
 package network.superblock.runtime.execution;
 
-/** What a client says of a block that somebody built. */
+/** An execution client's verdict on a block. */
 public sealed interface PayloadStatus {
 
   /** The client has executed the block itself, and every root in its header is right. */

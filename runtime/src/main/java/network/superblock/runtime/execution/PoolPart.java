@@ -22,16 +22,16 @@ public record PoolPart(List<PoolTransaction> transactions) {
   }
 
   /**
-   * What may stand behind {@code top}.
+   * Selects the transactions that may follow {@code top}.
    *
    * @param mempool in the order of the client, each sender's by nonce
    */
   public static PoolPart of(
       List<Bytes> mempool, List<Bytes> top, Predicate<PoolTransaction> admitted) {
-    Set<Bytes> atTop = Set.copyOf(top);
+    var atTop = Set.copyOf(top);
     var leftOut = new HashSet<Address>();
     var transactions = new ArrayList<PoolTransaction>();
-    for (Bytes raw : mempool) {
+    for (var raw : mempool) {
       if (atTop.contains(raw)) continue;
       var transaction = new PoolTransaction(raw);
       if (!leftOut.isEmpty() && leftOut.contains(transaction.sender())) continue;
@@ -51,7 +51,7 @@ public record PoolPart(List<PoolTransaction> transactions) {
         transactions.stream().filter(each -> !each.sender().equals(sender)).toList());
   }
 
-  /** What stands before the first transaction of one sender; all if there is none of it. */
+  /** Keeps the transactions before the sender's first one. */
   public PoolPart before(Address sender) {
     return new PoolPart(
         transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList());

@@ -9,7 +9,7 @@ public final class WrongClientException extends UnavailableException {
 
   private final Fault fault;
 
-  /** What is wrong, for alerts. */
+  /** Alerts name this fault. */
   public enum Fault {
     /** It does not accept our token. */
     WRONG_SECRET,

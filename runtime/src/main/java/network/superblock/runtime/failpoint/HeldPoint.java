@@ -6,11 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A failpoint at which a thread of this very process stands still, for a test that runs a service
- * beside itself and looks at what is durable there. Whoever comes there first is held until the
- * test closes it.
- */
+/** Blocks threads at a failpoint, so that a test in the same JVM can see what is durable there. */
 public final class HeldPoint implements AutoCloseable {
 
   private static final Map<String, HeldPoint> HELD = new ConcurrentHashMap<>();
@@ -24,7 +20,7 @@ public final class HeldPoint implements AutoCloseable {
   }
 
   /**
-   * Holds whoever comes to the point from now on.
+   * Blocks every thread that reaches the point from now on.
    *
    * @throws IllegalStateException if it is held already
    */

@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Which web pages may call the service from a browser.
+ * Says which web pages may call the service from a browser.
  *
  * @param allowedOrigins pages that may make every call, such as {@code
  *     https://console.example.org}, without a path

@@ -41,7 +41,7 @@ public record Cursor(String key) {
     }
   }
 
-  /** As the caller sees it. */
+  /** Encodes the cursor for the caller. */
   public String text() {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8));
   }

@@ -3,8 +3,8 @@ package network.superblock.runtime.http;
 import reactor.core.publisher.Flux;
 
 /**
- * Where the events of a stream are kept. Ids must grow in the order in which events become visible
- * here, else a reader passes by one that comes late: one writer gives them out.
+ * Stores a stream's events. They must become visible in the order of their ids, or a reader would
+ * skip a late one.
  */
 @FunctionalInterface
 public interface EventHistory<T> {

@@ -17,10 +17,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Server-sent events that lose nothing: a stream reads its history from where the client stands,
- * and again whenever there is news, so a slow or returning client misses no event. The first
- * comment goes out at once, and comments keep a silent stream alive. Streams end when the service
- * stops.
+ * Serves server-sent events from a history, so that a slow or returning client misses none.
+ * Comments keep a silent stream alive.
  */
 public final class EventStreams {
 

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which part of a list is asked for.
+ * A request for one page of a list.
  *
  * @param limit how many items at most
  * @param after the last item that was seen; empty for the first page
@@ -26,7 +26,7 @@ public record PageRequest(int limit, Optional<Cursor> after) {
         limit == null ? DEFAULT_LIMIT : limit, Optional.ofNullable(cursor).map(Cursor::parse));
   }
 
-  /** How many items to fetch, so that {@link Page#of} sees whether there are more. */
+  /** Returns the limit plus one, so that {@link Page#of} sees whether there are more items. */
   public int fetch() {
     return limit + 1;
   }

@@ -85,7 +85,7 @@ public record ProblemType(String name, HttpStatus status, String title) {
         .body(problem);
   }
 
-  /** For refusing deep inside, where no answer can be returned. */
+  /** Refuses a request from code that cannot return a response. */
   public ProblemException exception(String detail) {
     return new ProblemException(detail(detail));
   }

@@ -7,9 +7,7 @@ import io.micrometer.core.instrument.Timer;
 import java.time.InstantSource;
 import network.superblock.runtime.lifecycle.ServiceStop;
 
-/**
- * Opens a service's inboxes: measured, on the service's clock; one that fails stops the service.
- */
+/** Opens inboxes that have metrics, and stops the service if one fails. */
 public final class Inboxes {
 
   private final InstantSource clock;
@@ -22,7 +20,7 @@ public final class Inboxes {
     this.serviceStop = serviceStop;
   }
 
-  /** Opens an inbox; whoever opens it closes it. */
+  /** Opens an inbox, which the caller must close. */
   public <E> Inbox<E> open(InboxOptions options, Inbox.BatchConsumer<E> step) {
     var inbox = Inbox.start(options, clock, measured(options, step));
     Gauge.builder("superblock.inbox.depth", inbox, Inbox::depth)

@@ -23,8 +23,8 @@ import network.superblock.runtime.lifecycle.UnavailableException;
 import reactor.core.publisher.Mono;
 
 /**
- * Stands between a service and one node: a call ends in time, a node that is away is left alone for
- * a while, and a call that may be repeated is. A node's own errors pass: it has answered.
+ * Adds a timeout, a circuit breaker and retries to the calls to one node. The node's own errors
+ * pass through, because it has answered.
  */
 public final class CallGuard {
 
@@ -38,14 +38,13 @@ public final class CallGuard {
   private final CircuitBreaker circuitBreaker;
   private final Retry retry;
 
-  /** Where guards are made and measured; an operator's own settings of a name go before ours. */
+  /** These registries measure the guards, and let an operator's settings override ours. */
   public record Registries(
       TimeLimiterRegistry timeLimiters,
       CircuitBreakerRegistry circuitBreakers,
       RetryRegistry retries,
       MeterRegistry meters) {
 
-    /** Without an operator. */
     public static Registries defaults() {
       return new Registries(
           TimeLimiterRegistry.ofDefaults(),
@@ -93,10 +92,7 @@ public final class CallGuard {
         .onErrorMap(CallGuard::isOutage, this::unavailable);
   }
 
-  /**
-   * Guards a call that is made at most once. After an {@link UnavailableException} nobody knows
-   * whether it was.
-   */
+  /** Makes one attempt. After an {@link UnavailableException} the call may still have run. */
   public <T> Mono<T> once(Mono<T> call) {
     return limited(call).onErrorMap(CallGuard::isOutage, this::unavailable);
   }

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import network.superblock.runtime.lifecycle.Reason;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.MediaType;
 import org.springframework.util.unit.DataSize;
@@ -69,14 +70,14 @@ public final class JsonRpcClient {
     return guard.repeatable(guard.timed(method, exchange(method, params)));
   }
 
-  /** Calls a method at most once; after an outage nobody knows whether it was called. */
+  /** Calls a method at most once. After an outage the call may still have run. */
   public Mono<JsonNode> callOnce(String method, Object... params) {
     return guard.once(guard.timed(method, exchange(method, params)));
   }
 
   /** Passes a user's call on. The user chooses the method's name, so it labels no metric. */
-  public Mono<JsonNode> forward(
-      String method, Object... params) { // The node may have closed a connection that was idle.
+  public Mono<JsonNode> forward(String method, Object... params) {
+    // The node may have closed a connection that was idle.
     var again = Retry.max(1).filter(WebClientRequestException.class::isInstance);
     return guard.forUser(guard.timed("forwarded", exchange(method, params)).retryWhen(again));
   }
@@ -186,7 +187,6 @@ public final class JsonRpcClient {
   }
 
   private static boolean isTooLarge(Throwable failure) {
-    return failure instanceof DataBufferLimitException
-        || failure.getCause() instanceof DataBufferLimitException;
+    return Reason.find(failure, DataBufferLimitException.class).isPresent();
   }
 }

@@ -1,6 +1,6 @@
 package network.superblock.runtime.jsonrpc;
 
-/** What the node sent is no answer to the call, or larger than is read. */
+/** The node's response is too large, or does not answer the call. */
 public final class MalformedResponseException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -2,7 +2,7 @@ package network.superblock.runtime.kafka;
 
 import network.superblock.runtime.lifecycle.UnavailableException;
 
-/** Records were not acknowledged in time. They may stand in the topic or not: nobody knows. */
+/** Kafka did not acknowledge records in time. They may still be in the topic. */
 public final class AppendFailedException extends UnavailableException {
 
   private static final long serialVersionUID = 1;

@@ -4,7 +4,7 @@ import java.time.Instant;
 import network.superblock.wire.Topic;
 
 /**
- * Where an acknowledged record stands.
+ * The position of an acknowledged record.
  *
  * @param timestamp the record's time, which every reader sees
  */

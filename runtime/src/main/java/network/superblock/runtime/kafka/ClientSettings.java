@@ -34,7 +34,7 @@ final class ClientSettings {
     this.sender = sender;
   }
 
-  /** Unique in the JVM, since senders are. */
+  /** The id is unique in the JVM, because senders are. */
   String clientId(String purpose) {
     return sender.id().replace('/', '-') + "-" + purpose + "-" + clients.incrementAndGet();
   }

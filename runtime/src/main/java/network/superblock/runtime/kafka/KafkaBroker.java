@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.config.TopicBuilder;
 
-/** The brokers, with the network's topics in them. */
+/** Creates the network's topics and looks up their partitions and offsets. All calls block. */
 final class KafkaBroker implements Dependency, AutoCloseable {
 
   static final TopicPartition SLOTS = new TopicPartition(Topic.SLOT.topicName(), 0);

@@ -3,13 +3,12 @@ package network.superblock.runtime.kafka;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.wire.envelope.SenderKeys;
 
-/** Which keys may sign, as L1 says. See docs/protocol.md, "Envelopes". */
+/** Knows the signing keys that L1 has registered. See docs/protocol.md, "Envelopes". */
 public interface KeyRing {
 
   /**
-   * The keys that were registered at some finalized L1 block from {@code l1Block} on, now and as
-   * more blocks become final. So a key that was taken out before the slot counts no more, and one
-   * that was added for the next slot counts already.
+   * Returns the keys that were registered at any final L1 block from {@code l1Block} on. The result
+   * grows as more blocks become final.
    */
   SenderKeys since(long l1Block);
 

@@ -14,7 +14,6 @@ public record Outgoing(Topic topic, Term term, ProtocolMessage message) {
 
   private static final Term NO_TERM = new Term(0);
 
-  /** Without a term. */
   public static Outgoing of(Topic topic, ProtocolMessage message) {
     return new Outgoing(topic, NO_TERM, message);
   }

@@ -6,16 +6,12 @@ import java.util.List;
 public interface Receiver {
 
   /**
-   * Takes records, each partition's in order; never none. May block for as long as it likes: the
-   * reader reads no further until it returns. When it fails because something is away (see {@link
-   * network.superblock.runtime.lifecycle.Outage}), it is called again with the same records; any
-   * other failure stops the service. With a stopped inbox the reading ends quietly.
+   * Takes one or more records, in order within each partition, and may block. After an outage it
+   * gets the same records again. A stopped inbox ends the reading, and any other failure stops the
+   * service.
    */
   void receive(List<Received> records) throws Exception;
 
-  /**
-   * All that stood in the topics when the reader was opened has been received. Called once by a
-   * {@link TopicReader}, never for a group.
-   */
+  /** Runs once, after all records that existed when the reader was opened. */
   default void caughtUp() throws Exception {}
 }

@@ -18,7 +18,7 @@ final class SenderClocks {
 
   private static final Logger log = LoggerFactory.getLogger(SenderClocks.class);
 
-  /** What synchronised machines stay well below. */
+  /** Synchronised clocks differ by much less. */
   private static final Duration TOLERATED = Duration.ofMillis(250);
 
   private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(10);
@@ -32,7 +32,7 @@ final class SenderClocks {
     this.meters = meters;
   }
 
-  /** A record of {@code sender} was read that it says to have written at {@code written}. */
+  /** Compares the time of a record with our clock. */
   void read(Sender sender, Instant written) {
     var now = clock.instant();
     var ahead = Duration.between(now, written);

@@ -13,9 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A place in the slot topic that a service's replicas share, for those without a store of their
- * own: the committed offset of a consumer group that has no members. It only spares them reading:
- * whoever does not find it begins with the oldest record and gets to the same state.
+ * Stores a place in the slot topic for services without a database, as the offset of a consumer
+ * group without members. A replica that does not find it reads from the oldest record.
  */
 public final class SharedSlotPlace {
 

@@ -11,6 +11,6 @@ public interface SlotReceiver {
    */
   void receive(List<SlotEntry> entries) throws Exception;
 
-  /** All that stood in the topic when the reader was opened has been received. Called once. */
+  /** Runs once, after all records that existed when the reader was opened. */
   default void caughtUp() throws Exception {}
 }

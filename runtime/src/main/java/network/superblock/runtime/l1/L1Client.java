@@ -57,7 +57,7 @@ public final class L1Client {
     this.guard = guard;
   }
 
-  /** An event as it stands in a block. */
+  /** A contract's event with its block and transaction. */
   public record PlacedLog(L1BlockRef block, Hash32 transaction, ContractLog log) {}
 
   /**
@@ -69,7 +69,7 @@ public final class L1Client {
     return guard.repeatable(exchange(request));
   }
 
-  /** Makes a call at most once; after an outage nobody knows whether it was made. */
+  /** Makes a call at most once. After an outage the call may still have run. */
   public <T, R extends Response<T>> Mono<T> callOnce(Function<Web3j, Request<?, R>> request) {
     return guard.once(exchange(request));
   }
@@ -88,12 +88,12 @@ public final class L1Client {
     return block(DefaultBlockParameter.valueOf(BigInteger.valueOf(number)));
   }
 
-  /** What a contract's function returns at the head of the chain. */
+  /** Calls a contract's function at the latest block. */
   public <R> Mono<R> read(Address contract, ContractCall<R> function) {
     return read(contract, function, DefaultBlockParameterName.LATEST);
   }
 
-  /** What a contract's function returns at a block, which the node must still have the state of. */
+  /** Calls a contract's function at a block. The node must still have that block's state. */
   public <R> Mono<R> read(Address contract, ContractCall<R> function, L1BlockRef at) {
     return read(contract, function, DefaultBlockParameter.valueOf(BigInteger.valueOf(at.number())));
   }
@@ -162,7 +162,7 @@ public final class L1Client {
         Mono.<T>create(sink -> answer(send, sink)).subscribeOn(Schedulers.boundedElastic()));
   }
 
-  /** Once the caller has given up waiting, nobody is left to be told of a failure. */
+  /** Drops a failure that comes after the timeout, which Reactor would log with a stack trace. */
   private static <T> void answer(Callable<Optional<T>> send, MonoSink<T> caller) {
     var isAlone = new AtomicBoolean();
     caller.onCancel(() -> isAlone.set(true));
@@ -190,7 +190,7 @@ public final class L1Client {
     return Optional.ofNullable(response.getResult());
   }
 
-  /** web3j keeps an error's data as JSON: a string still stands in its quotes. */
+  /** web3j keeps an error's data as JSON, so a string still has its quotes. */
   private static @Nullable String text(@Nullable String json) {
     if (json == null) return null;
     try {

@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Where L1 is, and the network's contracts on it.
+ * Names the L1 endpoints and the network's contracts.
  *
  * @param url the JSON-RPC endpoints over HTTP, separated by commas, the preferred one first; they
  *     may hold secrets and are never logged
@@ -64,7 +64,7 @@ public record L1Properties(
     return Address.fromHex(settlement);
   }
 
-  /** Without the URL's secrets. */
+  /** Shows only the hosts, because a URL may hold a secret. */
   @Override
   public String toString() {
     var hosts = url.stream().map(URI::getHost).toList();

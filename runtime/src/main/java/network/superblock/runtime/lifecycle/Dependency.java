@@ -1,9 +1,9 @@
 package network.superblock.runtime.lifecycle;
 
-/** Something outside that a service cannot work without. Called by one thread; may block. */
+/** An outside system that a service needs. One thread calls it, and may block. */
 public interface Dependency {
 
-  /** As readiness shows it. */
+  /** Returns the name in health reports and logs. */
   String name();
 
   /**

@@ -13,10 +13,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.SmartLifecycle;
 
-/**
- * Opens a dependency as soon as it can be reached, then looks whether it still answers. Says so in
- * the service's health, and in one log line whenever that changes.
- */
+/** Opens a dependency as soon as it answers, then probes it and reports its health. */
 public final class DependencyWatch implements SmartLifecycle, HealthIndicator, MeterBinder {
 
   private static final Logger log = LoggerFactory.getLogger(DependencyWatch.class);

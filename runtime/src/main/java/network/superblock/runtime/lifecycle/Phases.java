@@ -1,6 +1,6 @@
 package network.superblock.runtime.lifecycle;
 
-/** What starts before what; what starts last stops first. HTTP starts after all of them. */
+/** Orders the start of a service's parts. HTTP starts last, and they stop in reverse order. */
 public final class Phases {
 
   /** Watches over what the service depends on. */

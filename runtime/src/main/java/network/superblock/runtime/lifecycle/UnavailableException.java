@@ -1,6 +1,6 @@
 package network.superblock.runtime.lifecycle;
 
-/** What a service depends on does not answer now; the same call may succeed later. */
+/** A dependency does not answer now. The same call may succeed later. */
 public class UnavailableException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -2,10 +2,7 @@ package network.superblock.runtime.security;
 
 import java.util.List;
 
-/**
- * What the endpoints of a service that write need. The first rule that matches counts; an endpoint
- * without one needs {@link ApiRole#ADMIN}.
- */
+/** A service's rules. The first match counts, and a write without one needs the admin role. */
 public record AccessRules(List<AccessRule> rules) {
 
   public static AccessRules of(AccessRule... rules) {

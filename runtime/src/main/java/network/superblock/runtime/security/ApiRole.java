@@ -2,7 +2,7 @@ package network.superblock.runtime.security;
 
 import java.util.Locale;
 
-/** What a key lets its holder do. Reading needs no key. */
+/** A permission of an API key. Reading needs no key. */
 public enum ApiRole {
   /** Submits, simulates and withdraws xTs. */
   SUBMIT,
@@ -24,7 +24,7 @@ public enum ApiRole {
         "there is no role " + name + "; the roles are submit, publish, operate and admin");
   }
 
-  /** As it is written in a file of keys. */
+  /** Returns the name in the file of keys. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -30,7 +30,7 @@ import org.springframework.security.web.server.header.ReferrerPolicyServerHttpHe
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Keys for what writes, limits, and headers that keep browsers from guessing. */
+/** Checks API keys and rate limits, and sets the security headers. */
 @AutoConfiguration
 @EnableWebFluxSecurity
 @EnableConfigurationProperties(SecurityProperties.class)
@@ -40,11 +40,11 @@ public class SecurityAutoConfiguration {
 
   private static final String KEYS_FILE = "superblock.security.keys-file";
 
-  /** The Swagger page has scripts and styles of its own; nobody else may frame it. */
+  /** This policy allows the Swagger page's inline scripts and styles. */
   private static final String CONTENT =
       "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'";
 
-  /** A measurement of every filter at every request tells nobody anything. */
+  /** Timing every filter of every request would cost more than it tells. */
   @Bean
   SecurityObservationSettings securityObservationSettings() {
     return SecurityObservationSettings.noObservations();
@@ -90,7 +90,7 @@ public class SecurityAutoConfiguration {
         .build();
   }
 
-  /** Without sessions, forms and cookies: then nothing can be forged across sites either. */
+  /** The API has no sessions, forms or cookies, so it needs no CSRF protection. */
   private static ServerHttpSecurity plain(ServerHttpSecurity http) {
     return http.csrf(ServerHttpSecurity.CsrfSpec::disable)
         .httpBasic(ServerHttpSecurity.HttpBasicSpec::disable)

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Who may write over HTTP.
+ * Says who may write over HTTP.
  *
  * @param profile {@code network}, or {@code devnet}, where no keys are needed and anybody who
  *     reaches the service may do everything
@@ -30,7 +30,7 @@ public record SecurityProperties(
     @DefaultValue("false") boolean publicSubmission,
     @DefaultValue @Valid Limit limit) {
 
-  /** Where the service runs. */
+  /** Only a devnet may run without API keys. */
   public enum Profile {
     NETWORK,
     DEVNET

@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Who this service is in the network.
+ * Gives the service's name and signing key.
  *
  * @param sender its role and name, as {@code slot-service/a} or {@code sequencer/77777}
  * @param key its private key in hex, from the environment alone; else {@code keyFile}
@@ -46,7 +46,7 @@ public record IdentityProperties(
   }
 
   /**
-   * Who signs what the service writes.
+   * Opens the signer of the service's records.
    *
    * @throws IllegalArgumentException if it is not a private key or cannot be read
    */
@@ -56,7 +56,7 @@ public record IdentityProperties(
     return SigningKeyFile.open(requireNonNull(keyFile), reload);
   }
 
-  /** Without the key. */
+  /** Leaves the key out. */
   @Override
   public String toString() {
     return "IdentityProperties[" + sender + "]";

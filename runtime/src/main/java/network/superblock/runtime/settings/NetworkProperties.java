@@ -47,12 +47,12 @@ public record NetworkProperties(
     return new SlotSchedule(genesis, slotDuration, sealCutover, scpTimer);
   }
 
-  /** Where the network stands before its first superblock. */
+  /** Returns the ledger before the first superblock. */
   public Ledger genesisLedger() {
     return Ledger.genesis(Hash32.fromHex(genesisHash));
   }
 
-  /** The same, as L1 sees it. */
+  /** Returns the state on L1 before the first superblock. */
   public SettledState genesisState() {
     return new SettledState(
         new SuperblockNumber(0),

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 
-/** The network that a service belongs to, and who it is there. */
+/** Provides the network's schedule and the service's identity. */
 @AutoConfiguration
 @Conditional(OnNetwork.class)
 @EnableConfigurationProperties({NetworkProperties.class, IdentityProperties.class})

@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * A signer outside this process, which speaks as Web3Signer does for Ethereum's first layer.
+ * Names a remote signer with Web3Signer's eth1 API.
  *
  * @param url where it answers
  * @param publicKey the key to sign with: 64 bytes in hex, as the signer lists it

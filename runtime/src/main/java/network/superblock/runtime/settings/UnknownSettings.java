@@ -23,8 +23,8 @@ import org.springframework.boot.origin.Origin;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Warns of settings that nobody reads: a misspelt one would else silently leave its default in
- * force. It only warns, since the environment may hold names like ours that are meant for others.
+ * Warns of unused settings, because a misspelt one leaves its default in force. Boot's own check
+ * would stop the service, and it skips environment variables.
  */
 public final class UnknownSettings
     implements ConfigurationPropertiesBindHandlerAdvisor,

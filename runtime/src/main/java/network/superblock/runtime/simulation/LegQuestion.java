@@ -6,9 +6,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * The parameter of {@link #METHOD}: run these transactions on the draft as it stands, after putting
- * the messages, and keep nothing of it. The result is a {@link
- * network.superblock.protocol.scp.SimulationResult}.
+ * Asks a sequencer to deliver messages and try a leg, without keeping the result.
  *
  * @param transactions the leg's signed transactions, in order
  * @param inbox the messages to put before them, in order
@@ -18,7 +16,7 @@ public record LegQuestion(List<Bytes> transactions, List<MailboxMessage> inbox) 
   /** The method's name. */
   public static final String METHOD = "superblock_simulateTransactions";
 
-  /** How many messages can be put before one leg. */
+  /** A leg may get at most this many messages. */
   public static final int MAX_MESSAGES = 256;
 
   public LegQuestion {

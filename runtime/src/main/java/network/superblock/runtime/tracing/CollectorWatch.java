@@ -9,10 +9,7 @@ import java.util.logging.Logger;
 import network.superblock.runtime.lifecycle.OutageLog;
 import org.slf4j.LoggerFactory;
 
-/**
- * Says once when the collector takes no spans, and once when it does again. OpenTelemetry's own
- * words would be a stack trace for every batch.
- */
+/** Logs a collector's outage once. OpenTelemetry would log a stack trace for every batch. */
 final class CollectorWatch implements SpanExporter {
 
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(CollectorWatch.class);

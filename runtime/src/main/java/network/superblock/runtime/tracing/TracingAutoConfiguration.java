@@ -44,7 +44,7 @@ public class TracingAutoConfiguration {
     return new XtTracer(spans, clock);
   }
 
-  /** Bounded: what the collector does not take in time is dropped, and the service goes on. */
+  /** The queue is bounded: it drops the spans that the collector does not take in time. */
   private static BatchSpanProcessor batches(URI endpoint) {
     var exporter = OtlpHttpSpanExporter.builder().setEndpoint(endpoint.toString()).build();
     return BatchSpanProcessor.builder(new CollectorWatch(exporter, endpoint.toString()))

@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where the spans go.
+ * Names the collector of traces.
  *
  * @param endpoint a collector's OTLP/HTTP address, {@code http://host:4318/v1/traces}; nothing is
  *     traced without one

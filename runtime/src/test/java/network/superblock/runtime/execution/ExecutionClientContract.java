@@ -82,13 +82,13 @@ public abstract class ExecutionClientContract {
 
   @Test
   void buildsABlockWithExactlyTheAttributesAndAdoptsIt() {
-    BlockHeader parent = client.head();
-    BlockAttributes attributes = next();
+    var parent = client.head();
+    var attributes = next();
 
     Payload empty = built(client.build(attributes, List.of()));
 
     assertThat(empty.block().transactions()).isEmpty();
-    BlockHeader header = empty.header();
+    var header = empty.header();
     assertThat(header.parentHash()).isEqualTo(parent.hash());
     assertThat(header.number()).isEqualTo(parent.number().next());
     assertThat(header.timestamp()).isEqualTo(attributes.timestamp());
@@ -106,18 +106,18 @@ public abstract class ExecutionClientContract {
 
   @Test
   void executesWithoutMovingTheHeadAndTellsAllAboutTheBlock() {
-    SignedTransaction creation = node.create(ALICE, CONTRACT);
+    var creation = node.create(ALICE, CONTRACT);
     adopt(List.of(creation));
-    Address contract =
+    var contract =
         Address.fromHex(
             node.ask("eth_getTransactionReceipt", creation.hash().toString())
                 .get("contractAddress")
                 .asString());
-    SignedTransaction write = node.call(ALICE, contract, Bytes.EMPTY);
-    SignedTransaction reverting = node.call(BOB, contract, Bytes.of((byte) 7));
-    BlockHeader head = client.head();
+    var write = node.call(ALICE, contract, Bytes.EMPTY);
+    var reverting = node.call(BOB, contract, Bytes.of((byte) 7));
+    var head = client.head();
 
-    Payload payload = build(List.of(write, reverting));
+    var payload = build(List.of(write, reverting));
     assertThat(client.execute(payload)).isEqualTo(new Valid());
 
     assertThat(payload.block().transactions()).containsExactly(write.raw(), reverting.raw());
@@ -127,7 +127,7 @@ public abstract class ExecutionClientContract {
         .extracting(log -> log.contract())
         .containsExactly(contract);
     assertThat(OrderedRoot.of(client.receipts(payload))).isEqualTo(payload.header().receiptsRoot());
-    List<CallFrame> traces = found.traces();
+    var traces = found.traces();
     assertThat(traces).extracting(CallFrame::from).containsExactly(ALICE.address(), BOB.address());
     assertThat(traces).extracting(CallFrame::failed).containsExactly(false, true);
     assertThat(traces.getFirst().logs()).hasSize(1);
@@ -142,7 +142,7 @@ public abstract class ExecutionClientContract {
   }
 
   private Object valueOfSlot(Payload payload, Address contract) {
-    AccountProof proof = client.inspect(payload, contract, List.of(SLOT)).proof();
+    var proof = client.inspect(payload, contract, List.of(SLOT)).proof();
     assertThat(client.prove(payload, contract, List.of(SLOT))).isEqualTo(proof);
     var account = StateProof.account(payload.header().stateRoot(), contract, proof.account());
     if (!(account instanceof Present<?>(AccountState state))) return account;
@@ -153,15 +153,14 @@ public abstract class ExecutionClientContract {
 
   @Test
   void putsTheMempoolBehindTheTopWithoutWhatIsNotAdmitted() {
-    SignedTransaction top = node.pay(ALICE, SOMEBODY);
-    SignedTransaction pooled = node.pay(BOB, SOMEBODY);
-    SignedTransaction notAdmitted = node.pay(CAROL, SOMEBODY);
-    SignedTransaction afterIt =
+    var top = node.pay(ALICE, SOMEBODY);
+    var pooled = node.pay(BOB, SOMEBODY);
+    var notAdmitted = node.pay(CAROL, SOMEBODY);
+    var afterIt =
         TestClient.sign(
             CAROL, notAdmitted.nonce() + 1, Optional.of(SOMEBODY), Bytes.EMPTY, 1, 21_000);
     // Anyone who saw a transaction of the top can send it alone.
-    for (SignedTransaction sent : List.of(top, pooled, notAdmitted, afterIt))
-      client.submit(sent.raw());
+    for (var sent : List.of(top, pooled, notAdmitted, afterIt)) client.submit(sent.raw());
 
     var both =
         awaitBlock(
@@ -182,7 +181,7 @@ public abstract class ExecutionClientContract {
         .until(
             () -> built(client.build(next(), raw(top), admitted)),
             payload -> {
-              List<Bytes> transactions = payload.block().transactions();
+              var transactions = payload.block().transactions();
               return transactions.size() == expected.size()
                   && transactions.containsAll(raw(expected));
             });
@@ -191,11 +190,11 @@ public abstract class ExecutionClientContract {
   /** A nonce can be used by the top and by the mempool, and only the top can be kept. */
   @Test
   void leavesOutWhatTheTopMakesInvalid() {
-    SignedTransaction fine = node.pay(ALICE, SOMEBODY);
+    var fine = node.pay(ALICE, SOMEBODY);
     client.submit(fine.raw());
     var top = new ArrayList<SignedTransaction>();
-    for (SigningKey sender : List.of(BOB, CAROL, DAVE, ERIN)) {
-      SignedTransaction spoiled = node.pay(sender, SOMEBODY);
+    for (var sender : List.of(BOB, CAROL, DAVE, ERIN)) {
+      var spoiled = node.pay(sender, SOMEBODY);
       client.submit(spoiled.raw());
       top.add(
           TestClient.sign(sender, spoiled.nonce(), Optional.of(SOMEBODY), Bytes.EMPTY, 2, 21_000));
@@ -209,12 +208,12 @@ public abstract class ExecutionClientContract {
   /** The mempool alone can fill a block. */
   @Test
   void makesRoomForTheTopInAFullBlock() {
-    List<SignedTransaction> waiting = thatBurn(BOB, 2);
-    for (SignedTransaction sent : waiting) client.submit(sent.raw());
+    var waiting = thatBurn(BOB, 2);
+    for (var sent : waiting) client.submit(sent.raw());
     awaitBlock(List.of(), _ -> true, waiting);
-    List<SignedTransaction> top = thatBurn(ALICE, 1);
+    var top = thatBurn(ALICE, 1);
 
-    Payload first = awaitBlock(top, _ -> true, List.of(top.getFirst(), waiting.getFirst()));
+    var first = awaitBlock(top, _ -> true, List.of(top.getFirst(), waiting.getFirst()));
 
     assertThat(client.adopt(first)).isEqualTo(new Valid());
     Payload second = awaitBlock(List.of(), _ -> true, List.of(waiting.getLast()));
@@ -223,8 +222,8 @@ public abstract class ExecutionClientContract {
 
   @Test
   void namesTheSenderAndTheCauseOfATransactionThatCannotStandThere() {
-    SignedTransaction fine = node.pay(ALICE, SOMEBODY);
-    SignedTransaction early =
+    var fine = node.pay(ALICE, SOMEBODY);
+    var early =
         TestClient.sign(BOB, node.nonce(BOB) + 5, Optional.of(SOMEBODY), Bytes.EMPTY, 1, 21_000);
 
     assertThat(refused(fine, node.pay(PAUPER, SOMEBODY)))
@@ -248,7 +247,7 @@ public abstract class ExecutionClientContract {
 
   /** Transactions that use 12 of a block's 30 million gas each. */
   private List<SignedTransaction> thatBurn(SigningKey sender, int count) {
-    Bytes invalidOpcode = Bytes.fromHex("fe");
+    var invalidOpcode = Bytes.fromHex("fe");
     long nonce = node.nonce(sender);
     return IntStream.range(0, count)
         .mapToObj(
@@ -257,7 +256,7 @@ public abstract class ExecutionClientContract {
   }
 
   private Refused refused(SignedTransaction... transactions) {
-    BuildResult result = client.build(next(), raw(List.of(transactions)));
+    var result = client.build(next(), raw(List.of(transactions)));
     assertThat(result).isInstanceOf(Refused.class);
     return (Refused) result;
   }
@@ -265,8 +264,8 @@ public abstract class ExecutionClientContract {
   @Test
   void adoptsASiblingAndAnOlderBlockAndTheirTransactionsWaitAgain() {
     Payload parent = adopt(List.of());
-    SignedTransaction payment = node.pay(ALICE, SOMEBODY);
-    Payload first = build(List.of(payment));
+    var payment = node.pay(ALICE, SOMEBODY);
+    var first = build(List.of(payment));
     Payload sibling = build(List.of());
     assertThat(client.adopt(first)).isEqualTo(new Valid());
     adopt(List.of());
@@ -285,9 +284,9 @@ public abstract class ExecutionClientContract {
   @Test
   void anotherClientAdoptsTheSameBlocksFromTheFirstAndAgainAfterAKill() {
     adopt(List.of(node.pay(ALICE, SOMEBODY)));
-    Payload last = adopt(List.of(node.pay(ALICE, SOMEBODY)));
-    List<Payload> blocks = node.blocks();
-    try (TestClient other = start()) {
+    var last = adopt(List.of(node.pay(ALICE, SOMEBODY)));
+    var blocks = node.blocks();
+    try (var other = start()) {
       assertThat(other.client().execute(last)).isInstanceOf(Syncing.class);
       assertThat(other.client().adopt(last)).isInstanceOf(Syncing.class);
       follow(other, blocks);
@@ -299,8 +298,8 @@ public abstract class ExecutionClientContract {
   }
 
   private static void follow(TestClient other, List<Payload> blocks) {
-    long head = other.client().head().number().value();
-    for (Payload block : blocks.subList((int) head, blocks.size()))
+    var head = other.client().head().number().value();
+    for (var block : blocks.subList((int) head, blocks.size()))
       assertThat(other.client().adopt(block)).isEqualTo(new Valid());
     assertThat(other.client().head()).isEqualTo(blocks.getLast().header());
   }
@@ -308,10 +307,10 @@ public abstract class ExecutionClientContract {
   @Test
   void refusesABlockWhoseBuilderLiedAndStaysWhereItIs() {
     adopt(List.of());
-    Payload honest = build(List.of(node.pay(ALICE, SOMEBODY)));
-    BlockHeader head = client.head();
+    var honest = build(List.of(node.pay(ALICE, SOMEBODY)));
+    var head = client.head();
 
-    for (Payload lie : List.of(withStateRoot(honest, ONE), without(honest))) {
+    for (var lie : List.of(withStateRoot(honest, ONE), without(honest))) {
       assertThat(client.execute(lie)).isInstanceOf(Invalid.class);
       assertThat(client.adopt(lie)).isInstanceOf(Invalid.class);
       assertThat(client.head()).isEqualTo(head);
@@ -324,7 +323,7 @@ public abstract class ExecutionClientContract {
   }
 
   private static Payload withStateRoot(Payload payload, Hash32 root) {
-    BlockHeader h = payload.header();
+    var h = payload.header();
     var header =
         new BlockHeader(
             h.parentHash(),
@@ -353,7 +352,7 @@ public abstract class ExecutionClientContract {
 
   @Test
   void saysWhyItDoesNotTakeATransaction() {
-    SignedTransaction paid = node.pay(ALICE, SOMEBODY);
+    var paid = node.pay(ALICE, SOMEBODY);
     adopt(List.of(paid));
 
     assertThatExceptionOfType(JsonRpcException.class)
@@ -397,7 +396,7 @@ public abstract class ExecutionClientContract {
 
   /** Builds a block of exactly these transactions and adopts it. */
   protected Payload adopt(List<SignedTransaction> transactions) {
-    Payload payload = build(transactions);
+    var payload = build(transactions);
     assertThat(client.adopt(payload)).isEqualTo(new Valid());
     return payload;
   }
@@ -408,7 +407,7 @@ public abstract class ExecutionClientContract {
 
   /** The attributes of the head's child, a second later. */
   protected BlockAttributes next() {
-    BlockHeader head = client.head();
+    var head = client.head();
     return BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), FEE_RECIPIENT);
   }
 

@@ -13,7 +13,6 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
-import network.superblock.protocol.ethereum.BlockHeader;
 import network.superblock.protocol.ethereum.EthereumBlock;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.jsonrpc.TestNodes;
@@ -74,7 +73,7 @@ public record TestClient(ExecutionClient client, EthereumNode process, Runnable 
   /** Creates a contract of this runtime code. */
   public SignedTransaction create(SigningKey from, Bytes runtime) {
     // Copies what follows these twelve bytes to memory and returns it.
-    Bytes loader = Bytes.fromHex("61%04x80600c6000396000f3".formatted(runtime.size()));
+    var loader = Bytes.fromHex("61%04x80600c6000396000f3".formatted(runtime.size()));
     return sign(from, nonce(from), Optional.empty(), loader.concat(runtime), 0, 1_000_000);
   }
 
@@ -103,13 +102,13 @@ public record TestClient(ExecutionClient client, EthereumNode process, Runnable 
   /** Every adopted block from the first, as those have it who store blocks. */
   public List<Payload> blocks() {
     var blocks = new ArrayList<Payload>();
-    long head = client.head().number().value();
+    var head = client.head().number().value();
     for (long number = 1; number <= head; number++) {
-      BlockHeader header = client.block(new BlockNumber(number)).orElseThrow();
+      var header = client.block(new BlockNumber(number)).orElseThrow();
       var transactions = new ArrayList<Bytes>();
-      String hash = header.hash().toString();
-      int size = ask("eth_getBlockByHash", hash, false).get("transactions").size();
-      for (int i = 0; i < size; i++)
+      var hash = header.hash().toString();
+      var size = ask("eth_getBlockByHash", hash, false).get("transactions").size();
+      for (var i = 0; i < size; i++)
         transactions.add(
             Bytes.fromHex(
                 ask("eth_getRawTransactionByBlockHashAndIndex", hash, "0x" + Integer.toHexString(i))

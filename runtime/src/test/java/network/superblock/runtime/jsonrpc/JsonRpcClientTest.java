@@ -121,7 +121,7 @@ class JsonRpcClientTest {
   void failsABatchByTheErrorOfOneCallOrOfAll() {
     var calls = List.of(Call.of("eth_getCode", "0xa"), Call.of("eth_getBalance", "0xb"));
     var error = "{\"jsonrpc\":\"2.0\",\"id\":%s,\"error\":{\"code\":-32005,\"message\":\"no\"}}";
-    for (Function<JsonNode, String> answer :
+    for (var answer :
         List.<Function<JsonNode, String>>of(
             batch ->
                 "[" + numbered(batch.get(0)) + "," + error.formatted(batch.get(1).get("id")) + "]",

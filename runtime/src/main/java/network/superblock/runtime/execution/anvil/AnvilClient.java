@@ -73,7 +73,7 @@ public final class AnvilClient implements ExecutionClient {
    */
   private record Trial(BlockHeader parent, Optional<Payload> block) {}
 
-  /** What anvil is told of a block before it mines it. It finds the randomness by itself. */
+  /** Anvil needs these values before it mines a block. It chooses the randomness itself. */
   private record Environment(
       Instant timestamp, Address feeRecipient, long gasLimit, BigInteger baseFee) {
 
@@ -94,11 +94,11 @@ public final class AnvilClient implements ExecutionClient {
   /** Also takes back what is not adopted. */
   @Override
   public synchronized BlockHeader head() {
-    BlockHeader newest = rpc.head();
+    var newest = rpc.head();
     if (trial.isEmpty()) return newest;
-    BlockHeader parent = trial.get().parent();
+    var parent = trial.get().parent();
     // An anvil that was started again meanwhile has gone back by itself.
-    boolean isOnTrial = newest.parentHash().equals(parent.hash());
+    var isOnTrial = newest.parentHash().equals(parent.hash());
     if (isOnTrial) rpc.callOnce("anvil_rollback", 1);
     // A leg that the anvil has left out still waits there, where users could read it.
     rpc.call("anvil_dropAllTransactions");
@@ -150,7 +150,7 @@ public final class AnvilClient implements ExecutionClient {
   /** Builds a block of {@code top} and of what is valid of {@code pool}. */
   private synchronized BuildResult build(
       BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
-    BlockHeader parent = head();
+    var parent = head();
     if (!parent.ref().equals(attributes.parent())) return new OtherHead();
     var only =
         BlockAttributes.after(parent.ref(), attributes.timestamp(), attributes.feeRecipient());
@@ -164,10 +164,10 @@ public final class AnvilClient implements ExecutionClient {
             parent.gasLimit(),
             parent.nextBaseFee());
     trial = Optional.of(new Trial(parent, Optional.empty()));
-    Map<Bytes, String> refusals = mine(environment, top, pool);
-    Payload payload = rpc.newest(Stream.concat(top.stream(), pool.stream()).toList());
-    List<Bytes> mined = payload.block().transactions();
-    for (int i = 0; i < top.size(); i++) {
+    var refusals = mine(environment, top, pool);
+    var payload = rpc.newest(Stream.concat(top.stream(), pool.stream()).toList());
+    var mined = payload.block().transactions();
+    for (var i = 0; i < top.size(); i++) {
       if (i == mined.size() || !mined.get(i).equals(top.get(i)))
         return refusal(top.get(i), payload.header(), refusals);
     }
@@ -180,11 +180,11 @@ public final class AnvilClient implements ExecutionClient {
     if (!(decoder.decode(transaction) instanceof Decoded(var signed)))
       return new Refused(Cause.INVALID, Optional.empty(), "no transaction of this chain");
     var sender = Optional.of(signed.sender());
-    String said = refusals.get(transaction);
+    var said = refusals.get(transaction);
     if (said != null) return new Refused(Cause.INVALID, sender, said);
     if (without.gasUsed() + signed.body().gasLimit() > without.gasLimit())
       return new Refused(Cause.BLOCK_FULL, sender, "gas limit reached");
-    long next =
+    var next =
         Hex.quantity(rpc.call("eth_getTransactionCount", signed.sender().toString(), "latest"));
     if (signed.nonce() > next)
       return new Refused(
@@ -192,8 +192,7 @@ public final class AnvilClient implements ExecutionClient {
           sender,
           "nonce too high: address %s, tx: %d state: %d"
               .formatted(signed.sender(), signed.nonce(), next));
-    BigInteger balance =
-        Hex.integer(rpc.call("eth_getBalance", signed.sender().toString(), "latest"));
+    var balance = Hex.integer(rpc.call("eth_getBalance", signed.sender().toString(), "latest"));
     return balance.compareTo(signed.body().maxCost().amount()) < 0
         ? new Refused(
             Cause.UNFUNDED,
@@ -208,11 +207,11 @@ public final class AnvilClient implements ExecutionClient {
   public synchronized PayloadStatus execute(Payload payload) {
     if (isOnTrial(payload)) return new Valid();
     if (!hasItsTransactions(payload)) return OTHER_TRANSACTIONS;
-    BlockHeader head = head();
+    var head = head();
     if (isAdopted(payload.header())) return new Valid();
     if (!head.hash().equals(payload.header().parentHash())) return missing(payload.header());
     trial = Optional.of(new Trial(head, Optional.empty()));
-    PayloadStatus status = mine(payload);
+    var status = mine(payload);
     if (status instanceof Valid) trial = Optional.of(new Trial(head, Optional.of(payload)));
     return status;
   }
@@ -251,9 +250,9 @@ public final class AnvilClient implements ExecutionClient {
       refill();
       return new Valid();
     }
-    BlockHeader header = payload.header();
+    var header = payload.header();
     if (!hasItsTransactions(payload)) return OTHER_TRANSACTIONS;
-    BlockHeader head = head();
+    var head = head();
     if (head.hash().equals(header.hash())) return new Valid();
     if (isAdopted(header)) {
       goBack(head, header.number());
@@ -263,13 +262,13 @@ public final class AnvilClient implements ExecutionClient {
     var parent = new BlockNumber(header.number().value() - 1);
     if (!rpc.header(parent).map(BlockHeader::hash).equals(Optional.of(header.parentHash())))
       return missing(header);
-    List<Payload> replaced = goBack(head, parent);
-    PayloadStatus status = mine(payload);
+    var replaced = goBack(head, parent);
+    var status = mine(payload);
     if (status instanceof Valid) {
       mempool.removeMined(payload.block().transactions());
     } else {
       goBack(rpc.head(), parent);
-      for (Payload old : replaced) {
+      for (var old : replaced) {
         mine(old);
         mempool.removeMined(old.block().transactions());
       }
@@ -294,16 +293,16 @@ public final class AnvilClient implements ExecutionClient {
 
   /** Takes the blocks above {@code number} back; their transactions wait again. */
   private List<Payload> goBack(BlockHeader head, BlockNumber number) {
-    long depth = head.number().value() - number.value();
+    var depth = head.number().value() - number.value();
     if (depth == 0) return List.of();
     var replaced = new ArrayList<Payload>();
-    for (long above = number.value() + 1; above <= head.number().value(); above++)
+    for (var above = number.value() + 1; above <= head.number().value(); above++)
       replaced.add(rpc.payload(rpc.header(new BlockNumber(above)).orElseThrow()));
-    CodeRescue codes = CodeRescue.before(rpc);
+    var codes = CodeRescue.before(rpc);
     rpc.callOnce("anvil_rollback", depth);
     codes.restore();
     filters.wentBackTo(number);
-    for (Payload old : replaced) old.block().transactions().forEach(mempool::add);
+    for (var old : replaced) old.block().transactions().forEach(mempool::add);
     return replaced;
   }
 
@@ -311,7 +310,7 @@ public final class AnvilClient implements ExecutionClient {
   private PayloadStatus mine(Payload payload) {
     var environment = Environment.of(payload.header());
     mine(environment, payload.block().transactions(), List.of());
-    BlockHeader mined = rpc.head();
+    var mined = rpc.head();
     return mined.equals(payload.header())
         ? new Valid()
         : new Invalid("the anvil executed the block to %s".formatted(mined));
@@ -328,7 +327,7 @@ public final class AnvilClient implements ExecutionClient {
     }
     var refusals = new HashMap<Bytes, String>();
     // One after the other: anvil runs the calls of a batch at the same time, in any order.
-    for (Bytes transaction : top) {
+    for (var transaction : top) {
       try {
         rpc.callOnce("eth_sendRawTransaction", transaction.toString());
       } catch (JsonRpcException refused) {

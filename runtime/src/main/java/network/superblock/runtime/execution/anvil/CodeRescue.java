@@ -3,7 +3,6 @@ package network.superblock.runtime.execution.anvil;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
@@ -23,24 +22,16 @@ import tools.jackson.databind.json.JsonMapper;
  * Gives contracts back the code that anvil loses: the past states of a restarted anvil hold the
  * hashes of code but not the code, so that a rollback to one of them leaves contracts empty.
  */
-final class CodeRescue {
+record CodeRescue(EthereumRpc rpc, SortedMap<Address, Bytes> codes) {
 
   private static final Logger log = LoggerFactory.getLogger(CodeRescue.class);
-
-  private final EthereumRpc rpc;
-  private final SortedMap<Address, Bytes> codes;
-
-  private CodeRescue(EthereumRpc rpc, SortedMap<Address, Bytes> codes) {
-    this.rpc = rpc;
-    this.codes = codes;
-  }
 
   /** Remembers the code of every contract as it is now. */
   static CodeRescue before(EthereumRpc rpc) {
     var codes = new TreeMap<Address, Bytes>();
-    JsonNode accounts = Hex.required(dump(rpc), "accounts");
-    for (Map.Entry<String, JsonNode> account : accounts.properties()) {
-      Bytes code = Hex.bytes(Hex.required(account.getValue(), "code"));
+    var accounts = Hex.required(dump(rpc), "accounts");
+    for (var account : accounts.properties()) {
+      var code = Hex.bytes(Hex.required(account.getValue(), "code"));
       if (!code.isEmpty()) codes.put(Address.fromHex(account.getKey()), code);
     }
     return new CodeRescue(rpc, codes);
@@ -48,10 +39,10 @@ final class CodeRescue {
 
   /** Restores what was lost since. */
   void restore() {
-    for (Map.Entry<Address, Bytes> contract : codes.entrySet()) {
-      String address = contract.getKey().toString();
-      Bytes code = contract.getValue();
-      boolean lost =
+    for (var contract : codes.entrySet()) {
+      var address = contract.getKey().toString();
+      var code = contract.getValue();
+      var lost =
           Hex.bytes(rpc.call("eth_getCode", address, "latest")).isEmpty()
               && codeHash(address).equals(Keccak256.hash(code).toString());
       if (lost) {
@@ -67,7 +58,7 @@ final class CodeRescue {
   }
 
   private static JsonNode dump(EthereumRpc rpc) {
-    byte[] compressed = Hex.bytes(rpc.call("anvil_dumpState")).toArray();
+    var compressed = Hex.bytes(rpc.call("anvil_dumpState")).toArray();
     try (var unzipped = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
       return JsonMapper.shared().readTree(unzipped);
     } catch (IOException | JacksonException e) {

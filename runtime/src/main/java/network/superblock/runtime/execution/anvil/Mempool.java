@@ -44,7 +44,7 @@ final class Mempool {
 
   /** Drops what a block has made useless: its transactions, and all with the same nonces. */
   void removeMined(List<Bytes> block) {
-    for (Bytes transaction : block) {
+    for (var transaction : block) {
       if (decoder.decode(transaction) instanceof Decoded(var mined))
         waiting.removeIf(
             each -> each.sender().equals(mined.sender()) && each.nonce() <= mined.nonce());

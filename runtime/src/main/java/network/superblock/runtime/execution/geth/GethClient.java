@@ -103,15 +103,15 @@ public final class GethClient implements ExecutionClient {
   @Override
   public BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
-    BuildResult alone = buildOf(attributes, null);
+    var alone = buildOf(attributes, null);
     if (!(alone instanceof Built(var mempool))) return alone;
-    List<Bytes> all = mempool.block().transactions();
+    var all = mempool.block().transactions();
     var pool = PoolPart.of(all, top, admitted);
     if (top.isEmpty() && pool.transactions().size() == all.size()) return alone;
-    for (int leftOut = 1; ; leftOut++) {
+    for (var leftOut = 1; ; leftOut++) {
       var transactions = new ArrayList<>(top);
       transactions.addAll(pool.raw());
-      BuildResult result = buildOf(attributes, transactions);
+      var result = buildOf(attributes, transactions);
       if (!(result instanceof Refused refused)) return result;
       var rest = withoutCulprit(pool, refused, leftOut > SENDERS_LEFT_OUT, all.size());
       // Then the top itself is refused.
@@ -143,7 +143,7 @@ public final class GethClient implements ExecutionClient {
                   list,
                   "0x")));
     } catch (JsonRpcException e) {
-      String reason = e.nodeMessage();
+      var reason = e.nodeMessage();
       if (reason.contains("not current head")) return new OtherHead();
       var sender = ADDRESS.matcher(reason);
       return new Refused(
@@ -161,7 +161,7 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public PayloadStatus execute(Payload payload) {
-    List<String> requests = payload.requests().stream().map(Bytes::toString).toList();
+    var requests = payload.requests().stream().map(Bytes::toString).toList();
     PayloadStatus status =
         status(
             engine.call(
@@ -191,9 +191,9 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public PayloadStatus adopt(Payload payload) {
-    Hash32 hash = payload.hash();
+    var hash = payload.hash();
     if (!hash.equals(executed)) {
-      PayloadStatus status = execute(payload);
+      var status = execute(payload);
       if (!(status instanceof Valid)) return status;
     }
     // A client that was started again has forgotten it.
@@ -211,9 +211,9 @@ public final class GethClient implements ExecutionClient {
    * block that it once adopted, so it is told its own first.
    */
   private void prepareToGoBack(BlockNumber number) {
-    BlockHeader head = engine.head();
+    var head = engine.head();
     choose(head.hash());
-    for (long next = head.number().value() - BLOCKS_BACK;
+    for (var next = head.number().value() - BLOCKS_BACK;
         next > number.value();
         next -= BLOCKS_BACK) {
       choose(engine.header(new BlockNumber(next)).orElseThrow().hash());
@@ -226,14 +226,14 @@ public final class GethClient implements ExecutionClient {
 
   /** Makes a fork choice; false if the client refuses it. */
   private boolean choose(Hash32 head) {
-    String none = Hash32.ZERO.toString();
+    var none = Hash32.ZERO.toString();
     var choice =
         Map.of(
             "headBlockHash", head.toString(),
             "safeBlockHash", none,
             "finalizedBlockHash", none);
     try {
-      JsonNode answer = engine.call("engine_forkchoiceUpdatedV3", choice, NONE);
+      var answer = engine.call("engine_forkchoiceUpdatedV3", choice, NONE);
       return status(Hex.required(answer, "payloadStatus")) instanceof Valid;
     } catch (JsonRpcException e) {
       if (e.code() == TOO_DEEP) return false;
@@ -242,9 +242,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   private static PayloadStatus status(JsonNode answer) {
-    String status = Hex.required(answer, "status").asString();
-    String reason =
-        Hex.field(answer, "validationError").map(JsonNode::asString).orElse("no reason");
+    var status = Hex.required(answer, "status").asString();
+    var reason = Hex.field(answer, "validationError").map(JsonNode::asString).orElse("no reason");
     return switch (status) {
       case "VALID" -> new Valid();
       case "SYNCING", "ACCEPTED" ->

@@ -1,8 +1,6 @@
 package network.superblock.runtime.execution.geth;
 
 import java.math.BigInteger;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +16,7 @@ import network.superblock.protocol.trie.PatriciaTrie;
 import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.rpc.Hex;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import org.web3j.crypto.Hash;
 import tools.jackson.databind.JsonNode;
 
 /** Payloads and attributes as the Engine API writes them since Prague. */
@@ -46,7 +45,7 @@ final class PayloadJson {
 
   /** An ExecutionPayloadV3. */
   static Map<String, Object> write(EthereumBlock block) {
-    BlockHeader header = block.header();
+    var header = block.header();
     var json = new LinkedHashMap<String, Object>();
     json.put("parentHash", header.parentHash().toString());
     json.put("feeRecipient", header.feeRecipient().toString());
@@ -70,10 +69,10 @@ final class PayloadJson {
 
   /** Reads an answer of {@code engine_getPayload} or {@code testing_buildBlockV1}. */
   static Payload read(JsonNode envelope) {
-    JsonNode json = Hex.required(envelope, "executionPayload");
+    var json = Hex.required(envelope, "executionPayload");
     List<Bytes> requests =
         Hex.field(envelope, "executionRequests").map(Hex::bytesList).orElse(List.of());
-    List<Bytes> transactions = Hex.bytesList(Hex.required(json, "transactions"));
+    var transactions = Hex.bytesList(Hex.required(json, "transactions"));
     var header =
         new BlockHeader(
             Hex.hash(Hex.required(json, "parentHash")),
@@ -105,13 +104,7 @@ final class PayloadJson {
 
   /** The hash of a block's requests. See EIP-7685. */
   private static Hash32 hash(List<Bytes> requests) {
-    try {
-      var all = MessageDigest.getInstance("SHA-256");
-      var one = MessageDigest.getInstance("SHA-256");
-      for (Bytes request : requests) all.update(one.digest(request.toArray()));
-      return Hash32.of(all.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    var hashes = requests.stream().map(request -> Bytes.of(Hash.sha256(request.toArray())));
+    return Hash32.of(Hash.sha256(hashes.reduce(Bytes.EMPTY, Bytes::concat).toArray()));
   }
 }

@@ -50,9 +50,9 @@ final class BlockReader {
     if (!answers.isArray())
       throw new UnavailableException("the execution client does not have the block's receipts");
     var receipts = new ArrayList<Receipt>();
-    for (JsonNode receipt : answers) {
+    for (var receipt : answers) {
       var logs = new ArrayList<ContractLog>();
-      for (JsonNode log : Hex.required(receipt, "logs")) logs.add(TraceReader.log(log));
+      for (var log : Hex.required(receipt, "logs")) logs.add(TraceReader.log(log));
       receipts.add(
           new Receipt(
               (int) Hex.quantity(Hex.required(receipt, "type")),

@@ -32,8 +32,7 @@ import tools.jackson.databind.JsonNode;
 /** Calls an execution client, and waits for its answer. */
 public final class EthereumRpc {
 
-  /** What JSON-RPC 2.0 answers when there is no such method. */
-  private static final int NO_METHOD = -32601;
+  private static final int METHOD_NOT_FOUND = -32601;
 
   private static final String LATEST = "latest";
 
@@ -75,7 +74,7 @@ public final class EthereumRpc {
   /** The newest adopted block of what must be the right chain. */
   public BlockHeader head() {
     var calls = List.of(Call.of("eth_chainId"), Call.of("eth_getBlockByNumber", LATEST, false));
-    List<JsonNode> answers = callAll(calls);
+    var answers = callAll(calls);
     requireChain(answers.get(0));
     return BlockReader.header(answers.get(1));
   }
@@ -94,14 +93,14 @@ public final class EthereumRpc {
   }
 
   public Optional<BlockHeader> header(BlockNumber number) {
-    JsonNode block = call("eth_getBlockByNumber", Hex.of(number.value()), false);
+    var block = call("eth_getBlockByNumber", Hex.of(number.value()), false);
     return block.isNull() ? Optional.empty() : Optional.of(BlockReader.header(block));
   }
 
   /** The adopted block with its transactions. */
   public Payload payload(BlockHeader adopted) {
-    String hash = adopted.hash().toString();
-    long size = Hex.quantity(call("eth_getBlockTransactionCountByHash", hash));
+    var hash = adopted.hash().toString();
+    var size = Hex.quantity(call("eth_getBlockTransactionCountByHash", hash));
     var calls = new ArrayList<Call>();
     for (long i = 0; i < size; i++)
       calls.add(Call.of("eth_getRawTransactionByBlockHashAndIndex", hash, Hex.of(i)));
@@ -116,12 +115,12 @@ public final class EthereumRpc {
    * @throws UnavailableException if it holds others
    */
   public Payload newest(List<Bytes> offered) {
-    JsonNode block = call("eth_getBlockByNumber", LATEST, false);
+    var block = call("eth_getBlockByNumber", LATEST, false);
     var byHash = new HashMap<Hash32, Bytes>();
-    for (Bytes transaction : offered) byHash.put(Keccak256.hash(transaction), transaction);
+    for (var transaction : offered) byHash.put(Keccak256.hash(transaction), transaction);
     var transactions = new ArrayList<Bytes>();
-    for (JsonNode hash : Hex.required(block, "transactions")) {
-      Bytes transaction = byHash.get(Hex.hash(hash));
+    for (var hash : Hex.required(block, "transactions")) {
+      var transaction = byHash.get(Hex.hash(hash));
       if (transaction == null)
         throw new UnavailableException("somebody else makes blocks on the execution client");
       transactions.add(transaction);
@@ -133,20 +132,19 @@ public final class EthereumRpc {
     return BlockReader.receipts(call("eth_getBlockReceipts", block.toString()));
   }
 
-  /** What came of a block's transactions, with a proof of an account (EIP-1186). */
+  /** Reads a block's receipts and traces, and a proof of an account (EIP-1186). */
   public Inspection inspect(Hash32 block, Address account, List<Hash32> slots) {
-    String hash = block.toString();
+    var hash = block.toString();
 
     var tracer = Map.of("tracer", "callTracer", "tracerConfig", Map.of("withLog", true));
-    List<JsonNode> answers =
+    var answers =
         callAll(
             List.of(
                 Call.of("eth_getBlockReceipts", hash),
                 Call.of("debug_traceBlockByHash", hash, tracer),
                 proofCall(block, account, slots)));
     var traces = new ArrayList<CallFrame>();
-    for (JsonNode trace : answers.get(1))
-      traces.add(TraceReader.frame(Hex.required(trace, "result")));
+    for (var trace : answers.get(1)) traces.add(TraceReader.frame(Hex.required(trace, "result")));
     return new Inspection(BlockReader.receipts(answers.get(0)), traces, proof(answers.get(2)));
   }
 
@@ -156,13 +154,13 @@ public final class EthereumRpc {
   }
 
   private static Call proofCall(Hash32 block, Address account, List<Hash32> slots) {
-    List<String> keys = slots.stream().map(Hash32::toString).toList();
+    var keys = slots.stream().map(Hash32::toString).toList();
     return Call.of("eth_getProof", account.toString(), keys, block.toString());
   }
 
   private static AccountProof proof(JsonNode proof) {
     var proofs = new ArrayList<StorageProof>();
-    for (JsonNode slot : Hex.required(proof, "storageProof"))
+    for (var slot : Hex.required(proof, "storageProof"))
       proofs.add(
           new StorageProof(
               Hex.word(Hex.required(slot, "key")),
@@ -181,7 +179,7 @@ public final class EthereumRpc {
                   + " was started with (geth: --authrpc.jwtsecret), and compare both clocks")
               .formatted(e.getMessage()));
     } catch (JsonRpcException e) {
-      if (e.code() != NO_METHOD) throw e;
+      if (e.code() != METHOD_NOT_FOUND) throw e;
       throw new WrongClientException(
           Fault.MISSING_METHOD,
           "the execution client lacks a method (%s): %s".formatted(e.nodeMessage(), start));

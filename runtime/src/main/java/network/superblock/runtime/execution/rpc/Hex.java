@@ -10,7 +10,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
-/** Quantities and data as JSON-RPC writes them: 0x-hex. What is no hex is no answer. */
+/** Reads and writes JSON-RPC's 0x-hex. A malformed value counts as an outage of the client. */
 public final class Hex {
 
   private Hex() {}
@@ -24,7 +24,7 @@ public final class Hex {
   }
 
   public static BigInteger integer(JsonNode node) {
-    String text = text(node);
+    var text = text(node);
     try {
       return text.length() == 2 ? BigInteger.ZERO : new BigInteger(text.substring(2), 16);
     } catch (NumberFormatException _) {
@@ -50,13 +50,13 @@ public final class Hex {
 
   public static List<Bytes> bytesList(JsonNode array) {
     var list = new ArrayList<Bytes>();
-    for (JsonNode item : array) list.add(bytes(item));
+    for (var item : array) list.add(bytes(item));
     return list;
   }
 
   /** A word, which some answers write as a quantity. */
   public static Hash32 word(JsonNode node) {
-    BigInteger number = integer(node);
+    var number = integer(node);
     if (number.bitLength() > 256) throw malformed(node);
     return Hash32.fromHex("%064x".formatted(number));
   }
@@ -70,7 +70,7 @@ public final class Hex {
   }
 
   public static Optional<JsonNode> field(JsonNode node, String name) {
-    JsonNode value = node.path(name);
+    var value = node.path(name);
     return value.isMissingNode() || value.isNull() ? Optional.empty() : Optional.of(value);
   }
 
@@ -85,7 +85,7 @@ public final class Hex {
   }
 
   private static UnavailableException malformed(JsonNode node) {
-    String text = node.toString();
+    var text = node.toString();
     return new UnavailableException(
         "the execution client gave no hex: " + text.substring(0, Math.min(text.length(), 80)));
   }

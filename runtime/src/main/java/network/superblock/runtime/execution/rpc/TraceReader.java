@@ -16,10 +16,10 @@ final class TraceReader {
 
   static CallFrame frame(JsonNode call) {
     var logs = new ArrayList<CallFrame.Emitted>();
-    for (JsonNode log : call.path("logs"))
+    for (var log : call.path("logs"))
       logs.add(new CallFrame.Emitted((int) Hex.quantity(Hex.required(log, "index")), log(log)));
     var calls = new ArrayList<CallFrame>();
-    for (JsonNode inner : call.path("calls")) calls.add(frame(inner));
+    for (var inner : call.path("calls")) calls.add(frame(inner));
     return new CallFrame(
         kind(Hex.required(call, "type").asString()),
         Hex.address(Hex.required(call, "from")),
@@ -33,7 +33,7 @@ final class TraceReader {
 
   static ContractLog log(JsonNode log) {
     List<Hash32> topics = new ArrayList<>();
-    for (JsonNode topic : log.path("topics")) topics.add(Hex.hash(topic));
+    for (var topic : log.path("topics")) topics.add(Hex.hash(topic));
     return new ContractLog(
         Hex.address(Hex.required(log, "address")), topics, Hex.bytes(Hex.required(log, "data")));
   }

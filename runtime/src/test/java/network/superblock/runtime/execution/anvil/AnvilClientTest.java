@@ -14,7 +14,6 @@ import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.PayloadStatus.Valid;
 import network.superblock.runtime.execution.TestClient;
 import network.superblock.runtime.jsonrpc.TestNodes;
-import network.superblock.wire.transaction.SignedTransaction;
 import org.junit.jupiter.api.Test;
 
 class AnvilClientTest extends ExecutionClientContract {
@@ -29,9 +28,9 @@ class AnvilClientTest extends ExecutionClientContract {
   /** By itself a restarted anvil loses the code of contracts when it goes back. */
   @Test
   void keepsItsContractsWhenItGoesBackAfterARestart() {
-    Bytes code = Bytes.fromHex("6001");
-    SignedTransaction creation = node.create(ALICE, code);
-    Payload old = adopt(List.of(creation));
+    var code = Bytes.fromHex("6001");
+    var creation = node.create(ALICE, code);
+    var old = adopt(List.of(creation));
     Payload sibling = build(List.of());
     adopt(List.of(node.pay(ALICE, ALICE.address())));
 
@@ -40,7 +39,7 @@ class AnvilClientTest extends ExecutionClientContract {
     assertThat(client.adopt(sibling)).isEqualTo(new Valid());
 
     assertThat(client.block(old.header().number())).contains(old.header());
-    String contract =
+    var contract =
         node.ask("eth_getTransactionReceipt", creation.hash().toString())
             .get("contractAddress")
             .asString();

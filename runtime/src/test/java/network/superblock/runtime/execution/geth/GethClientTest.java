@@ -31,7 +31,6 @@ import network.superblock.runtime.execution.WrongClientException.Fault;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.jsonrpc.TestNodes;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.wire.transaction.SignedTransaction;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +71,7 @@ class GethClientTest extends ExecutionClientContract {
   void aBlockGoesTogetherWithItsRequests() {
     // A withdrawal request (EIP-7002): a validator's key, an amount, and the fee of 1 wei.
     var contract = Address.fromHex("00000961ef480eb55e80d19ad83579a64c007002");
-    SignedTransaction asking =
+    var asking =
         TestClient.sign(
             ALICE,
             node.nonce(ALICE),
@@ -81,7 +80,7 @@ class GethClientTest extends ExecutionClientContract {
             1,
             300_000);
 
-    Payload payload = build(List.of(asking));
+    var payload = build(List.of(asking));
 
     assertThat(payload.requests()).hasSize(1);
     assertThat(client.execute(new Payload(payload.block(), List.of()))).isInstanceOf(Invalid.class);
@@ -93,12 +92,12 @@ class GethClientTest extends ExecutionClientContract {
   void goesBackFarAndRightAfterARestart() {
     Payload old = adopt(List.of());
     var later = new ArrayList<Payload>();
-    for (int i = 0; i < 40; i++) later.add(adopt(List.of()));
+    for (var i = 0; i < 40; i++) later.add(adopt(List.of()));
 
     assertThat(client.adopt(old)).isEqualTo(new Valid());
     assertThat(client.head()).isEqualTo(old.header());
 
-    for (Payload payload : later.subList(0, 3))
+    for (var payload : later.subList(0, 3))
       assertThat(client.adopt(payload)).isEqualTo(new Valid());
     node.process().stop();
     node.process().start();

@@ -19,12 +19,12 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param key the API key to show; none when empty
  */
-public record Service(String name, URI at, Optional<String> key) {
+public record ServiceClient(String name, URI at, Optional<String> key) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** Something that knows no API keys, as an Ethereum node. */
-  public Service(String name, URI at) {
+  /** Makes a client that sends no API key. */
+  public ServiceClient(String name, URI at) {
     this(name, at, Optional.empty());
   }
 
@@ -38,14 +38,12 @@ public record Service(String name, URI at, Optional<String> key) {
     return required(request(path).GET().build());
   }
 
-  /** As {@link #get}. */
   public JsonNode post(String path, JsonNode body) {
     var publisher = BodyPublishers.ofString(body.toString());
     return required(
         request(path).header("Content-Type", "application/json").POST(publisher).build());
   }
 
-  /** As {@link #get}: an order without more to say. */
   public JsonNode post(String path) {
     return required(request(path).POST(BodyPublishers.noBody()).build());
   }

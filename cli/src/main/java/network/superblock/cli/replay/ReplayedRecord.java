@@ -7,21 +7,22 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a record of the slot topic means.
+ * A replayed record of the slot topic, with its explanation.
  *
  * @param record empty if it is ignored
  * @param state the publisher's after it, if it counts
  */
-public record Told(long offset, String words, Optional<SlotRecord> record, Optional<String> state) {
+public record ReplayedRecord(
+    long offset, String words, Optional<SlotRecord> record, Optional<String> state) {
 
-  static Told ignored(LogLine line) {
+  static ReplayedRecord ignored(LogLine line) {
     var words = "is ignored: wrong term %d of %s".formatted(line.term(), line.sender());
-    return new Told(line.offset(), words, Optional.empty(), Optional.empty());
+    return new ReplayedRecord(line.offset(), words, Optional.empty(), Optional.empty());
   }
 
-  /** Where retention has cut off the log, the claim of who wrote its first records is gone. */
-  static Told beforeAnyClaim(LogLine line) {
-    return new Told(
+  /** Retention may have deleted the claim of the leader that wrote the oldest records. */
+  static ReplayedRecord beforeAnyClaim(LogLine line) {
+    return new ReplayedRecord(
         line.offset(),
         "is skipped: no leader has claimed the log yet",
         Optional.empty(),
