@@ -16,7 +16,7 @@ public record Effort(double part) {
     if (!(part > 0) || part > 1) throw new IllegalArgumentException("no part of a run: " + part);
   }
 
-  /** That part of {@code full}, at least one. */
+  /** Returns this part of {@code full}, at least one. */
   public int of(int full) {
     return Math.max(1, (int) Math.round(part * full));
   }

@@ -34,7 +34,7 @@ class PortTest {
     }
   }
 
-  /** What runs in the other JVM. */
+  /** Runs in the other JVM. */
   public static void main(String[] arguments) {
     ForkedJvm.reportReady(Integer.toString(Port.findFree().number()));
     ForkedJvm.awaitKill();

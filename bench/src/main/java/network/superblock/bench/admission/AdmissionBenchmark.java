@@ -92,7 +92,7 @@ public final class AdmissionBenchmark implements Benchmark {
 
   private static void post(int port, List<String> requests, AtomicInteger next, Latencies latencies)
       throws IOException {
-    try (var connection = new Connection(port, "/api/v1/xts")) {
+    try (var connection = new KeepAliveConnection(port, "/api/v1/xts")) {
       for (var i = next.getAndIncrement(); i < requests.size(); i = next.getAndIncrement()) {
         var begin = System.nanoTime();
         var status = connection.post(requests.get(i));

@@ -107,7 +107,7 @@ final class ManyRollups {
    */
   List<Accepted> seal() {
     var slot = SCHEDULE.openAt(now);
-    // Nobody leads in the first second and a half.
+    // No replica leads in the first second and a half.
     passUntil(SCHEDULE.startOf(slot).plusSeconds(2));
     log.clear();
     // A rollup without a block for a slot would get no xT.

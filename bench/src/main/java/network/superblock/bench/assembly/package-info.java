@@ -1,2 +1,2 @@
-/** Measures closing a slot, assembling its superblock and checking its blocks. */
+/** Measures how fast a slot of many rollups becomes a superblock. */
 package network.superblock.bench.assembly;

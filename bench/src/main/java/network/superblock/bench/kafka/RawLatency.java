@@ -42,7 +42,7 @@ public final class RawLatency implements AutoCloseable {
     }
   }
 
-  /** Of all records since they were last cleared. */
+  /** Returns the latencies since they were last cleared. */
   public Latencies latencies() {
     return latencies;
   }

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A devnet in a JVM of its own, started as {@code ./superblock devnet} starts it. */
 public final class DevnetProcess implements AutoCloseable {
 
-  // The same as in the superblock script.
+  // The superblock script uses the same flags.
   private static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",

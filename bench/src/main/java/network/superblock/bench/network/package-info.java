@@ -1,2 +1,2 @@
-/** Measures the memory use and the xTs of a whole network in its own JVM. */
+/** Runs a devnet in its own JVM, and measures it while it is idle. */
 package network.superblock.bench.network;

@@ -25,11 +25,11 @@ public final class GossipBenchmark implements Benchmark {
   @Override
   public void run(Effort effort, Results results) throws InterruptedException {
     var warmUp = effort.of(WARM_UP);
-    var blocks = new Promises().next(warmUp + effort.of(MESSAGES));
+    var blocks = new CommitmentChain().next(warmUp + effort.of(MESSAGES));
     var latencies = new Latencies();
-    try (var first = LocalNode.start(LocalNode.HOST, Promises.config());
-        var middle = LocalNode.start(LocalNode.HOST, Promises.config());
-        var last = LocalNode.start(LocalNode.HOST, Promises.config());
+    try (var first = LocalNode.start(LocalNode.HOST, CommitmentChain.config());
+        var middle = LocalNode.start(LocalNode.HOST, CommitmentChain.config());
+        var last = LocalNode.start(LocalNode.HOST, CommitmentChain.config());
         var events = last.sdk().subscribe()) {
       first.connect(middle);
       middle.connect(last);

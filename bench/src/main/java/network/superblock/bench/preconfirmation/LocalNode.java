@@ -30,7 +30,7 @@ record LocalNode(P2pNode node, PreconfirmationSdk sdk) implements AutoCloseable 
             node,
             config,
             new MemoryStorage(config.caches()),
-            new NoopLookahead(Promises.KEY.address()),
+            new NoopLookahead(CommitmentChain.KEY.address()),
             LinkRule.DEFAULT,
             clock,
             SdkMetrics.NONE);

@@ -1,2 +1,2 @@
-/** Measures the preconfirmation network and its baselines in one run. */
+/** Measures how fast preconfirmations travel by gossip. */
 package network.superblock.bench.preconfirmation;

@@ -183,7 +183,7 @@ public final class RollupsBenchmark implements Benchmark {
             "ms"));
   }
 
-  /** The same load on a client that is in no network. */
+  /** Puts the same load on a client that is in no network. */
   private static void bareClient(Effort effort, Results results) throws InterruptedException {
     try (var bare = BareClient.start(Rollup.number(0))) {
       var time = effort.of(LOAD);
@@ -201,7 +201,7 @@ public final class RollupsBenchmark implements Benchmark {
     }
   }
 
-  /** What the processes below {@code parent} have used that were started with {@code argument}. */
+  /** Sums the processor time of the descendants that were started with {@code argument}. */
   private static Duration processorTime(ProcessHandle parent, String argument) {
     return parent
         .descendants()

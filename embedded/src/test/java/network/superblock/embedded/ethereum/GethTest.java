@@ -95,12 +95,12 @@ class GethTest {
       assertThat(process.isAlive()).isTrue();
       jvm.kill();
 
-      // Nobody may ever collect its remains, which have no command line.
+      // It may stay a zombie, which has no command line.
       assertThat(Polling.until(LIMIT, () -> process.info().arguments().isEmpty())).isTrue();
     }
   }
 
-  /** What runs in the JVM that is killed. */
+  /** Runs in the JVM that is killed. */
   public static void main(String[] arguments) {
     var _ = Geth.start(options().keptIn(Path.of(arguments[0])));
     ForkedJvm.reportReady("");

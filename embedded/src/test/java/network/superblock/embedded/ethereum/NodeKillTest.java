@@ -28,7 +28,7 @@ class NodeKillTest {
       assertThat(node.isAlive()).isTrue();
       jvm.kill();
 
-      // Nobody may ever collect its remains, which have no command line.
+      // It may stay a zombie, which has no command line.
       assertThat(Polling.until(LIMIT, () -> node.info().arguments().isEmpty())).isTrue();
     }
   }
@@ -52,7 +52,7 @@ class NodeKillTest {
     }
   }
 
-  /** What runs in the JVM that is killed. */
+  /** Runs in the JVM that is killed. */
   public static void main(String[] arguments) throws Exception {
     var node = EthereumNode.start(NodeOptions.l2(77_777).keptIn(Path.of(arguments[0])));
     new JsonRpc(node.rpc()).pay(RECEIVER);

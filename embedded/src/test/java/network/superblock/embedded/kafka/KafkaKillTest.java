@@ -34,7 +34,7 @@ class KafkaKillTest {
     }
   }
 
-  /** What runs in the JVM that is killed. */
+  /** Runs in the JVM that is killed. */
   public static void main(String[] arguments) {
     var kafka = EmbeddedKafka.start(KafkaOptions.keptIn(Path.of(arguments[0])));
     kafka.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1)));

@@ -76,7 +76,7 @@ class PostgresKillTest {
     assertThat(Polling.until(LIMIT, () -> !Files.exists(data.resolve("postmaster.pid")))).isTrue();
   }
 
-  /** What runs in the JVM that is killed. */
+  /** Runs in the JVM that is killed. */
   public static void main(String[] arguments) throws SQLException {
     var postgres = EmbeddedPostgres.start(PostgresOptions.keptIn(Path.of(arguments[0])));
     Queries.execute(

@@ -36,7 +36,7 @@ public final class CutLine implements AutoCloseable {
     Thread.ofVirtual().start(this::accept);
   }
 
-  /** What clients connect to. */
+  /** Returns the port for clients. */
   public int port() {
     return entrance.getLocalPort();
   }

@@ -6,7 +6,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import network.superblock.embedded.postgres.PostgresDatabase;
 
-/** What whoever runs the database server may do to it. */
+/** Runs an administrator's commands on a database. */
 public record PostgresAdmin(PostgresDatabase database) {
 
   /** Where the server keeps its databases. */

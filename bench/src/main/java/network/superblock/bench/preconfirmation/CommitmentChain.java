@@ -17,7 +17,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.wire.signature.SigningKey;
 
 /** Signs a chain of commitments, starting at block 1. */
-final class Promises {
+final class CommitmentChain {
 
   static final ChainId CHAIN = new ChainId(167000);
   static final SigningKey KEY = SigningKey.fromHex("2a".repeat(32));

@@ -14,7 +14,7 @@ import java.net.Socket;
  * One HTTP connection that is kept open, as plain as can be: on a small machine the one who asks
  * must not take the processor from the one who answers.
  */
-final class Connection implements AutoCloseable {
+final class KeepAliveConnection implements AutoCloseable {
 
   private static final int TIMEOUT_MILLIS = 30_000;
 
@@ -22,7 +22,7 @@ final class Connection implements AutoCloseable {
   private final InputStream in;
   private final String head;
 
-  Connection(int port, String path) throws IOException {
+  KeepAliveConnection(int port, String path) throws IOException {
     this.socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(TIMEOUT_MILLIS);
