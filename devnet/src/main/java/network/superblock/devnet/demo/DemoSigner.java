@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -45,7 +46,8 @@ public final class DemoSigner implements AutoCloseable {
     this.demos = new Demos(sequencers, new SecureRandom());
     this.chains = List.copyOf(sequencers.keySet());
     try {
-      this.server = HttpServer.create(new InetSocketAddress("127.0.0.1", port.number()), 0);
+      var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port.number());
+      this.server = HttpServer.create(address, 0);
     } catch (IOException e) {
       throw new UncheckedIOException("the demo signer cannot listen on " + port, e);
     }

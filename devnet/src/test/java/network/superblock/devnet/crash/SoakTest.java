@@ -27,7 +27,7 @@ class SoakTest {
   void nothingGrowsUnderLoad(@TempDir Path data) throws Exception {
     RETENTIONS.forEach(setting -> System.setProperty(setting, "3m"));
     var options = DevnetOptions.keptIn(data).slot(Duration.ofSeconds(2)).on(Listening.FREE);
-    try (var devnet = Devnet.start(options, System.out::println);
+    try (var devnet = Devnet.start(options, _ -> {});
         var load = new SoakLoad(devnet.endpoints())) {
       var samples = new ArrayList<SoakSample>();
       load.start();
