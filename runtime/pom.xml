@@ -161,6 +161,7 @@
               <includes>
                 <include>network/superblock/runtime/kafka/Impostor.class</include>
                 <include>network/superblock/runtime/jsonrpc/TestNodes.class</include>
+                <include>network/superblock/runtime/postgres/TestRepositories.class</include>
               </includes>
             </configuration>
           </execution>

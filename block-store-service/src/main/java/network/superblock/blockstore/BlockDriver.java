@@ -8,19 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
-import network.superblock.blockstore.ChainArchive.Change;
-import network.superblock.blockstore.ChainArchive.Checkpoint;
-import network.superblock.blockstore.ChainArchive.Judgement;
-import network.superblock.blockstore.ChainArchive.Settlement;
-import network.superblock.blockstore.ChainArchive.Update;
-import network.superblock.blockstore.StoreInput.Answered;
-import network.superblock.blockstore.StoreInput.ReadingOn;
-import network.superblock.blockstore.StoreInput.SlotRead;
-import network.superblock.blockstore.StoreInput.Ticked;
-import network.superblock.blockstore.StoreInput.TopicRead;
+import network.superblock.blockstore.execution.VerifyingClients;
+import network.superblock.blockstore.postgres.ChainArchive;
+import network.superblock.blockstore.postgres.ChainChanges;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Step;
@@ -39,139 +34,185 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.inbox.InboxOptions;
+import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.ReadFrom;
+import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.Receiver;
+import network.superblock.runtime.kafka.SlotEntry;
+import network.superblock.runtime.kafka.SlotReceiver;
+import network.superblock.runtime.kafka.TopicClients;
+import network.superblock.runtime.kafka.TopicReader;
+import network.superblock.runtime.kafka.TopicWriter;
+import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.runtime.postgres.LeaderLoop;
 import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.runtime.postgres.TopicPositions;
+import network.superblock.wire.Topic;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import reactor.core.publisher.Mono;
+import org.springframework.context.annotation.Scope;
+import org.springframework.stereotype.Component;
 
 /**
- * What the one leading replica does: it judges every rollup's blocks, a batch of records at a time.
- * A verdict is stored before anybody is told, and with it all that came before. What tells nobody
- * anything need not be stored at once: the next leader reads it again. Confined to the inbox's
- * thread.
+ * Judges every rollup's blocks on the leading replica, a batch of records at a time. It stores a
+ * verdict, and all state before it, before it sends the verdict. Other changes may stay unstored,
+ * because the next leader reads their records again.
  */
-final class BlockDriver {
+@Component
+@Scope("prototype")
+final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
 
   private static final Logger log = LoggerFactory.getLogger(BlockDriver.class);
   private static final int BLOCKS_PER_FORK_CHOICE = 16;
   private static final int VERDICTS_PER_TRANSACTION = 128;
   private static final Duration TICK = Duration.ofSeconds(30);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
-  private static final BackOff BACK_OFF =
-      new BackOff(Duration.ofMillis(100), Duration.ofSeconds(1));
 
-  private final long epoch;
+  sealed interface Input {}
+
+  private record SlotRead(SlotEntry entry) implements Input {}
+
+  private record TopicRead(Received record) implements Input {}
+
+  /** The answer to an effect of a rollup's judge. */
+  private record Answered(ChainId chain, ChainInput answer) implements Input {}
+
+  /** The record counts once the block topic has been read up to {@code end}. */
+  private record ReadingOn(AdoptCandidate record, InputOffsets end) implements Input {}
+
+  private record Ticked() implements Input {}
+
   private final ChainArchive archive;
-  private final BlockTopics topics;
+  private final TopicClients topics;
+  private final TopicWriter verdictTopic;
   private final VerifyingClients clients;
   private final Judges judges;
   private final BlockMetrics metrics;
   private final Duration retention;
   private final InstantSource clock;
+  private final TopicPositions.Lease lease;
   private final SortedMap<ChainId, ChainState> chains;
-  private final SortedMap<ChainId, ChainState> stored;
-  private final List<BlockVerdict> untold;
+  private final Map<ChainId, ChainState> stored;
   private final List<Judgement> unstored = new ArrayList<>();
   private LogPosition position;
   private boolean isStoringDue;
-  private boolean begun;
-  private volatile boolean stopped;
-
-  /** What an inbox does with what is due later. */
-  interface Later {
-    void at(Instant due, StoreInput input);
-  }
+  private boolean resumed;
+  private volatile @Nullable TopicReader blockReader;
 
   BlockDriver(
-      Checkpoint takeover,
       ChainArchive archive,
-      BlockTopics topics,
+      TopicClients topics,
+      TopicWriter verdictTopic,
       VerifyingClients clients,
       Judges judges,
       BlockMetrics metrics,
-      Duration retention,
+      BlockStoreProperties settings,
       InstantSource clock) {
-    this.epoch = takeover.epoch();
-    this.position = takeover.position();
-    this.chains = new TreeMap<>(takeover.chains());
-    this.stored = new TreeMap<>(takeover.chains());
-    this.untold = takeover.untold();
+    // The inbox is small because blocks may be large.
+    super(new InboxOptions("blocks", 64, 64));
     this.archive = archive;
     this.topics = topics;
+    this.verdictTopic = verdictTopic;
     this.clients = clients;
     this.judges = judges;
     this.metrics = metrics;
-    this.retention = retention;
+    this.retention = settings.retention();
     this.clock = clock;
+    this.lease = archive.takeOver();
+    this.position = lease.position();
+    this.stored = new HashMap<>(archive.chains());
+    this.chains = new TreeMap<>(stored);
   }
 
-  /** Goes on with what the last leader left. */
-  private void begin(Later later) throws InterruptedException {
-    begun = true;
-    tell(untold, List.of());
-    var steps =
-        chains.entrySet().stream()
-            .map(chain ->
-                new ChainStep(
-                    chain.getValue(),
-                    List.of(),
-                    judges.of(chain.getKey()).resume(chain.getValue())))
-            .toList();
-    finish(steps, position, List.of(), List.of(), later);
-  }
-
-  /**
-   * Takes what came in.
-   *
-   * @param later is given what comes in by itself
-   */
-  void accept(List<StoreInput> batch, BlockTopics.Reading reading, Later later)
-      throws InterruptedException {
-    if (!begun) begin(later);
-    var read = new BatchReading(position, chains.keySet(), clock.instant());
-    for (var input : batch)
-      switch (input) {
-        case SlotRead(var entry) -> read.slot(entry);
-        case TopicRead(var record) -> read.topic(record);
-        case Answered(var chain, var answer) -> read.of(chain, answer);
-        case ReadingOn waits -> {
-          // What was read by now lies in the inbox in front of the answer.
-          if (reading.hasRead(waits.end()))
-            later.at(
-                clock.instant(),
-                new Answered(waits.record().chain(), new ReadUpTo(waits.record())));
-          else later.at(clock.instant().plus(BETWEEN_LOOKS), waits);
-        }
-        case Ticked tick -> {
-          if (retention.isPositive()) {
-            var pruned = patiently(() -> archive.prune(clock.instant().minus(retention)));
-            metrics.pruned(pruned.orElse(0L));
+  /** The slot topic says what blocks must hold, so it is read to its end before any block. */
+  @Override
+  protected void open() {
+    var slots =
+        new SlotReceiver() {
+          @Override
+          public void receive(List<SlotEntry> entries) throws InterruptedException {
+            for (var entry : entries) inbox().put(new SlotRead(entry));
           }
+
+          @Override
+          public void caughtUp() {
+            readBlocks();
+          }
+        };
+    onClose(topics.readSlots("slots", lease.position().slot(), slots)::close);
+    inbox().at(clock.instant(), new Ticked());
+  }
+
+  private void readBlocks() {
+    Receiver blocks =
+        records -> {
+          for (var record : records) inbox().put(new TopicRead(record));
+        };
+    var from = ReadFrom.offsets(lease.position().others());
+    var reader = topics.read("blocks", Set.of(Topic.BLOCK, Topic.SUPERBLOCK), from, blocks);
+    blockReader = reader;
+    onClose(reader::close);
+  }
+
+  @Override
+  protected void step(List<Input> inputs) throws InterruptedException {
+    if (!resumed) resume();
+    var batch = new InputBatch(position, chains.keySet(), clock.instant());
+    for (var input : inputs)
+      switch (input) {
+        case SlotRead(var entry) -> batch.slot(entry);
+        case TopicRead(var record) -> batch.topic(record);
+        case Answered(var chain, var answer) -> batch.of(chain, answer);
+        // The records that were read by now are in the inbox ahead of the answer.
+        case ReadingOn(var record, var end) when hasRead(end) ->
+            answer(record.chain(), new ReadUpTo(record));
+        case ReadingOn _ -> inbox().at(clock.instant().plus(BETWEEN_LOOKS), input);
+        case Ticked _ -> {
+          metrics.pruned(archive.prune(retention, clock.instant()));
           isStoringDue = true;
-          later.at(clock.instant().plus(TICK), tick);
+          inbox().at(clock.instant().plus(TICK), input);
         }
       }
-    // A rollup's blocks take milliseconds to check, and one rollup has nothing to do with another.
-    var steps = read.inputs().entrySet().parallelStream().map(this::step).toList();
-    finish(steps, read.position(), read.settlements(), read.requests(), later);
+    position = batch.position();
+    // A block takes milliseconds to check, and rollups do not depend on each other.
+    var steps = batch.inputs().entrySet().parallelStream().map(this::judge).toList();
+    finish(steps, batch.settlements(), batch.requests());
   }
 
-  /** Waits for nothing any more: what is not done is done by the next leader. */
-  void stop() {
-    stopped = true;
+  /** Continues the work of the previous leader. */
+  private void resume() throws InterruptedException {
+    resumed = true;
+    tell(archive.untold());
+    var steps = new ArrayList<ChainStep>();
+    for (var state : chains.values())
+      steps.add(new ChainStep(state, List.of(), judges.of(state.chain()).resume(state)));
+    finish(steps, List.of(), List.of());
+  }
+
+  private boolean hasRead(InputOffsets ends) {
+    var reader = blockReader;
+    if (reader == null) return false;
+    var next = reader.next().next();
+    return ends.next().entrySet().stream()
+        .allMatch(end -> next.getOrDefault(end.getKey(), 0L) >= end.getValue());
+  }
+
+  private void answer(ChainId chain, ChainInput answer) {
+    inbox().at(clock.instant(), new Answered(chain, answer));
   }
 
   private record ChainStep(
       ChainState before, List<ChainInput> inputs, Step<ChainState, ChainEffect> step) {}
 
-  private ChainStep step(Map.Entry<ChainId, List<ChainInput>> inputs) {
+  private ChainStep judge(Map.Entry<ChainId, List<ChainInput>> inputs) {
     var chain = inputs.getKey();
     var judge = judges.of(chain);
     var before = chains.getOrDefault(chain, ChainState.unknown(chain));
@@ -181,11 +222,7 @@ final class BlockDriver {
   }
 
   private void finish(
-      List<ChainStep> steps,
-      LogPosition after,
-      List<Settlement> settlements,
-      List<BlockRequest> requests,
-      Later later)
+      List<ChainStep> steps, List<SettlementChange> settlements, List<BlockRequest> requests)
       throws InterruptedException {
 
     var repeated = new ArrayList<BlockVerdict>();
@@ -200,18 +237,26 @@ final class BlockDriver {
     }
     // The verifying clients work while the verdicts are stored. Their answers wait in the inbox.
     for (var each : steps)
-      for (var effect : each.step().effects()) carryOut(each.before().chain(), effect, later);
-    position = after;
+      for (var effect : each.step().effects()) carryOut(each.before().chain(), effect);
     steps.forEach(this::measure);
     if (repeated.isEmpty() && requests.isEmpty() && settlements.isEmpty() && mayGather()) return;
     var judgements = List.copyOf(unstored);
     unstored.clear();
-    if (isStoringDue || !judgements.isEmpty() || !settlements.isEmpty())
-      store(judgements, settlements);
+    if (isStoringDue || !judgements.isEmpty() || !settlements.isEmpty()) {
+      archive.save(
+          lease,
+          position,
+          new ChainChanges(stored, chains.values()),
+          judgements,
+          settlements,
+          clock.instant());
+      stored.putAll(chains);
+      isStoringDue = false;
+    }
     if (!judgements.isEmpty()) Failpoints.reach("block-store.verdict-recorded");
     for (var judgement : judgements) report(judgement);
     var verdicts = judgements.stream().map(Judgement::verdict).toList();
-    tell(verdicts, Stream.concat(repeated.stream(), found(requests).stream()).toList());
+    tell(Stream.of(verdicts, repeated, found(requests)).flatMap(List::stream).toList());
     if (!judgements.isEmpty()) Failpoints.reach("block-store.verdict-told");
   }
 
@@ -232,20 +277,7 @@ final class BlockDriver {
     return chains.get(chain) instanceof ChainState.Executing(_, ChainInput.BlockSent _, _);
   }
 
-  private void store(List<Judgement> judgements, List<Settlement> settlements)
-      throws InterruptedException {
-    var changes = new ArrayList<Change>();
-    chains.forEach((chain, state) -> {
-      var before = stored.getOrDefault(chain, ChainState.unknown(chain));
-      if (!state.equals(before)) changes.add(new Change(before, state));
-    });
-    var update = new Update(position, changes, judgements, settlements, clock.instant());
-    var _ = patiently(() -> archive.save(epoch, update));
-    stored.putAll(chains);
-    isStoringDue = false;
-  }
-
-  /** How long each verdict took, from the reading of the block. */
+  /** Measures how long each verdict took, from the reading of the block. */
   private void measure(ChainStep step) {
     var readAt = new HashMap<Hash32, Instant>();
     for (var sent : step.before().waiting()) readAt.put(sent.block().hash(), sent.at());
@@ -257,20 +289,20 @@ final class BlockDriver {
   }
 
   /** A block that comes again after it was accepted is no second one at its height. */
-  private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) throws InterruptedException {
+  private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) {
     if (!(verdict instanceof Rejected rejected)
         || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) return Optional.empty();
     for (var earlier : unstored)
       if (earlier.verdict() instanceof Accepted accepted
           && accepted.chain().equals(rejected.chain())
           && accepted.hash().equals(rejected.hash())) return Optional.of(accepted);
-    return patiently(() -> archive.acceptanceOf(rejected.chain(), rejected.hash()));
+    return archive.acceptanceOf(rejected.chain(), rejected.hash());
   }
 
-  private List<L2Block> found(List<BlockRequest> requests) throws InterruptedException {
+  private List<L2Block> found(List<BlockRequest> requests) {
     var blocks = new ArrayList<L2Block>();
     for (var request : requests) {
-      var found = patiently(() -> archive.find(request.chain(), request.block()));
+      var found = archive.find(request.chain(), request.block().hash());
       metrics.requested(found.isPresent());
       if (found.isEmpty()) log.warn("no stored block matches the request {}", request);
       found.ifPresent(blocks::add);
@@ -278,31 +310,28 @@ final class BlockDriver {
     return blocks;
   }
 
-  private void tell(List<BlockVerdict> verdicts, List<? extends ProtocolMessage> answers)
-      throws InterruptedException {
-    if (!verdicts.isEmpty() || !answers.isEmpty())
-      patiently(() -> {
-        topics.tell(Stream.concat(verdicts.stream(), answers.stream()).toList());
-        return Mono.empty();
-      });
+  private void tell(List<? extends ProtocolMessage> messages) throws InterruptedException {
+    if (messages.isEmpty()) return;
+    var records = messages.stream().map(each -> Outgoing.of(Topic.BLOCK_VERDICT, each)).toList();
+    try {
+      var _ = verdictTopic.append(records).get();
+    } catch (ExecutionException e) {
+      throw new UnavailableException("the verdict topic cannot be written", e);
+    }
   }
 
-  private void carryOut(ChainId chain, ChainEffect effect, Later later)
-      throws InterruptedException {
+  private void carryOut(ChainId chain, ChainEffect effect) {
 
     switch (effect) {
       case Tell _ -> {}
-      case Execute(var block) ->
-          clients.execute(block, answer -> later.at(clock.instant(), new Answered(chain, answer)));
+      case Execute(var block) -> clients.execute(block, result -> answer(chain, result));
       case Adopt(var block) -> {
         // One fork choice adopts all earlier blocks too, so catching up needs only a few.
         if (!isCatchingUp(chain) || block.number().value() % BLOCKS_PER_FORK_CHOICE == 0)
           clients.adopt(block);
       }
-      case ReadOn(var record) -> {
-        var end = patiently(() -> Mono.fromCallable(() -> topics.endOf(chain))).orElseThrow();
-        later.at(clock.instant(), new ReadingOn(record, end));
-      }
+      case ReadOn(var record) ->
+          inbox().at(clock.instant(), new ReadingOn(record, topics.ends(Set.of(Topic.BLOCK))));
     }
   }
 
@@ -331,22 +360,6 @@ final class BlockDriver {
               block.hash(),
               rejected.reason(),
               rejected.detail());
-    }
-  }
-
-  private interface Action<T> {
-    Mono<T> get() throws InterruptedException;
-  }
-
-  private <T> Optional<T> patiently(Action<T> action) throws InterruptedException {
-    for (var failures = 1; ; failures++) {
-      try {
-        return action.get().blockOptional();
-      } catch (RuntimeException e) {
-        if (!Outage.is(e) || stopped) throw e;
-        if (failures == 1) log.warn("waiting, to try again: {}", Reason.of(e));
-      }
-      Thread.sleep(BACK_OFF.after(failures));
     }
   }
 }

@@ -8,13 +8,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;
-import network.superblock.blockstore.ChainArchive.Judgement;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.runtime.postgres.LeaderElection;
+import org.springframework.stereotype.Component;
 
-/** What operators watch of the block store. Safe for many threads. */
-public final class BlockMetrics {
+/** The block store's metrics. Safe for many threads. */
+@Component
+final class BlockMetrics {
 
   private final MeterRegistry meters;
   private final InstantSource clock;
@@ -24,9 +26,8 @@ public final class BlockMetrics {
   private final Counter recovered;
   private final Counter unrecoverable;
   private final Counter pruned;
-  private volatile boolean leads;
 
-  public BlockMetrics(MeterRegistry meters, InstantSource clock) {
+  BlockMetrics(MeterRegistry meters, InstantSource clock, LeaderElection election) {
     this.meters = meters;
     this.clock = clock;
     this.validation =
@@ -41,13 +42,9 @@ public final class BlockMetrics {
     this.recovered = meters.counter("superblock.blocks.recovered", "found", "true");
     this.unrecoverable = meters.counter("superblock.blocks.recovered", "found", "false");
     this.pruned = meters.counter("superblock.blocks.pruned");
-    Gauge.builder("superblock.blocks.leads", this, self -> self.leads ? 1 : 0)
+    Gauge.builder("superblock.blocks.leads", () -> election.isLeader() ? 1 : 0)
         .description("1 at the replica that judges blocks")
         .register(meters);
-  }
-
-  void leads(boolean now) {
-    leads = now;
   }
 
   /** Runs a check by evidence. */

@@ -37,16 +37,12 @@ public record BlockReport(
     int size,
     List<XtId> includedXts,
     CheckedBy checkedBy,
-    Standing standing,
+    Finality standing,
     @Nullable SuperblockNumber superblock,
     Instant storedAt) {
 
-  public BlockReport {
-    includedXts = List.copyOf(includedXts);
-  }
-
-  /** What became of a valid block; an API fact. */
-  public enum Standing {
+  /** Says how far a block has settled. The names are part of the API. */
+  public enum Finality {
     /** No superblock settles it yet. */
     ACCEPTED,
     /** A superblock settles it that is not final on L1 yet. */

@@ -1,11 +1,18 @@
 package network.superblock.blockstore;
 
+import network.superblock.runtime.http.News;
+import network.superblock.runtime.kafka.TopicClients;
+import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.runtime.postgres.LeaderElection;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /** The block store as a service of its own. */
-@SpringBootApplication
+@SpringBootApplication(proxyBeanMethods = false)
+@Import({LeaderElection.class, News.class})
 @ConfigurationPropertiesScan
 public class BlockStoreApplication {
 
@@ -15,5 +22,10 @@ public class BlockStoreApplication {
   /** Runs until the process is told to stop. */
   public static void main(String[] args) {
     var _ = ServiceApplication.run(BlockStoreApplication.class, NAME, args);
+  }
+
+  @Bean
+  TopicWriter verdictTopic(TopicClients topics) {
+    return topics.writer("verdicts");
   }
 }

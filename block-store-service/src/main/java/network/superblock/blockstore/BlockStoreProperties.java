@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What an operator decides about the store.
+ * The block store's settings.
  *
  * @param retention how long a block is kept after its superblock became final on L1; 0 keeps all
  *     blocks. A sequencer that was away for longer must get its older blocks elsewhere

@@ -1,6 +1,7 @@
 package network.superblock.blockstore;
 
-import java.time.Duration;
+import network.superblock.blockstore.execution.VerifyingClients;
+import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockJudge;
@@ -10,36 +11,35 @@ import network.superblock.protocol.block.ChainRules;
 import network.superblock.protocol.block.ExpectedBlock;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.runtime.l1.RegistryReader;
+import network.superblock.runtime.lifecycle.UnavailableException;
+import org.springframework.stereotype.Component;
 
-/** The judge of each rollup's blocks. */
-final class Judges {
-
-  private final Mailboxes mailboxes;
-  private final VerifyingClients clients;
-  private final SlotSchedule schedule;
-  private final Duration clockTolerance;
-  private final BlockMetrics metrics;
-
-  Judges(
-      Mailboxes mailboxes,
-      VerifyingClients clients,
-      SlotSchedule schedule,
-      Duration clockTolerance,
-      BlockMetrics metrics) {
-    this.mailboxes = mailboxes;
-    this.clients = clients;
-    this.schedule = schedule;
-    this.clockTolerance = clockTolerance;
-    this.metrics = metrics;
-  }
+/** Makes the judge of a rollup's blocks from the settings and the registry. */
+@Component
+record Judges(
+    RegistryReader registry,
+    VerifyingClients clients,
+    SlotSchedule schedule,
+    BlockStoreProperties settings,
+    BlockMetrics metrics) {
 
   BlockJudge of(ChainId chain) {
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
-    return new BlockJudge(new ChainRules(this::check, checkedBy, clockTolerance));
+    return new BlockJudge(new ChainRules(this::check, checkedBy, settings.clockTolerance()));
   }
 
   private BlockValidity check(ExpectedBlock expected, L2Block block) {
-    var validation = new BlockValidation(mailboxes.of(expected.chain()), schedule);
+    var validation = new BlockValidation(mailboxOf(expected.chain()), schedule);
     return metrics.timed(() -> validation.check(expected, block));
+  }
+
+  private Address mailboxOf(ChainId chain) {
+    // The publisher may have read more of L1 than this service.
+    if (registry.finalized().rollup(chain).isEmpty()) registry.refresh();
+    var rollup = registry.finalized().rollup(chain);
+    if (rollup.isEmpty())
+      throw new UnavailableException("L1 does not know chain " + chain + " yet");
+    return rollup.get().mailbox();
   }
 }

@@ -11,7 +11,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import network.superblock.blockstore.postgres.BlockRepository;
 import network.superblock.protocol.Vectors;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
@@ -21,6 +29,7 @@ import network.superblock.wire.Topic;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The stored blocks as people and tools see them. */
 @Timeout(120)
@@ -96,7 +105,7 @@ class BlockApiTest {
 
   @Test
   void streamsEverythingAfterTheLastEventThatWasSeen() throws Exception {
-    var from = store.bean(BlockEvents.class).lastId().blockOptional().orElseThrow();
+    var from = store.bean(BlockRepository.class).lastEventId().blockOptional().orElseThrow();
     var block = included(A);
     finalizeLast();
     assertThat(events("/chains/11111/blocks/events", from, 3))
@@ -125,6 +134,7 @@ class BlockApiTest {
       included(A);
       await().untilAsserted(() -> assertThat(bytes(old).statusCode()).isEqualTo(404));
       assertThat(bytes(last).statusCode()).isEqualTo(200);
+      assertThat(get("/slot-log")).contains("oldest").doesNotContain("\"oldest\":0");
     } finally {
       store.restartWithRetention("1d");
     }
@@ -146,6 +156,40 @@ class BlockApiTest {
     assertThat(raw("/actuator/health/readiness")).contains("\"status\":\"UP\"", "postgres");
     assertThat(raw("/actuator/health")).contains("without a verifying client");
     assertThat(raw("/actuator/prometheus")).contains("superblock_block_validation_seconds");
+  }
+
+  /** The copied records hold the legs of undecided xTs. */
+  @Test
+  void givesTheCopyOfTheSlotTopicOnlyToAnAdmin(@TempDir Path directory) throws Exception {
+    var keys = new ArrayList<String>();
+    for (var role : List.of("submit", "operate", "admin")) {
+      var hash =
+          MessageDigest.getInstance("SHA-256")
+              .digest(role.repeat(8).getBytes(StandardCharsets.UTF_8));
+      keys.add(role + " " + role + " sha256:" + HexFormat.of().formatHex(hash));
+    }
+    var file = Files.write(directory.resolve("keys"), keys).toString();
+    try (var replica =
+        store.replica(
+            "b",
+            Map.of(
+                "superblock.security.profile", "network", "superblock.security.keys-file", file))) {
+      var port = replica.getEnvironment().getProperty("local.server.port");
+      var request =
+          HttpRequest.newBuilder(
+                  URI.create("http://127.0.0.1:" + port + "/api/v1/slot-log/records?from=0"))
+              .POST(HttpRequest.BodyPublishers.noBody());
+      assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).statusCode()).isEqualTo(401);
+      for (var role : List.of("submit", "operate")) {
+        request.setHeader("Authorization", "Bearer " + role.repeat(8));
+        assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).statusCode()).isEqualTo(403);
+      }
+      request.setHeader("Authorization", "Bearer " + "admin".repeat(8));
+      await()
+          .untilAsserted(() ->
+              assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).body())
+                  .contains("\"offset\":", "\"record\":\"0x"));
+    }
   }
 
   /** An accepted block that a superblock settles. */

@@ -72,7 +72,7 @@ final class TestStore {
     return replica(name, Map.of(WrongClock.AHEAD, ahead.toString()));
   }
 
-  private ConfigurableApplicationContext replica(String name, Map<String, String> settings) {
+  ConfigurableApplicationContext replica(String name, Map<String, String> settings) {
     var replica = network.store(name, database, settings);
     TestNetwork.awaitWork(replica);
     return replica;

@@ -6,14 +6,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import network.superblock.blockstore.ChainArchive;
-import network.superblock.protocol.BlockNumber;
+import network.superblock.blockstore.postgres.ChainArchive;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.FoundInvalid;
 import network.superblock.protocol.block.ChainInput.FoundValid;
 import network.superblock.protocol.ethereum.EthereumBlock;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.rlp.MalformedRlpException;
 import network.superblock.runtime.execution.ExecutionClient;
@@ -25,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A rollup's second execution client. What it is asked it does one after the other, on a thread of
- * its own: however long one rollup's client is away, the others' blocks are judged.
+ * A rollup's second execution client. Its calls run in order on its own thread, so an outage does
+ * not hold up other rollups.
  */
 final class VerifyingClient implements AutoCloseable {
 
@@ -108,9 +106,7 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   private Optional<L2Block> parentOf(L2Block block) {
-    if (block.number().value() == 0) return Optional.empty();
-    var number = new BlockNumber(block.number().value() - 1);
-    return archive.find(chain, new BlockRef(number, block.parentHash())).blockOptional();
+    return archive.find(chain, block.parentHash());
   }
 
   private void answered() {

@@ -2,12 +2,12 @@ package network.superblock.blockstore.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import network.superblock.blockstore.BlockCatalog;
-import network.superblock.blockstore.BlockEvents;
-import network.superblock.blockstore.BlockNews;
+import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.BlockReport;
+import network.superblock.blockstore.postgres.BlockRepository;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
 import network.superblock.runtime.http.Cursor;
 import network.superblock.runtime.http.EventHistory;
 import network.superblock.runtime.http.EventStreams;
@@ -15,6 +15,7 @@ import network.superblock.runtime.http.News;
 import network.superblock.runtime.http.Page;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemType;
+import network.superblock.runtime.postgres.PrunedEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
@@ -32,14 +33,12 @@ import reactor.core.publisher.Mono;
 @RequestMapping("/api/v1")
 class BlockController {
 
-  private final BlockCatalog catalog;
-  private final BlockEvents events;
+  private final BlockRepository blocks;
   private final News news;
   private final EventStreams streams;
 
-  BlockController(BlockCatalog catalog, BlockEvents events, News news, EventStreams streams) {
-    this.catalog = catalog;
-    this.events = events;
+  BlockController(BlockRepository blocks, News news, EventStreams streams) {
+    this.blocks = blocks;
     this.news = news;
     this.streams = streams;
   }
@@ -60,8 +59,8 @@ class BlockController {
   @Operation(summary = "The RLP of a block")
   Mono<byte[]> rlp(@PathVariable long chainId, @PathVariable String block) {
     return find(chainId, block)
-        .flatMap(found -> catalog.rlp(found.chainId(), found.hash()))
-        .map(rlp -> rlp.toArray())
+        .flatMap(found -> blocks.body(found.chainId(), found.hash()))
+        .map(body -> body.message().block().toArray())
         .switchIfEmpty(Mono.error(() -> notFound(chainId, block)));
   }
 
@@ -72,8 +71,10 @@ class BlockController {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor) {
     var request = PageRequest.of(limit, cursor);
-    var before = request.after().map(Cursor::asLong).map(BlockController::number);
-    return catalog
+    var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
+    if (before < 0)
+      throw ProblemType.INVALID_PARAMETER.exception("cursor does not match this list");
+    return blocks
         .list(chain(chainId), before, request.fetch())
         .collectList()
         .map(found -> Page.of(found, request, block -> Cursor.of(block.number().value())));
@@ -81,36 +82,32 @@ class BlockController {
 
   @GetMapping("/chains/{chainId}/blocks/events")
   @Operation(summary = "Stream a chain's block events")
-  Flux<ServerSentEvent<BlockNews>> eventsOf(
+  Flux<ServerSentEvent<BlockEvent>> eventsOf(
       @PathVariable long chainId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
-    return stream(lastEventId, events.of(chain(chainId)));
+    var chain = chain(chainId);
+    return stream(
+        lastEventId, (id, limit) -> blocks.eventsOf(chain, id, limit).map(BlockEvent::streamed));
   }
 
   @GetMapping("/blocks/events")
   @Operation(summary = "Stream the block events of all chains")
-  Flux<ServerSentEvent<BlockNews>> events(
+  Flux<ServerSentEvent<BlockEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
-    return stream(lastEventId, events.all());
+    return stream(lastEventId, (id, limit) -> blocks.events(id, limit).map(BlockEvent::streamed));
   }
 
-  private Flux<ServerSentEvent<BlockNews>> stream(
-      @Nullable String lastEventId, EventHistory<BlockNews> history) {
-    return events
-        .lastId()
+  private Flux<ServerSentEvent<BlockEvent>> stream(
+      @Nullable String lastEventId, EventHistory<BlockEvent> history) {
+    var kept = PrunedEvents.guard(blocks.lastPrunedEventId(), history);
+    return blocks
+        .lastEventId()
         .map(last -> EventStreams.lastEventId(lastEventId, last))
-        .flatMapMany(from -> streams.after(from, history, news));
+        .flatMapMany(from -> streams.after(from, kept, news));
   }
 
   private Mono<BlockReport> find(long chainId, String block) {
-    var chain = chain(chainId);
-    var found =
-        switch (BlockName.parse(block)) {
-          case BlockName.Latest _ -> catalog.head(chain);
-          case BlockName.Numbered(var number) -> catalog.byNumber(chain, number);
-          case BlockName.Hashed(var hash) -> catalog.byHash(chain, hash);
-        };
-    return found.switchIfEmpty(Mono.error(() -> notFound(chainId, block)));
+    return lookUp(chain(chainId), block).switchIfEmpty(Mono.error(() -> notFound(chainId, block)));
   }
 
   private static RuntimeException notFound(long chainId, String block) {
@@ -123,8 +120,15 @@ class BlockController {
     return new ChainId(chainId);
   }
 
-  private static BlockNumber number(long value) {
-    if (value < 0) throw ProblemType.INVALID_PARAMETER.exception("cursor does not match this list");
-    return new BlockNumber(value);
+  private Mono<BlockReport> lookUp(ChainId chain, String name) {
+    if (name.equals("latest")) return blocks.list(chain, Long.MAX_VALUE, 1).singleOrEmpty();
+    try {
+      return name.startsWith("0x")
+          ? blocks.byHash(chain, Hash32.fromHex(name))
+          : blocks.byNumber(chain, new BlockNumber(Long.parseLong(name)));
+    } catch (IllegalArgumentException _) {
+      throw ProblemType.INVALID_PARAMETER.exception(
+          "a block is named by a number, a 32-byte hash in 0x-hex, or latest");
+    }
   }
 }

@@ -4,17 +4,17 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.List;
-import network.superblock.blockstore.LogCopy;
-import network.superblock.blockstore.LogCopy.CopiedRecord;
+import network.superblock.blockstore.postgres.SlotLogRepository;
+import network.superblock.blockstore.postgres.SlotLogRepository.CopiedRecord;
 import network.superblock.protocol.Bytes;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.BackOff;
+import network.superblock.runtime.lifecycle.OutageLog;
 import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.Threads;
+import network.superblock.runtime.postgres.JsonRows;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.compress.Compression;
@@ -24,32 +24,32 @@ import org.apache.kafka.common.record.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Copies the slot topic record by record. Each replica does it, so that the copy has no gap when
  * one of them is away.
  */
+@Component
 final class SlotTopicCopier implements Activity {
 
   private static final Logger log = LoggerFactory.getLogger(SlotTopicCopier.class);
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration KEPT = Duration.ofDays(1);
-  private static final Duration BETWEEN_PRUNINGS = Duration.ofHours(1);
 
   private final TopicClients clients;
-  private final LogCopy copy;
-  private final InstantSource clock;
+  private final SlotLogRepository copy;
+  private final OutageLog outage = new OutageLog(log, "the slot topic is copied again");
   private volatile long missing;
-  // In a row.
+
   private int failures;
-  private Instant prunedAt = Instant.MIN;
+
   private @Nullable Thread thread;
 
-  SlotTopicCopier(TopicClients clients, LogCopy copy, InstantSource clock, MeterRegistry meters) {
+  SlotTopicCopier(TopicClients clients, SlotLogRepository copy, MeterRegistry meters) {
     this.clients = clients;
     this.copy = copy;
-    this.clock = clock;
+
     Gauge.builder("superblock.slot.records.lost", this, self -> self.missing)
         .description("How many of the last records of the slot topic Kafka has lost")
         .register(meters);
@@ -76,7 +76,7 @@ final class SlotTopicCopier implements Activity {
           throw e;
         } catch (RuntimeException e) {
           if (Thread.currentThread().isInterrupted()) return;
-          if (failures == 0) log.warn("the slot topic cannot be copied now: {}", Reason.of(e));
+          outage.failed("the slot topic cannot be copied now: " + Reason.of(e));
         }
         Thread.sleep(BackOff.DEFAULT.after(++failures));
       }
@@ -97,7 +97,10 @@ final class SlotTopicCopier implements Activity {
     while (true) {
       var records = new ArrayList<CopiedRecord>();
       for (var record : topic.poll(POLL)) records.add(copied(record));
-      if (!records.isEmpty()) add(records);
+      if (records.isEmpty()) continue;
+      copy.add(new JsonRows(records)).block(PATIENCE);
+      failures = 0;
+      outage.worked();
     }
   }
 
@@ -106,15 +109,6 @@ final class SlotTopicCopier implements Activity {
       log.error(
           "sbcp.slot has lost its last {} records: ./superblock doctor says what to do", records);
     missing = Math.max(0, records);
-  }
-
-  private void add(List<CopiedRecord> records) {
-    copy.add(records).block(PATIENCE);
-    failures = 0;
-    var now = clock.instant();
-    if (now.isBefore(prunedAt.plus(BETWEEN_PRUNINGS))) return;
-    copy.forget(now.minus(KEPT)).block(PATIENCE);
-    prunedAt = now;
   }
 
   private static CopiedRecord copied(ConsumerRecord<byte[], byte[]> read) {

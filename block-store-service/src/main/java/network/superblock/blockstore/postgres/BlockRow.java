@@ -1,64 +1,59 @@
 package network.superblock.blockstore.postgres;
 
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
-import network.superblock.blockstore.BlockReport;
-import network.superblock.blockstore.BlockReport.Standing;
 import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.XtId;
+import network.superblock.protocol.ethereum.EthereumBlock;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
-import org.jspecify.annotations.Nullable;
-import org.springframework.data.relational.core.mapping.Table;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.rlp.MalformedRlpException;
 
-/** A row of the view that says what became of each block. */
-@Table("block_standing")
+/** A row of the table {@code block}. */
 record BlockRow(
-    long chainId,
-    long slot,
-    long number,
-    ByteBuffer hash,
-    ByteBuffer parentHash,
+    ChainId chainId,
+    BlockNumber number,
+    Hash32 hash,
+    Hash32 parentHash,
+    Slot slot,
     Instant sealedAt,
-    ByteBuffer stateRoot,
-    ByteBuffer transactionsRoot,
-    ByteBuffer receiptsRoot,
+    Hash32 stateRoot,
+    Hash32 transactionsRoot,
+    Hash32 receiptsRoot,
     int transactions,
     int size,
     List<String> includedXts,
-    String checkedBy,
-    Instant storedAt,
-    @Nullable Long superblock,
-    String standing) {
+    CheckedBy checkedBy,
+    L2Block message,
+    Accepted verdict,
+    Instant storedAt) {
 
-  BlockReport report() {
-    return new BlockReport(
-        new ChainId(chainId),
-        new BlockNumber(number),
-        read(hash),
-        read(parentHash),
-        new Slot(slot),
-        sealedAt,
-        read(stateRoot),
-        read(transactionsRoot),
-        read(receiptsRoot),
-        transactions,
-        size,
-        includedXts.stream().map(XtId::fromHex).toList(),
-        CheckedBy.valueOf(checkedBy),
-        Standing.valueOf(standing),
-        superblock == null ? null : new SuperblockNumber(superblock),
-        storedAt);
-  }
-
-  private static Hash32 read(ByteBuffer column) {
-    var bytes = new byte[column.remaining()];
-    column.duplicate().get(bytes);
-    return new Hash32(Bytes.of(bytes));
+  static BlockRow of(L2Block block, Accepted verdict, Instant now) {
+    try {
+      var body = EthereumBlock.decode(block.block());
+      var header = body.header();
+      return new BlockRow(
+          block.chain(),
+          block.number(),
+          block.hash(),
+          block.parentHash(),
+          block.slot(),
+          header.timestamp(),
+          header.stateRoot(),
+          header.transactionsRoot(),
+          header.receiptsRoot(),
+          body.transactions().size(),
+          block.block().size(),
+          block.includedXts().stream().map(Object::toString).toList(),
+          verdict.checkedBy(),
+          block,
+          verdict,
+          now);
+    } catch (MalformedRlpException malformed) {
+      throw new IllegalStateException("an accepted block is malformed: " + block.hash(), malformed);
+    }
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import network.superblock.blockstore.ChainArchive.Settlement;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.BlockSent;
@@ -16,7 +15,6 @@ import network.superblock.protocol.block.ChainInput.LogRead;
 import network.superblock.protocol.block.ChainInput.SequencerClaimed;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
@@ -34,38 +32,35 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
 import network.superblock.runtime.postgres.LogPosition;
 
 /** Sorts a batch of records by the rollups that they concern. Used once, by one thread. */
-final class BatchReading {
+final class InputBatch {
 
   private final Collection<ChainId> known;
   private final Instant now;
   private final SortedMap<ChainId, List<ChainInput>> inputs = new TreeMap<>();
-  private final List<Settlement> settlements = new ArrayList<>();
+  private final List<SettlementChange> settlements = new ArrayList<>();
   private final List<BlockRequest> requests = new ArrayList<>();
-  private final SortedMap<String, Long> others;
-  private SlotPlace slots;
+  private LogPosition position;
 
   /**
    * A batch that begins at {@code from}.
    *
    * @param known the rollups that were heard of before
    */
-  BatchReading(LogPosition from, Collection<ChainId> known, Instant now) {
-    this.slots = from.slot();
-    this.others = new TreeMap<>(from.others().next());
+  InputBatch(LogPosition from, Collection<ChainId> known, Instant now) {
+    this.position = from;
     this.known = known;
     this.now = now;
   }
 
-  /** What each rollup's chain is to be told, in order. */
+  /** Lists each rollup's inputs in order. */
   SortedMap<ChainId, List<ChainInput>> inputs() {
     return inputs;
   }
 
-  List<Settlement> settlements() {
+  List<SettlementChange> settlements() {
     return settlements;
   }
 
@@ -75,7 +70,7 @@ final class BatchReading {
 
   /** The position after the batch. */
   LogPosition position() {
-    return new LogPosition(slots, new InputOffsets(others));
+    return position;
   }
 
   void of(ChainId chain, ChainInput input) {
@@ -83,15 +78,15 @@ final class BatchReading {
   }
 
   void slot(SlotEntry entry) {
-    if (entry.offset() < slots.next()) return;
-    slots = entry.after();
+    if (position.isPast(entry)) return;
+    position = position.after(entry);
     var record = entry.record();
     for (var chain : concerned(record)) of(chain, new LogRead(record));
     switch (record) {
       case SlotClosed(_, Outcome.Built built, _) ->
-          settlements.add(new Settlement.Built(built.number(), built.heads()));
+          settlements.add(new SettlementChange.Built(built.number(), built.heads()));
       case RollBackAndStartSlot start ->
-          settlements.add(new Settlement.RolledBack(start.opening().ledger().number()));
+          settlements.add(new SettlementChange.RolledBack(start.opening().ledger().number()));
       case SlotClosed _,
           StartSlot _,
           StartSc _,
@@ -105,11 +100,7 @@ final class BatchReading {
 
   private Collection<ChainId> concerned(SlotRecord record) {
     return switch (record) {
-      case Opens opens -> {
-        var all = new TreeSet<>(known);
-        all.addAll(opens.opening().ledger().rollups().keySet());
-        yield all;
-      }
+      case Opens opens -> union(known, opens.opening().ledger().rollups().keySet());
       case StartSc start -> start.xt().chains();
       // It does not name them; the others do not know its instance.
       case Decided _ -> union(known, inputs.keySet());
@@ -126,9 +117,8 @@ final class BatchReading {
   }
 
   void topic(Received record) {
-    var partition = record.topic().topicName() + "-" + record.partition();
-    if (record.offset() < others.getOrDefault(partition, 0L)) return;
-    others.put(partition, record.offset() + 1);
+    if (position.isPast(record)) return;
+    position = position.after(record);
     switch (record.message()) {
       case SequencerClaim claim -> of(claim.chain(), new SequencerClaimed(claim.term()));
       case L2Block block -> of(block.chain(), new BlockSent(record.term(), block, now));
@@ -136,7 +126,7 @@ final class BatchReading {
           of(candidate.block().chain(), new CandidateSent(record.term(), candidate, now));
       case BlockRequest request -> requests.add(request);
       case SuperblockStatus.Finalized superblock ->
-          settlements.add(new Settlement.Finalized(superblock.number()));
+          settlements.add(new SettlementChange.Finalized(superblock.number()));
       // The rest of what the topics carry is for others.
       default -> {}
     }

@@ -2,8 +2,8 @@ package network.superblock.blockstore.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
-import network.superblock.blockstore.LogCopy;
-import network.superblock.blockstore.LogCopy.CopiedRecord;
+import network.superblock.blockstore.postgres.SlotLogRepository;
+import network.superblock.blockstore.postgres.SlotLogRepository.CopiedRecord;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemType;
 import org.jspecify.annotations.Nullable;
@@ -18,17 +18,17 @@ import reactor.core.publisher.Mono;
 /** The copy of the slot topic, from which {@code superblock restore-log} puts lost records back. */
 @RestController
 @RequestMapping("/api/v1/slot-log")
-class LogCopyController {
+class SlotLogController {
 
-  private final LogCopy copy;
+  private final SlotLogRepository copy;
 
-  LogCopyController(LogCopy copy) {
+  SlotLogController(SlotLogRepository copy) {
     this.copy = copy;
   }
 
   @GetMapping
   @Operation(summary = "Which records of the slot topic are copied here")
-  Mono<LogCopy.Extent> extent() {
+  Mono<SlotLogRepository.Extent> extent() {
     return copy.extent();
   }
 

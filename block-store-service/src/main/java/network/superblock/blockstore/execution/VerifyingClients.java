@@ -2,41 +2,70 @@ package network.superblock.blockstore.execution;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import network.superblock.blockstore.VerifyingClients;
+import network.superblock.blockstore.BlockStoreProperties;
+import network.superblock.blockstore.postgres.ChainArchive;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.runtime.execution.geth.EngineToken;
+import network.superblock.runtime.execution.geth.GethClient;
+import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.stereotype.Component;
+import org.springframework.util.unit.DataSize;
+import org.springframework.web.reactive.function.client.WebClient;
+import tools.jackson.databind.json.JsonMapper;
 
-/** The verifying clients that the settings name. */
-final class ConfiguredClients implements VerifyingClients, HealthIndicator, AutoCloseable {
+/** The second execution clients that some rollups have, to check what their sequencers built. */
+@Component
+public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(ConfiguredClients.class);
+  private static final Logger log = LoggerFactory.getLogger(VerifyingClients.class);
 
+  private static final DataSize LARGEST_ANSWER = DataSize.ofMegabytes(1);
   private static final String MISSING =
       "the registry demands a verifying client, so no block is accepted: add one to"
           + " block-store.verifying-clients, or lift the demand; then restart the service";
 
-  private final SortedMap<ChainId, VerifyingClient> clients;
+  private final SortedMap<ChainId, VerifyingClient> clients = new TreeMap<>();
   private final RegistryReader registry;
   private final MeterRegistry meters;
   private final Set<ChainId> missing = new ConcurrentSkipListSet<>();
 
-  ConfiguredClients(
-      SortedMap<ChainId, VerifyingClient> clients, RegistryReader registry, MeterRegistry meters) {
-    this.clients = clients;
+  VerifyingClients(
+      BlockStoreProperties settings,
+      ChainArchive archive,
+      RegistryReader registry,
+      WebClient.Builder http,
+      JsonMapper json,
+      CallGuard.Registries guards,
+      InstantSource clock,
+      MeterRegistry meters) {
+    settings
+        .verifyingClients()
+        .forEach((id, client) -> {
+          var chain = new ChainId(id);
+          var guard = new CallGuard("verifying-" + chain, client.timeout(), guards);
+          var authorized = http.clone().filter(EngineToken.of(client.jwtSecretFile(), clock));
+          var engine = new JsonRpcClient(authorized, json, client.engine(), LARGEST_ANSWER, guard);
+          clients.put(
+              chain, new VerifyingClient(chain, new GethClient(engine, engine, chain), archive));
+        });
     this.registry = registry;
     this.meters = meters;
     clients.forEach((chain, client) -> measure(chain, () -> client.trouble().isPresent() ? 1 : 0));
@@ -45,12 +74,15 @@ final class ConfiguredClients implements VerifyingClients, HealthIndicator, Auto
         clients.keySet());
   }
 
-  @Override
+  /** Says whether the rollup has a client, or the registry demands one. */
   public boolean isRequiredFor(ChainId chain) {
     return clients.containsKey(chain) || registry.finalized().mustBeVerified().contains(chain);
   }
 
-  @Override
+  /**
+   * Has a block executed, and answers on another thread. It asks again while the client is away or
+   * syncing. If a required client is not configured, no answer comes.
+   */
   public void execute(L2Block block, Consumer<ChainInput> answer) {
     var client = clients.get(block.chain());
     if (client != null) client.execute(block, answer);
@@ -60,7 +92,7 @@ final class ConfiguredClients implements VerifyingClients, HealthIndicator, Auto
     }
   }
 
-  @Override
+  /** Makes an accepted block the client's head, after all earlier calls. */
   public void adopt(L2Block block) {
     Objects.requireNonNull(clients.get(block.chain())).adopt(block);
   }

@@ -1,5 +1,6 @@
 package network.superblock.blockstore;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import network.superblock.protocol.BlockNumber;
@@ -7,6 +8,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.runtime.http.StreamEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param detail for people; absent where there is no reason
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record BlockNews(
+public record BlockEvent(
+    @JsonIgnore long id,
     Kind kind,
     Instant at,
     ChainId chainId,
@@ -28,7 +31,7 @@ public record BlockNews(
     @Nullable String reason,
     @Nullable String detail) {
 
-  /** What happened; an API fact. */
+  /** The names are part of the API. */
   public enum Kind {
     /** Valid by itself and stored. */
     ACCEPTED,
@@ -39,5 +42,9 @@ public record BlockNews(
     ROLLED_BACK,
     /** Its superblock is final on L1. */
     FINALIZED
+  }
+
+  public StreamEvent<BlockEvent> streamed() {
+    return new StreamEvent<>(id, kind.name(), this);
   }
 }

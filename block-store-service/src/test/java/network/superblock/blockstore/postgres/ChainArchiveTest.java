@@ -8,12 +8,11 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import network.superblock.blockstore.ChainArchive.Change;
-import network.superblock.blockstore.ChainArchive.Checkpoint;
-import network.superblock.blockstore.ChainArchive.Update;
 import network.superblock.embedded.junit.SharedPostgres;
+import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
@@ -31,39 +30,72 @@ import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.block.XtRun;
+import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.InputOffsets;
 import network.superblock.runtime.kafka.SlotPlace;
 import network.superblock.runtime.postgres.DeposedException;
 import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.runtime.postgres.TestRepositories;
+import network.superblock.runtime.postgres.TopicPositions;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What a replica has kept, the next one finds. */
-class PostgresChainsTest {
+class ChainArchiveTest {
 
   private static final ChainId CHAIN = SyntheticBlock.CHAIN;
   private static final Instant AT = Instant.ofEpochSecond(1_700_000_000, 123_456_000);
 
-  private final TestDatabase database =
-      new TestDatabase(SharedPostgres.databaseOf(PostgresChainsTest.class), "chains");
+  private static final PostgresDatabase DATABASE =
+      SharedPostgres.databaseOf(ChainArchiveTest.class);
+  private final TestRepositories database = new TestRepositories(DATABASE, "block-store-service");
+  private final ChainArchive archive =
+      new ChainArchive(
+          database.of(ChainRepository.class),
+          database.of(BlockRepository.class),
+          database.of(SlotLogRepository.class),
+          database.positions(),
+          database.transactions());
+
+  @AfterEach
+  void close() {
+    database.close();
+  }
+
+  @Test
+  void keepsItsPositionInAnUpgrade() {
+    database.migrateTo("2");
+    database
+        .client()
+        .sql(
+            "UPDATE store SET next_slot_offset = 5, term = 4, leader = 'a', l1_block = 9, partitions = '{p}', next_offsets = '{7}'")
+        .then()
+        .block();
+
+    var position = takeOver().position();
+
+    assertThat(position.slot())
+        .isEqualTo(new SlotPlace(5, Optional.of(new Leader(new Term(4), "a")), 9));
+    assertThat(position.others().next()).containsExactly(entry("p", 7L));
+  }
 
   @Test
   void findsEveryStateAgain() {
     var found = takeOver();
-    assertThat(found.chains()).isEmpty();
+    assertThat(archive.chains()).isEmpty();
     assertThat(found.position().slot()).isEqualTo(SlotPlace.BEGINNING);
 
     ChainState state = ChainState.unknown(CHAIN);
     for (var next : states()) {
-      save(found.epoch(), state, next);
+      save(found, state, next);
       state = next;
       // Each takeover begins an epoch, so this test goes on in it.
       found = takeOver();
-      assertThat(found.chains()).containsExactly(entry(CHAIN, kept(next)));
+      assertThat(archive.chains()).containsExactly(entry(CHAIN, kept(next)));
     }
   }
 
@@ -71,29 +103,27 @@ class PostgresChainsTest {
   void refusesWhoeverWasDeposed() {
     var first = takeOver();
     var _ = takeOver();
-    assertThatThrownBy(
-            () -> save(first.epoch(), ChainState.unknown(CHAIN), ChainState.unknown(CHAIN)))
+    assertThatThrownBy(() -> save(first, ChainState.unknown(CHAIN), ChainState.unknown(CHAIN)))
         .isInstanceOf(DeposedException.class);
   }
 
-  private Checkpoint takeOver() {
-    return database.chains.takeOver().blockOptional().orElseThrow();
+  private TopicPositions.Lease takeOver() {
+    database.migrateTo("latest");
+    return archive.takeOver();
   }
 
   private static ChainState kept(ChainState state) {
     return state instanceof Executing executing ? executing.interrupted() : state;
   }
 
-  private void save(long epoch, ChainState before, ChainState after) {
-    var change = new Change(before, after);
-    var update =
-        new Update(
-            new LogPosition(SlotPlace.BEGINNING, InputOffsets.NONE),
-            List.of(change),
-            List.of(),
-            List.of(),
-            AT);
-    database.chains.save(epoch, update).block();
+  private void save(TopicPositions.Lease lease, ChainState before, ChainState after) {
+    archive.save(
+        lease,
+        LogPosition.START,
+        new ChainChanges(Map.of(CHAIN, before), List.of(after)),
+        List.of(),
+        List.of(),
+        AT);
   }
 
   /** A rollup's first messages, its first slot, a vote, the decision, and a block that executes. */

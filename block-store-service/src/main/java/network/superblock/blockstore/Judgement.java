@@ -1,0 +1,7 @@
+package network.superblock.blockstore;
+
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.L2Block;
+
+/** A block and the verdict on it. */
+public record Judgement(L2Block block, BlockVerdict verdict) {}

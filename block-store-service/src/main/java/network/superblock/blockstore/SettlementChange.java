@@ -1,0 +1,20 @@
+package network.superblock.blockstore;
+
+import java.util.SortedMap;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.ChainHead;
+
+/** A change of the superblocks that settle the stored blocks. */
+public sealed interface SettlementChange {
+
+  /** A superblock settles each of these rollups up to its head. */
+  record Built(SuperblockNumber superblock, SortedMap<ChainId, ChainHead> heads)
+      implements SettlementChange {}
+
+  /** All superblocks after {@code lastValid} are void; the next ones settle their blocks again. */
+  record RolledBack(SuperblockNumber lastValid) implements SettlementChange {}
+
+  /** The superblock's L1 block is final. */
+  record Finalized(SuperblockNumber superblock) implements SettlementChange {}
+}

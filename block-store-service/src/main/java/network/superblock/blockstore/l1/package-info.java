@@ -1,2 +1,0 @@
-/** Reads the rollup registry on L1 for the block store. */
-package network.superblock.blockstore.l1;

@@ -1,0 +1,51 @@
+package network.superblock.blockstore.postgres;
+
+import network.superblock.blockstore.BlockEvent;
+import network.superblock.blockstore.BlockReport;
+import network.superblock.protocol.BlockNumber;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.L2Block;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Looks up accepted blocks and their events. */
+public interface BlockRepository extends Repository<BlockReport, Hash32> {
+
+  String REPORTS =
+      """
+      SELECT chain_id, number, hash, parent_hash, slot, sealed_at AS timestamp, state_root,
+             transactions_root, receipts_root, transactions, size, checked_by, standing, superblock,
+             stored_at, ARRAY(SELECT decode(substr(unnest(included_xts), 3), 'hex')) AS included_xts
+      FROM block_standing WHERE chain_id = :chain
+      """;
+
+  record BlockBody(L2Block message, BlockVerdict verdict) {}
+
+  @Query(REPORTS + "AND number = :number LIMIT 1")
+  Mono<BlockReport> byNumber(ChainId chain, BlockNumber number);
+
+  @Query(REPORTS + "AND hash = :hash")
+  Mono<BlockReport> byHash(ChainId chain, Hash32 hash);
+
+  @Query(REPORTS + "AND number < :before ORDER BY number DESC LIMIT :limit")
+  Flux<BlockReport> list(ChainId chain, long before, int limit);
+
+  @Query("SELECT message, verdict FROM block WHERE chain_id = :chain AND hash = :hash")
+  Mono<BlockBody> body(ChainId chain, Hash32 hash);
+
+  @Query("SELECT * FROM event WHERE id > :after ORDER BY id LIMIT :limit")
+  Flux<BlockEvent> events(long after, int limit);
+
+  @Query("SELECT * FROM event WHERE id > :after AND chain_id = :chain ORDER BY id LIMIT :limit")
+  Flux<BlockEvent> eventsOf(ChainId chain, long after, int limit);
+
+  @Query("SELECT greatest(pruned_event, (SELECT max(id) FROM event)) FROM store")
+  Mono<Long> lastEventId();
+
+  @Query("SELECT pruned_event FROM store")
+  Mono<Long> lastPrunedEventId();
+}

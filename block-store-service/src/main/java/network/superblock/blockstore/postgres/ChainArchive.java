@@ -1,0 +1,186 @@
+package network.superblock.blockstore.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.superblock.blockstore.BlockEvent;
+import network.superblock.blockstore.Judgement;
+import network.superblock.blockstore.SettlementChange;
+import network.superblock.blockstore.postgres.BlockRepository.BlockBody;
+import network.superblock.protocol.BlockNumber;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.runtime.postgres.TopicPositions;
+import network.superblock.runtime.postgres.TopicPositions.Lease;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores the rollups' chains and accepted blocks for the leading replica. All calls block. */
+@Component
+public final class ChainArchive {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
+  // A block may take 18 MiB as hex, and a jsonb value holds at most 256 MiB.
+  private static final int BLOCKS_PER_STATEMENT = 4;
+
+  private record SettledRow(ChainId chainId, SuperblockNumber superblock, BlockNumber number) {}
+
+  private final ChainRepository rows;
+  private final BlockRepository blocks;
+  private final SlotLogRepository slotLog;
+  private final TopicPositions positions;
+  private final TransactionalOperator transactions;
+
+  ChainArchive(
+      ChainRepository rows,
+      BlockRepository blocks,
+      SlotLogRepository slotLog,
+      TopicPositions positions,
+      TransactionalOperator transactions) {
+    this.rows = rows;
+    this.blocks = blocks;
+    this.slotLog = slotLog;
+    this.positions = positions;
+    this.transactions = transactions;
+  }
+
+  public Lease takeOver() {
+    return result(positions.takeOver("blocks"));
+  }
+
+  public Map<ChainId, ChainState> chains() {
+    var runs = result(rows.runs(null).collectMultimap(RunRow::chainId));
+    var waiting = result(rows.waiting().collectMultimap(WaitingRow::chainId));
+    var states = new TreeMap<ChainId, ChainState>();
+    for (var row : result(rows.chains().collectList())) {
+      var id = row.chainId();
+      states.put(
+          id, row.state(runs.getOrDefault(id, List.of()), waiting.getOrDefault(id, List.of())));
+    }
+    return states;
+  }
+
+  /** Lists the verdicts that may not be in Kafka yet. */
+  public List<BlockVerdict> untold() {
+    return result(rows.untold().map(ChainRepository.UntoldRow::message).collectList());
+  }
+
+  /**
+   * Stores the effects of some records and the position after them, in one transaction. The
+   * verdicts of the previous call must be in Kafka by now.
+   */
+  public void save(
+      Lease lease,
+      LogPosition position,
+      ChainChanges changes,
+      List<Judgement> judgements,
+      List<SettlementChange> settlements,
+      Instant now) {
+    var accepted = new ArrayList<BlockRow>();
+    var events = new ArrayList<BlockEvent>();
+    for (var each : judgements) {
+      if (each.verdict() instanceof Accepted verdict)
+        accepted.add(BlockRow.of(each.block(), verdict, now));
+      // Candidate blocks are not public, because their xTs are undecided.
+      if (!(each.verdict() instanceof CandidateAccepted)) events.add(event(each, now));
+    }
+    var work =
+        Flux.concat(
+            positions.save(lease, position),
+            rows.save(
+                new JsonRows(changes.chains),
+                new JsonRows(changes.endedRuns),
+                new JsonRows(changes.judged),
+                JsonRows.of(judgements, Judgement::verdict),
+                new JsonRows(events)),
+            chunks(changes.runs).concatMap(rows::saveRuns),
+            chunks(changes.waiting).concatMap(rows::addWaiting),
+            chunks(accepted).concatMap(rows::addBlocks),
+            Flux.fromIterable(settlements).concatMap(change -> apply(change, now)));
+    transactions.transactional(work).blockLast(TIMEOUT);
+  }
+
+  /** Finds the verdict that accepted a block. */
+  public Optional<BlockVerdict> acceptanceOf(ChainId chain, Hash32 hash) {
+    return blocks.body(chain, hash).map(BlockBody::verdict).blockOptional(TIMEOUT);
+  }
+
+  /** Finds an accepted block, or an accepted candidate block whose xT no block holds yet. */
+  public Optional<L2Block> find(ChainId chain, Hash32 hash) {
+    var candidates =
+        rows.runs(chain)
+            .flatMap(run -> Mono.justOrEmpty(run.candidate()))
+            .map(CandidateBlock::block);
+    return blocks
+        .body(chain, hash)
+        .map(BlockBody::message)
+        .switchIfEmpty(candidates.filter(block -> block.hash().equals(hash)).next())
+        .blockOptional(TIMEOUT);
+  }
+
+  /**
+   * Deletes old rows, and returns the number of deleted blocks. A retention of 0 keeps all blocks.
+   */
+  public long prune(Duration retention, Instant now) {
+    var isShorter = retention.isPositive() && retention.compareTo(SLOT_LOG_RETENTION) < 0;
+    // There is no timeout: the first run after the retention was lowered may take long.
+    slotLog.keepLast((isShorter ? retention : SLOT_LOG_RETENTION).toSeconds()).block();
+    return retention.isZero() ? 0 : requireNonNull(rows.prune(now.minus(retention)).block());
+  }
+
+  private Mono<Void> apply(SettlementChange change, Instant now) {
+    return switch (change) {
+      case SettlementChange.Built(var superblock, var heads) ->
+          rows.settle(
+              JsonRows.of(
+                  heads.entrySet(),
+                  head -> new SettledRow(head.getKey(), superblock, head.getValue().number())),
+              now);
+      case SettlementChange.RolledBack(var lastValid) -> rows.rollBack(lastValid, now);
+      case SettlementChange.Finalized(var superblock) -> rows.markFinal(superblock, now);
+    };
+  }
+
+  private static BlockEvent event(Judgement judgement, Instant now) {
+    var block = judgement.block();
+    var rejected = judgement.verdict() instanceof Rejected verdict ? verdict : null;
+    return new BlockEvent(
+        0,
+        rejected == null ? BlockEvent.Kind.ACCEPTED : BlockEvent.Kind.REJECTED,
+        now,
+        block.chain(),
+        block.slot(),
+        block.number(),
+        block.hash(),
+        null,
+        rejected == null ? null : rejected.reason(),
+        rejected == null ? null : rejected.detail());
+  }
+
+  private static Flux<JsonRows> chunks(List<?> rowsWithBlocks) {
+    return Flux.fromIterable(rowsWithBlocks).buffer(BLOCKS_PER_STATEMENT).map(JsonRows::new);
+  }
+
+  private static <T> T result(Mono<T> work) {
+    return requireNonNull(work.block(TIMEOUT));
+  }
+}

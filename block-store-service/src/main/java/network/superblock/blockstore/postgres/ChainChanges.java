@@ -1,0 +1,68 @@
+package network.superblock.blockstore.postgres;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.block.ChainState.Executing;
+import network.superblock.protocol.block.ChainState.Known;
+import network.superblock.protocol.block.XtRun;
+
+/** The rows in which the rollups' current states differ from the stored ones. */
+public final class ChainChanges {
+
+  record RunKey(ChainId chainId, Slot slot, SequenceNumber sequence) {}
+
+  final List<ChainRow> chains = new ArrayList<>();
+  final List<RunRow> runs = new ArrayList<>();
+  final List<RunKey> endedRuns = new ArrayList<>();
+  final List<WaitingRow> waiting = new ArrayList<>();
+  final List<WaitingRow.Key> judged = new ArrayList<>();
+
+  public ChainChanges(Map<ChainId, ChainState> stored, Collection<ChainState> current) {
+    for (var state : current) {
+      var before = durable(stored.getOrDefault(state.chain(), ChainState.unknown(state.chain())));
+      var after = durable(state);
+      if (after.equals(before)) continue;
+      chains.add(ChainRow.of(after));
+      compareRuns(state.chain(), runsOf(before), runsOf(after));
+      compareWaiting(waitingOf(before), waitingOf(after));
+    }
+  }
+
+  private void compareRuns(
+      ChainId chain, Map<InstanceId, XtRun> before, Map<InstanceId, XtRun> after) {
+    after.forEach((instance, run) -> {
+      if (!run.equals(before.get(instance))) runs.add(RunRow.of(chain, instance, run));
+    });
+    for (var id : before.keySet())
+      if (!after.containsKey(id)) endedRuns.add(new RunKey(chain, id.slot(), id.sequence()));
+  }
+
+  private void compareWaiting(
+      Map<WaitingRow.Key, WaitingRow> before, Map<WaitingRow.Key, WaitingRow> after) {
+    for (var row : after.values()) if (!before.containsKey(row.key())) waiting.add(row);
+    for (var key : before.keySet()) if (!after.containsKey(key)) judged.add(key);
+  }
+
+  /** After a restart the verifying client is asked again. */
+  private static ChainState durable(ChainState state) {
+    return state instanceof Executing executing ? executing.interrupted() : state;
+  }
+
+  private static Map<InstanceId, XtRun> runsOf(ChainState state) {
+    return state instanceof Known known ? known.xts() : Map.of();
+  }
+
+  private static Map<WaitingRow.Key, WaitingRow> waitingOf(ChainState state) {
+    var rows = new LinkedHashMap<WaitingRow.Key, WaitingRow>();
+    state.waiting().stream().map(WaitingRow::of).forEach(row -> rows.put(row.key(), row));
+    return rows;
+  }
+}

@@ -1,0 +1,59 @@
+package network.superblock.blockstore.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import network.superblock.protocol.BlockNumber;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.block.ChainState.Known;
+import network.superblock.protocol.block.ChainState.Unknown;
+import network.superblock.protocol.block.XtRun;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of the table {@code chain}. The nullable columns are null until a slot names the rollup.
+ *
+ * @param head has the form of a verdict, because the wire format has no message for a head alone
+ */
+record ChainRow(
+    ChainId chainId,
+    Term term,
+    @Nullable BlockNumber since,
+    BlockVerdict.@Nullable Accepted head,
+    @Nullable Slot nextSlot,
+    @Nullable SequenceNumber nextSequence) {
+
+  static ChainRow of(ChainState state) {
+    if (!(state instanceof Known known))
+      return new ChainRow(state.chain(), state.term(), null, null, null, null);
+    var head =
+        new BlockVerdict.Accepted(
+            known.chain(), known.head(), Hash32.ZERO, List.of(), CheckedBy.EVIDENCE);
+    return new ChainRow(
+        known.chain(),
+        known.term(),
+        known.since(),
+        head,
+        known.next().slot(),
+        known.next().sequence());
+  }
+
+  ChainState state(Collection<RunRow> runs, Collection<WaitingRow> blocks) {
+    var waiting = blocks.stream().map(WaitingRow::sent).toList();
+    if (head == null) return new Unknown(chainId, term, waiting);
+    var xts = new TreeMap<InstanceId, XtRun>();
+    for (var row : runs) xts.put(row.start().instance(), row.run());
+    var next = new InstanceId(requireNonNull(nextSlot), requireNonNull(nextSequence));
+    return new Known(chainId, term, requireNonNull(since), head.head(), next, xts, waiting);
+  }
+}

@@ -1,0 +1,47 @@
+package network.superblock.blockstore.postgres;
+
+import java.time.Instant;
+import network.superblock.protocol.Bytes;
+import network.superblock.runtime.postgres.JsonRows;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Holds a copy of the slot topic's last records, in case Kafka loses them. See docs/protocol.md,
+ * "When the log has lost records".
+ */
+public interface SlotLogRepository extends Repository<SlotLogRepository.CopiedRecord, Long> {
+
+  /** A record in Kafka's own format, with key, value and headers. Its signature is not checked. */
+  record CopiedRecord(long offset, Instant at, Bytes record) {}
+
+  /** The offset of the first copied record, and the offset after the last; both 0 without any. */
+  record Extent(long oldest, long next) {}
+
+  @Query(
+      "SELECT coalesce(min(log_offset), 0) AS oldest, coalesce(max(log_offset) + 1, 0) AS next FROM slot_record")
+  Mono<Extent> extent();
+
+  @Query(
+      "SELECT log_offset AS offset, at, record FROM slot_record WHERE log_offset >= :offset ORDER BY 1 LIMIT :limit")
+  Flux<CopiedRecord> from(long offset, int limit);
+
+  @Query(
+      """
+      INSERT INTO slot_record
+      SELECT * FROM jsonb_to_recordset(:records) AS r("offset" bigint, at timestamptz, record bytea)
+      ON CONFLICT DO NOTHING
+      """)
+  Mono<Void> add(JsonRows records);
+
+  /** Counts from the newest record, so the copy survives an outage of any length. */
+  @Query(
+      """
+      DELETE FROM slot_record WHERE log_offset < (
+        SELECT min(log_offset) FROM slot_record WHERE at + make_interval(secs => :seconds) >= (
+          SELECT at FROM slot_record ORDER BY log_offset DESC LIMIT 1))
+      """)
+  Mono<Void> keepLast(long seconds);
+}

@@ -1,0 +1,42 @@
+package network.superblock.blockstore.postgres;
+
+import java.time.Instant;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.block.ChainInput.BlockSent;
+import network.superblock.protocol.block.ChainInput.CandidateSent;
+import network.superblock.protocol.block.ChainInput.Sent;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+
+/**
+ * A row of the table {@code waiting}: a candidate block with its vote, or a block with the vote 0.
+ */
+record WaitingRow(
+    ChainId chainId, Hash32 hash, int vote, Term term, Instant at, ProtocolMessage message) {
+
+  record Key(ChainId chainId, Hash32 hash, int vote) {}
+
+  static WaitingRow of(Sent sent) {
+    var block = sent.block();
+    return switch (sent) {
+      case BlockSent(var term, _, var at) ->
+          new WaitingRow(block.chain(), block.hash(), 0, term, at, block);
+      case CandidateSent(var term, var candidate, var at) ->
+          new WaitingRow(
+              block.chain(), block.hash(), candidate.vote().value(), term, at, candidate);
+    };
+  }
+
+  Key key() {
+    return new Key(chainId, hash, vote);
+  }
+
+  Sent sent() {
+    return message instanceof CandidateBlock candidate
+        ? new CandidateSent(term, candidate, at)
+        : new BlockSent(term, (L2Block) message, at);
+  }
+}
