@@ -25,7 +25,7 @@
   writers: [block-store-service]
   readers: [slot-service, xt-queue-service, sequencer]
 - name: sbcp.xt
-  partitions: 8
+  partitions: 1
   maxMessageBytes: 1048576
   writers: [xt-queue-service]
   readers: [slot-service]

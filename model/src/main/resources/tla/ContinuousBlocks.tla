@@ -10,6 +10,8 @@
 (* Instances are numbered in the order of the log. An xT that runs again is  *)
 (* another instance with the same participants. Records of a leader that     *)
 (* lost its place are dropped by every reader, so they are no steps here.    *)
+(* An instance runs a bundle, which commits as a whole like one large xT.    *)
+(* The module Bundles follows the single xTs.                                *)
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 
 CONSTANTS

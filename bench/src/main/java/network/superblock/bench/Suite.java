@@ -6,6 +6,7 @@ import network.superblock.bench.assembly.AssemblyBenchmark;
 import network.superblock.bench.decision.DecisionBenchmark;
 import network.superblock.bench.network.IdleBenchmark;
 import network.superblock.bench.preconfirmation.GossipBenchmark;
+import network.superblock.bench.rollups.BundlesBenchmark;
 import network.superblock.bench.rollups.RollupsBenchmark;
 
 /** Names the benchmarks on the command line. */
@@ -15,15 +16,17 @@ enum Suite {
   ADMISSION,
   IDLE,
   ROLLUPS,
+  BUNDLES,
   GOSSIP;
 
   Benchmark benchmark() {
     return switch (this) {
-      case DECISION -> new DecisionBenchmark(DecisionBenchmark.Part.BOTH);
+      case DECISION -> new DecisionBenchmark();
       case ASSEMBLY -> new AssemblyBenchmark();
       case ADMISSION -> new AdmissionBenchmark();
       case IDLE -> new IdleBenchmark();
       case ROLLUPS -> new RollupsBenchmark();
+      case BUNDLES -> new BundlesBenchmark();
       case GOSSIP -> new GossipBenchmark();
     };
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import network.superblock.bench.decision.DecisionBenchmark;
 import network.superblock.bench.report.JsonReport;
 import network.superblock.bench.report.Machine;
 import network.superblock.bench.report.Results;
@@ -26,13 +25,13 @@ class SmokeTest {
   @Test
   void measuresAndReports() throws Exception {
     var results = new Results(_ -> {});
-    new DecisionBenchmark(DecisionBenchmark.Part.LATENCY).run(TINY, results);
+    Suite.DECISION.benchmark().run(TINY, results);
     Suite.ASSEMBLY.benchmark().run(TINY, results);
     Suite.GOSSIP.benchmark().run(TINY, results);
 
     assertThat(results.measurements())
         .extracting(measured -> measured.id())
-        .contains("kafka.p50", "decision.p50", "assembly.p50", "preconfirmation.hops.p50");
+        .contains("decision.rate", "assembly.p50", "preconfirmation.hops.p50");
     assertThat(results.measurements()).allMatch(measured -> measured.value() > 0);
     assertThat(Table.of(results)).hasSize(results.measurements().size() + 1);
 

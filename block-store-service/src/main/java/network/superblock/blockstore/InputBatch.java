@@ -101,7 +101,7 @@ final class InputBatch {
   private Collection<ChainId> concerned(SlotRecord record) {
     return switch (record) {
       case Opens opens -> union(known, opens.opening().ledger().rollups().keySet());
-      case StartSc start -> start.xt().chains();
+      case StartSc start -> start.bundle().chains();
       // It does not name them; the others do not know its instance.
       case Decided _ -> union(known, inputs.keySet());
       case VoteReleased released -> List.of(released.chain());

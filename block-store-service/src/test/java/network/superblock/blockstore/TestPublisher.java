@@ -17,7 +17,9 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.Vectors;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.block.SyntheticBlock;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.BlockRef;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason.CutOff;
@@ -81,20 +83,20 @@ final class TestPublisher {
   InstanceId start(XtRequest xt) {
     var instance = new InstanceId(slot, next);
     next = next.next();
-    log.accept(new StartSc(instance, xt, xt.id()));
+    log.accept(new StartSc(instance, Bundle.of(xt)));
     return instance;
   }
 
   void commit(InstanceId instance, XtRequest xt) {
     var candidate = new CandidateRef(new BlockNumber(1), GENESIS, GENESIS);
-    var ballot = new Vote.Ballot.Commit(candidate, Collections.emptySortedMap());
+    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
     var votes = new TreeMap<ChainId, CountedVote>();
     for (var chain : xt.chains()) votes.put(chain, new CountedVote(new VoteNumber(1), ballot));
-    log.accept(new Decided(instance, xt.id(), new Decision.Commit(votes)));
+    log.accept(new Decided(instance, List.of(xt.id()), new Decision.Commit(votes)));
   }
 
   void abort(InstanceId instance, XtRequest xt) {
-    log.accept(new Decided(instance, xt.id(), Decision.abort(new CutOff())));
+    log.accept(new Decided(instance, List.of(xt.id()), Decision.abort(new CutOff())));
   }
 
   void adopt(InstanceId instance, TestRollup rollup, Hash32 candidate) {

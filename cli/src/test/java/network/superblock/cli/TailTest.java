@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import network.superblock.cli.topic.ReadableRecords;
 import network.superblock.embedded.Port;
@@ -56,7 +57,7 @@ class TailTest {
 
   private static final ProtocolMessage CLAIM = new LeaderClaim(new Term(3), "slot-1");
   private static final ProtocolMessage DECIDED =
-      new Decided(instance(7), XT, new Decision.Commit(Collections.emptySortedMap()));
+      new Decided(instance(7), List.of(XT), new Decision.Commit(Collections.emptySortedMap()));
   private static final ProtocolMessage VOTE =
       new Vote(
           instance(8),

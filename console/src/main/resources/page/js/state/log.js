@@ -36,6 +36,8 @@ function lineOf(action) {
 
 const said = (at, key, text, tone = 'plain') => ({ at, key: `${key}@${at}`, text, tone });
 
+const bundleName = (xts) => (xts.length === 1 ? `xT ${short(xts[0])}` : `a bundle of ${xts.length} xTs`);
+
 function slotLine(kind, news) {
   const slot = `slot ${news.slot}`;
   switch (kind) {
@@ -44,9 +46,9 @@ function slotLine(kind, news) {
     case 'RollBackAndStartSlot':
       return said(news.at, `${slot} starts`, `${slot} starts after a rollback, ${news.detail}`, 'bad');
     case 'StartSc':
-      return said(news.at, `start ${news.xts[0]}`, `xT ${short(news.xts[0])} starts on ${news.chains.join(', ')}`);
+      return said(news.at, `start ${news.xts[0]}`, `${bundleName(news.xts)} starts on ${news.chains.join(', ')}`);
     case 'Decided':
-      return said(news.at, `decided ${news.xts[0]}`, `xT ${short(news.xts[0])} ${news.detail}`,
+      return said(news.at, `decided ${news.xts[0]}`, `${bundleName(news.xts)} ${news.detail}`,
         news.decision === 'COMMITTED' ? 'good' : 'bad');
     case 'RequestSeal':
       return said(news.at, `${slot} seals`, `${slot} seals ${plural(news.xts.length, 'xT')}`, 'slot');
@@ -72,7 +74,7 @@ function sequencerLine(chain, kind, news) {
 }
 
 // An xT came back to a status that it had before.
-const BACK = { REQUEUED: 'is queued again', REORGED: 'has lost its L1 block', ROLLED_BACK: 'must settle again' };
+const BACK = { REQUEUED: 'is queued again', PUT_OFF: 'will run again', REORGED: 'has lost its L1 block', ROLLED_BACK: 'must settle again' };
 
 function xtLine(news) {
   if (news.event === 'QUEUED') return said(news.at, `queued ${news.xtId}`, `xT ${short(news.xtId)} is queued`);

@@ -60,7 +60,7 @@ function instances(known, kind, news) {
   const isVoting = (each) => each.xtId === xt && each.decision === 'VOTING';
   // An xT may run again in the same slot.
   if (kind === 'StartSc' && !known.some(isVoting))
-    return [...known, { xtId: xt, chains: news.chains, startedAt: news.at, decision: 'VOTING' }];
+    return [...known, { xtId: xt, xtCount: news.xts.length, chains: news.chains, startedAt: news.at, decision: 'VOTING' }];
   if (kind === 'Decided')
     return known.map((each) =>
       isVoting(each) ? { ...each, decision: news.decision, reason: news.detail, decidedAt: news.at } : each);

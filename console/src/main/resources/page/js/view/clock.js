@@ -38,7 +38,9 @@ function countdown(clock) {
 }
 
 function xtsIn(slot) {
-  const outcomes = slot.instances.map((each) => each.decision);
+  const outcomes = slot.instances
+    .filter((each) => each.decision !== 'PUT_OFF')
+    .flatMap((each) => Array(each.xtCount).fill(each.decision));
   if (outcomes.length === 0) return 'none yet';
   const committed = outcomes.filter((each) => each === 'COMMITTED').length;
   return `${plural(outcomes.length, 'xT')}, ${committed} committed`;

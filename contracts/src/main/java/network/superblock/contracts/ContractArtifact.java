@@ -19,6 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 enum ContractArtifact {
   MAILBOX("Mailbox"),
   PING_PONG("PingPong"),
+  NUMBERED_PING("NumberedPing"),
   BRIDGE("Bridge"),
   TOKEN("DemoToken"),
   RELAY("Relay"),

@@ -31,16 +31,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
     }
   }
 
-  /**
-   * Whether the mailbox's code ran on another contract's storage: what it seemed to write there is
-   * in no root, so no peer could trust it.
-   */
-  public boolean isImitatedBy(CallFrame root) {
-    return root.lasting()
-        .anyMatch(frame -> frame.runs(mailbox) && frame.kind().runsInTheCallersName());
-  }
-
-  /** Lists the messages that the transaction wrote and consumed, in order. */
+  /** What the transaction folded, in order. */
   public List<MailboxAccess> accessesOf(List<ContractLog> logs) {
     return logs.stream()
         .filter(log -> log.contract().equals(mailbox))

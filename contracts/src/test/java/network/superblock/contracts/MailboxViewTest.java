@@ -85,19 +85,9 @@ class MailboxViewTest {
             Bytes.EMPTY,
             missingRead().output(),
             REVERTED,
-            List.of(),
             List.of());
 
     assertThat(view.missingReadOf(undone(pretended))).isEmpty();
-  }
-
-  @Test
-  void onlyADelegatecallThatLastsImitates() {
-    CallFrame imitation = frame(Kind.DELEGATECALL, MAILBOX, Optional.empty());
-
-    assertThat(view.isImitatedBy(frame(Kind.CALL, APP, Optional.empty(), imitation))).isTrue();
-    assertThat(view.isImitatedBy(undone(imitation))).isFalse();
-    assertThat(view.isImitatedBy(frame(Kind.CALL, MAILBOX, Optional.empty()))).isFalse();
   }
 
   private MissingRead missing(CallFrame root) {
@@ -111,7 +101,7 @@ class MailboxViewTest {
   private static CallFrame frame(
       Kind kind, Address to, Optional<String> failure, CallFrame... calls) {
     return new CallFrame(
-        kind, APP, Optional.of(to), Bytes.EMPTY, Bytes.EMPTY, failure, List.of(), List.of(calls));
+        kind, APP, Optional.of(to), Bytes.EMPTY, Bytes.EMPTY, failure, List.of(calls));
   }
 
   private static CallFrame write(String data) {
@@ -122,7 +112,6 @@ class MailboxViewTest {
         TestCalls.write(message(data)),
         Bytes.EMPTY,
         Optional.empty(),
-        List.of(),
         List.of());
   }
 
@@ -136,7 +125,6 @@ class MailboxViewTest {
         TestCalls.read(awaited()).input(),
         MESSAGE_NOT_FOUND.concat(arguments.slice(4, arguments.size())),
         REVERTED,
-        List.of(),
         List.of());
   }
 

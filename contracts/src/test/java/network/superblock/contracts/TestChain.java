@@ -180,7 +180,6 @@ final class TestChain implements AutoCloseable {
         bytes(call.required("input")),
         call.has("output") ? bytes(call.required("output")) : Bytes.EMPTY,
         call.has("error") ? Optional.of(call.required("error").stringValue()) : Optional.empty(),
-        List.of(),
         calls);
   }
 

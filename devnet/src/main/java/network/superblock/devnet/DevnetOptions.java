@@ -38,6 +38,7 @@ public final class DevnetOptions {
   Optional<RollupClient> client = Optional.empty();
   Duration blockTime = Duration.ofSeconds(1);
   Duration l1Interval = Duration.ofSeconds(2);
+  Optional<Integer> maxBundleSize = Optional.empty();
   Duration distance = Duration.ZERO;
   Listening listening = Listening.FIXED;
   Hosting hosting = Hosting.ONE_JVM;
@@ -81,6 +82,11 @@ public final class DevnetOptions {
   /** Delays all data between Kafka and the sequencers by this time, in each direction. */
   public DevnetOptions distance(Duration value) {
     distance = value;
+    return this;
+  }
+
+  public DevnetOptions maxBundleSize(int value) {
+    maxBundleSize = Optional.of(value);
     return this;
   }
 

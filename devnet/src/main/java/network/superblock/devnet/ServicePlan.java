@@ -53,7 +53,12 @@ public final class ServicePlan {
     for (var rollup : facts.rollups()) services.add(gateway(rollup));
     for (var node : infrastructure.chains().rollups()) services.add(sequencer(node));
     // The publisher starts last, so that all rollups take part in its first slot.
-    services.add(publisher(PublisherRole.SLOT_SERVICE));
+    var slots = publisher(PublisherRole.SLOT_SERVICE);
+    services.add(
+        options
+            .maxBundleSize
+            .map(size -> slots.with("superblock.slot.max-bundle-size", size))
+            .orElse(slots));
     return services;
   }
 

@@ -30,6 +30,7 @@ class ContinuousBlocksTest {
     "liar, ContinuousBlocks, LieInAVote SendAnyBlock AcceptCandidate AdoptCandidate",
     "lying-votes, ContinuousBlocks, LieInAVote WithdrawForNoReason SendAnyBlock",
     "lost-records, SlotTopic, Lose ReadAgain Begin",
+    "bundles, Bundles, P2_Start P3_Commit P3_Abort P3_PutOff",
   })
   void everyHistoryIsSafe(String configuration, String module, String actions) {
     var run = new Tlc(directory, module).check(configuration);
@@ -63,6 +64,18 @@ class ContinuousBlocksTest {
   })
   void everyRuleForLostRecordsIsNeeded(String fault, String property) {
     var run = new Tlc(directory, "SlotTopic").check("lost-records", fault);
+    assertThat(run.violated()).hasValue(property);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "an xT aborts although it did not run alone, OwnDecision",
+    "the leader commits a part of a candidate block, OwnDecision",
+    "a bundle without blame keeps its size, NoStarvation",
+  })
+  void everyRuleForBundlesIsNeeded(String fault, String property) {
+    var run = new Tlc(directory, "Bundles").check("bundles", fault);
+
     assertThat(run.violated()).hasValue(property);
   }
 }

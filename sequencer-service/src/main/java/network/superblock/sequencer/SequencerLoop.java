@@ -63,6 +63,7 @@ final class SequencerLoop {
         Failpoints.reach("sequencer.read", List.of(record));
       var now = clock.instant();
       sequencer.on(input, now).forEach(effect -> carryOut(effect, now));
+      outbox.flush();
     }
     var now = clock.instant();
     board.stands(sequencer.status(now));

@@ -18,7 +18,6 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.DependencyWatch;
 import network.superblock.runtime.metrics.AccountMeters;
-import network.superblock.sequencer.board.SequencerBoard;
 import network.superblock.sequencer.building.ClientDependency;
 import network.superblock.sequencer.building.Coordinator;
 import network.superblock.wire.Sender;
@@ -91,12 +90,6 @@ class SequencerServiceConfiguration {
   @Bean
   BlockClock blockClock(SequencerProperties sequencer, Coordinator coordinator) {
     return sequencer.blockClock(coordinator.address());
-  }
-
-  @Bean
-  SequencerBoard sequencerBoard(
-      ChainId chain, SequencerProperties sequencer, MeterRegistry meters, InstantSource clock) {
-    return new SequencerBoard(chain, sequencer.blockTime(), meters, clock.instant());
   }
 
   @Bean

@@ -13,6 +13,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.runtime.kafka.Impostor;
@@ -50,7 +51,7 @@ class BadRecordsTest {
       var instance = publisher.start(xt);
       var header = PingPongXts.pongTo(xt, rollup).header();
       var lie = new MailboxMessage(header, Bytes.of("lie".getBytes(UTF_8)));
-      var circ = new CircMessage(instance, xt.id(), lie);
+      var circ = new CircBatch(instance, List.of(new CircMessage(xt.id(), lie)));
       raw.write(new Impostor("test", OTHER, TestNetwork.keyOf(OTHER)).sign(Topic.MAILBOX, circ));
       var reason = "IMPERSONATION: " + OTHER + " speaks for chain " + header.source();
       await().atMost(LONG).until(() -> refusals(raw).contains(reason));

@@ -31,8 +31,10 @@ import network.superblock.protocol.block.ChainState;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.InputOffsets;
@@ -167,7 +169,7 @@ final class ScriptedPublisher implements AutoCloseable {
   /** Starts an xT. */
   synchronized InstanceId start(XtRequest xt) {
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
-    say(new SlotRecord.StartSc(instance, xt, xt.id()));
+    say(new SlotRecord.StartSc(instance, Bundle.of(xt)));
     return instance;
   }
 
@@ -199,13 +201,13 @@ final class ScriptedPublisher implements AutoCloseable {
                 new Decision.CountedVote(vote.number(), ballot),
                 PingPongXts.PEER,
                 new Decision.CountedVote(vote.number(), ballot)));
-    say(new SlotRecord.Decided(vote.instance(), xt.id(), new Decision.Commit(counted)));
+    say(new SlotRecord.Decided(vote.instance(), List.of(xt.id()), new Decision.Commit(counted)));
   }
 
   void abort(XtRequest xt, InstanceId instance) {
     var silent = new TreeSet<>(List.of(PingPongXts.PEER));
     var reason = new Decision.AbortReason.TimedOut(silent);
-    say(new SlotRecord.Decided(instance, xt.id(), Decision.abort(reason)));
+    say(new SlotRecord.Decided(instance, List.of(xt.id()), Decision.abort(reason)));
   }
 
   void release(VoteWithdrawn withdrawn) {
@@ -215,7 +217,12 @@ final class ScriptedPublisher implements AutoCloseable {
   /** Says what the sequencer of the peer would say. */
   void deliver(InstanceId instance, XtRequest xt, MailboxMessage message) {
     try (var writer = network.topicsOf(new Sender.Sequencer(PingPongXts.PEER)).writer("messages")) {
-      writer.append(Outgoing.of(Topic.MAILBOX, new CircMessage(instance, xt.id(), message))).join();
+      writer
+          .append(
+              Outgoing.of(
+                  Topic.MAILBOX,
+                  new CircBatch(instance, List.of(new CircMessage(xt.id(), message)))))
+          .join();
     }
   }
 

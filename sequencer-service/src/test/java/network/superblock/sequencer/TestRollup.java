@@ -19,7 +19,7 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.ethereum.BlockHeader;
-import network.superblock.protocol.ethereum.Receipt;
+import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.runtime.clock.WallClock;
@@ -181,8 +181,7 @@ final class TestRollup implements AutoCloseable {
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), DEPLOYER.address());
     if (!(client.build(attributes, creations) instanceof BuildResult.Built(var payload))
         || !(client.adopt(payload) instanceof PayloadStatus.Valid)
-        || !client.inspect(payload, DEPLOYER.address(), List.of()).receipts().stream()
-            .allMatch(Receipt::succeeded))
+        || client.trace(payload).stream().anyMatch(CallFrame::failed))
       throw new AssertionError("the contracts could not be deployed");
     return payload.header();
   }

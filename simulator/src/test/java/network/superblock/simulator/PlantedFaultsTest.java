@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,11 +16,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.block.BlockValidity.Invalid;
 import network.superblock.protocol.block.BlockValidity.Valid;
 import network.superblock.protocol.block.ExpectedBlock;
-import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
@@ -29,6 +31,7 @@ import network.superblock.protocol.message.SlotRecord.Outcome.Built;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.Vote.Ballot;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.Sequencer;
@@ -145,6 +148,24 @@ class PlantedFaultsTest {
         .isCaughtAs("no local transaction is lost");
   }
 
+  @Test
+  void aConflictCountsAgainstTheXt() {
+    var blamed = new HashSet<XtId>();
+    var against = new Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, ""));
+    sequencer(
+            (_, effect) -> {
+              if (!(effect instanceof SequencerEffect.Send(var term, Vote vote)))
+                return Optional.of(effect);
+              var ballot = blamed.contains(vote.xt()) ? against : vote.ballot();
+              if (vote.ballot() instanceof Ballot.Abort abort) blamed.addAll(abort.blamed());
+              return Optional.of(
+                  new SequencerEffect.Send(
+                      term,
+                      new Vote(vote.instance(), vote.xt(), vote.from(), vote.number(), ballot)));
+            })
+        .isCaughtAs("the decision on an xT does not depend on its bundle");
+  }
+
   /** A vote counts as if its candidate block had been accepted. */
   private static PublisherBrain trustingEveryVote(PublisherBrain brain) {
     return (input, now) -> {
@@ -178,7 +199,7 @@ class PlantedFaultsTest {
 
   /** Takes a block without the xTs that it must hold, and says that it holds them. */
   private static BlockCheck lenient(BlockCheck check) {
-    var votedOn = new HashMap<ChainId, SortedMap<InstanceId, SortedMap<ChainId, MailboxDigest>>>();
+    var votedOn = new HashMap<ChainId, SortedMap<InstanceId, Digests>>();
     return (expected, block) -> {
       var digests = votedOn.computeIfAbsent(expected.chain(), _ -> new TreeMap<>());
       var validity = check.check(expected, block);

@@ -39,6 +39,14 @@ class SimulationTest {
   }
 
   @Test
+  void bundlesOfSixteenCommit() {
+    assertThat(
+            LongStream.rangeClosed(1, SEEDS)
+                .anyMatch(seed -> Simulation.run(seed, Parts.SOUND).largestBundle() == 16))
+        .isTrue();
+  }
+
+  @Test
   void oneSeedIsOneHistory() {
     var once = Simulation.run(42, Parts.SOUND);
     var again = Simulation.run(42, Parts.SOUND);

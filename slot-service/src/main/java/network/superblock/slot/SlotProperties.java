@@ -10,7 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The publisher's settings.
  *
- * @param maxConcurrentInstances how many xTs may be voted on at a time
+ * @param maxConcurrentInstances how many bundles may be voted on at a time
+ * @param maxBundleSize how many xTs one bundle holds at most
  * @param reserveAfter how old a blocked offer becomes before it reserves its chains
  * @param maxWaiting how many offers of a slot wait for their turn at most
  * @param sealGrace how long before a slot's seal no xT starts any more
@@ -25,6 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("superblock.slot")
 public record SlotProperties(
     @DefaultValue("64") int maxConcurrentInstances,
+    @DefaultValue("256") int maxBundleSize,
     @DefaultValue("30s") Duration reserveAfter,
     @DefaultValue("1024") int maxWaiting,
     @DefaultValue("250ms") Duration sealGrace,
@@ -40,6 +42,7 @@ public record SlotProperties(
         schedule,
         sealGrace,
         maxConcurrentInstances,
+        maxBundleSize,
         reserveAfter,
         maxWaiting,
         maxUnsettled,

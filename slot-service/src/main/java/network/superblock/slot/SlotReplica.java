@@ -7,17 +7,22 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import network.superblock.protocol.slot.Publisher;
+import network.superblock.protocol.slot.Rollups;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.inbox.InboxOptions;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.settings.NetworkProperties;
 import network.superblock.slot.board.SlotBoard;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
 import network.superblock.slot.kafka.KafkaSlotJournal;
 import network.superblock.slot.kafka.SlotTopicFeed;
+import network.superblock.wire.Sender;
+import org.springframework.stereotype.Component;
 
 /** One replica of the publisher at work: its inbox, what feeds it, and the loop that empties it. */
+@Component
 final class SlotReplica implements Activity {
 
   private static final InboxOptions INBOX = new InboxOptions("slot", 8192, 1024);
@@ -44,22 +49,21 @@ final class SlotReplica implements Activity {
     }
   }
 
-  /**
-   * Does nothing yet.
-   *
-   * @param publishers makes a publisher that has read nothing, for each start
-   * @param appendTimeout how long an acknowledgement may take before the leadership ends
-   */
   SlotReplica(
       TopicClients clients,
-      Supplier<Publisher> publishers,
-      Duration appendTimeout,
+      NetworkProperties network,
+      SlotProperties slot,
+      Sender sender,
+      Rollups rollups,
       InstantSource clock,
       ServiceStop serviceStop,
       List<SlotObserver> observers) {
+    var rules = slot.rules(network.schedule());
     this.clients = clients;
-    this.publishers = publishers;
-    this.appendTimeout = appendTimeout;
+    this.publishers =
+        () ->
+            new Publisher(rules, slot.leadership(sender.name()), network.genesisLedger(), rollups);
+    this.appendTimeout = slot.appendTimeout();
     this.clock = clock;
     this.serviceStop = serviceStop;
     this.observers = observers;

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +21,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.hash.Keccak256;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
@@ -125,20 +125,20 @@ final class Participants implements AutoCloseable {
           store,
           Topic.BLOCK_VERDICT,
           new BlockVerdict.CandidateAccepted(
-              chain,
-              start.instance(),
-              number,
-              next.hash(),
-              Collections.emptySortedMap(),
-              CheckedBy.EVIDENCE));
+              chain, start.instance(), number, next.hash(), Digests.NONE, CheckedBy.EVIDENCE));
       var candidate = new CandidateRef(next.number(), next.hash(), head.hash());
-      var ballot = new Vote.Ballot.Commit(candidate, Collections.emptySortedMap());
-      write(votes, Topic.VOTE, new Vote(start.instance(), start.id(), chain, number, ballot));
+      var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
+      write(
+          votes,
+          Topic.VOTE,
+          new Vote(start.instance(), start.bundle().firstId(), chain, number, ballot));
       if (!changeTheirMind || !chain.equals(A)) return;
       write(votes, Topic.VOTE, new VoteWithdrawn(start.instance(), chain, number));
       var against = new Vote.Ballot.Abort(REVERTED);
       write(
-          votes, Topic.VOTE, new Vote(start.instance(), start.id(), chain, number.next(), against));
+          votes,
+          Topic.VOTE,
+          new Vote(start.instance(), start.bundle().firstId(), chain, number.next(), against));
     }
 
     void makeBlock(Instant at) {
@@ -185,7 +185,7 @@ final class Participants implements AutoCloseable {
 
   static XtOffer offer(Slot slot, XtRequest xt) {
     return new XtOffer(
-        slot, 0, xt, xt.id(), 0, Instant.EPOCH, Instant.parse("2100-01-01T00:00:00Z"));
+        slot, 0, xt, xt.id(), 0, Instant.EPOCH, Instant.parse("2100-01-01T00:00:00Z"), List.of());
   }
 
   <R extends SlotRecord> List<R> all(Class<R> type) {

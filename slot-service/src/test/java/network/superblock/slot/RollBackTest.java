@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
@@ -105,8 +105,8 @@ class RollBackTest {
     return new SettledState(built.number(), built.hash(), closed.slot(), built.heads());
   }
 
-  private static SortedMap<InstanceId, CommittedXt> xtsOf(List<Outcome.Built> superblocks) {
-    var xts = new TreeMap<InstanceId, CommittedXt>();
+  private static SortedMap<InstanceId, CommittedBundle> xtsOf(List<Outcome.Built> superblocks) {
+    var xts = new TreeMap<InstanceId, CommittedBundle>();
     superblocks.forEach(built -> xts.putAll(built.xts()));
     return xts;
   }

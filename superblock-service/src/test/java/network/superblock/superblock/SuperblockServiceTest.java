@@ -57,7 +57,7 @@ class SuperblockServiceTest {
     assertThat(hash(report.get("hash"))).isEqualTo(written.built().hash());
     assertThat(report.get("blocks")).hasSize(2);
     assertThat(hash(report.get("includedXts").get(0)))
-        .isEqualTo(written.built().xts().firstEntry().getValue().id().hash());
+        .isEqualTo(written.built().xts().firstEntry().getValue().ids().getFirst().hash());
     assertThat(hash(report.at("/l1/transaction"))).isEqualTo(sent);
     assertThat(network.superblock(written.built().hash())).isEqualTo(report);
     assertThat(network.superblock("latest")).isEqualTo(report);

@@ -11,14 +11,20 @@ import static network.superblock.wire.Scalars.write;
 import static network.superblock.wire.Scalars.xtId;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateRef;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -33,23 +39,27 @@ import network.superblock.wire.v1.RollupV1;
 /** What is said of one instance of an xT: its start, messages, votes and decision. */
 final class InstanceCodec {
 
+  private static final int MAX_DIGESTS = 4096;
+
   private InstanceCodec() {}
 
   static RollupV1.StartSC toWire(StartSc start) {
+    var xts = start.bundle().xts().stream().map(XtCodec::toWire).toList();
     return RollupV1.StartSC.newBuilder()
         .setSlot(start.instance().slot().value())
         .setXtSequenceNumber(start.instance().sequence().value())
-        .setXtRequest(XtCodec.toWire(start.xt()))
-        .setXtId(write(start.id()))
+        .setXtRequest(xts.getFirst())
+        .setXtId(write(start.bundle().firstId()))
+        .addAllMoreXtRequests(Scalars.allButFirst(xts))
         .build();
   }
 
-  /** The constructor recomputes the identity and refuses another. */
   static StartSc fromWire(RollupV1.StartSC in) {
-    return new StartSc(
-        instance(in.getSlot(), in.getXtSequenceNumber()),
-        XtCodec.fromWire(in.getXtRequest()),
-        xtId(in.getXtId()));
+    var xts = Stream.concat(Stream.of(in.getXtRequest()), in.getMoreXtRequestsList().stream());
+    var bundle = new Bundle(xts.map(XtCodec::fromWire).toList());
+    require(bundle.firstId().equals(xtId(in.getXtId())), "xT id", "does not match");
+    require(Set.copyOf(bundle.xts()).size() == bundle.size(), "the bundle", "names an xT twice");
+    return new StartSc(instance(in.getSlot(), in.getXtSequenceNumber()), bundle);
   }
 
   static RollupV1.Vote toWire(Vote vote) {
@@ -66,7 +76,10 @@ final class InstanceCodec {
               .setCandidate(toWire(candidate))
               .addAllMailboxDigests(toWire(digests))
               .build();
-      case Ballot.Abort(var refusal) -> out.setReason(ReasonCodec.toWire(refusal)).build();
+      case Ballot.Abort(var refusal, var blamed) ->
+          out.addAllBlamedXtIds(Scalars.writeXts(blamed))
+              .setReason(ReasonCodec.toWire(refusal))
+              .build();
     };
   }
 
@@ -86,7 +99,9 @@ final class InstanceCodec {
           candidate(in.hasCandidate(), in.getCandidate()), digests(in.getMailboxDigestsList()));
     }
     require(in.getMailboxDigestsCount() == 0, "mailbox_digests", "stand on a vote against");
-    return new Ballot.Abort(ReasonCodec.fromWire(in.hasReason(), in.getReason()));
+    return new Ballot.Abort(
+        ReasonCodec.fromWire(in.hasReason(), in.getReason()),
+        Scalars.xtIds(in.getBlamedXtIdsList(), "blamed_xt_ids"));
   }
 
   private static RollupV1.Candidate toWire(CandidateRef candidate) {
@@ -105,26 +120,30 @@ final class InstanceCodec {
         hash(in.getParentHash(), "parent_hash"));
   }
 
-  static List<RollupV1.MailboxDigest> toWire(SortedMap<ChainId, MailboxDigest> digests) {
-    return digests.entrySet().stream()
-        .map(digest ->
+  static List<RollupV1.MailboxDigest> toWire(Digests digests) {
+    var out = new ArrayList<RollupV1.MailboxDigest>();
+    for (var peer : digests.byPeer().entrySet())
+      for (var digest : peer.getValue())
+        out.add(
             RollupV1.MailboxDigest.newBuilder()
-                .setPeerChainId(write(digest.getKey()))
-                .setSent(write(digest.getValue().sent()))
-                .setReceived(write(digest.getValue().received()))
-                .build())
-        .toList();
+                .setPeerChainId(write(peer.getKey()))
+                .setSent(write(digest.sent()))
+                .setReceived(write(digest.received()))
+                .build());
+    return out;
   }
 
-  static SortedMap<ChainId, MailboxDigest> digests(List<RollupV1.MailboxDigest> in) {
-    return Scalars.map(
-        in,
-        Scalars.MAX_CHAINS,
-        "mailbox_digests",
-        digest -> chainId(digest.getPeerChainId(), "peer_chain_id"),
-        digest ->
-            new MailboxDigest(
-                hash(digest.getSent(), "sent"), hash(digest.getReceived(), "received")));
+  static Digests digests(List<RollupV1.MailboxDigest> in) {
+    Scalars.requireAtMost(MAX_DIGESTS, in, "mailbox_digests");
+    var byPeer = new TreeMap<ChainId, List<MailboxDigest>>();
+    for (var digest : in)
+      byPeer
+          .computeIfAbsent(
+              chainId(digest.getPeerChainId(), "peer_chain_id"), _ -> new ArrayList<>())
+          .add(
+              new MailboxDigest(
+                  hash(digest.getSent(), "sent"), hash(digest.getReceived(), "received")));
+    return new Digests(byPeer);
   }
 
   static RollupV1.VoteWithdrawn toWire(VoteWithdrawn withdrawn) {
@@ -175,7 +194,8 @@ final class InstanceCodec {
   static RollupV1.Decided toWire(Decided decided) {
     var out =
         RollupV1.Decided.newBuilder()
-            .setXtId(XtCodec.toWire(decided.xt()))
+            .setXtId(XtCodec.toWire(decided.xts().getFirst()))
+            .addAllMoreXtIds(Scalars.writeXts(Scalars.allButFirst(decided.xts())))
             .setSlot(decided.instance().slot().value())
             .setXtSequenceNumber(decided.instance().sequence().value());
     switch (decided.decision()) {
@@ -188,7 +208,8 @@ final class InstanceCodec {
                 .setCandidate(toWire(vote.ballot().candidate()))
                 .addAllMailboxDigests(toWire(vote.ballot().digests())));
       }
-      case Decision.Abort(var reason) -> out.setReason(ReasonCodec.toWire(reason));
+      case Decision.Abort(var reason, var blamed) ->
+          out.addAllBlamedXtIds(Scalars.writeXts(blamed)).setReason(ReasonCodec.toWire(reason));
     }
     return out.build();
   }
@@ -196,14 +217,16 @@ final class InstanceCodec {
   static Decided fromWire(RollupV1.Decided in) {
     return new Decided(
         instance(in.getSlot(), in.getXtSequenceNumber()),
-        XtCodec.fromWire(in.getXtId()),
+        Scalars.bundleIds(in.getXtId().getHash(), in.getMoreXtIdsList()),
         decision(in));
   }
 
   private static Decision decision(RollupV1.Decided in) {
     if (!in.getDecision()) {
       require(in.getVotesCount() == 0, "votes", "stand on decision 0");
-      return Decision.abort(ReasonCodec.fromWire(in.hasReason(), in.getReason()));
+      return new Decision.Abort(
+          ReasonCodec.fromWire(in.hasReason(), in.getReason()),
+          Scalars.xtIds(in.getBlamedXtIdsList(), "blamed_xt_ids"));
     }
     require(!in.hasReason(), "reason", "stands on decision 1");
     return new Decision.Commit(
@@ -224,7 +247,15 @@ final class InstanceCodec {
    * @throws IllegalArgumentException if the label is not UTF-8: the participant must have voted
    *     against the xT
    */
-  static RollupV1.CIRCMessage toWire(CircMessage message) {
+  static RollupV1.CIRCMessage toWire(CircBatch batch) {
+    var out = toWire(batch.messages().getFirst());
+    for (var message : Scalars.allButFirst(batch.messages())) out.addMore(toWire(message));
+    return out.setSlot(batch.instance().slot().value())
+        .setXtSequenceNumber(batch.instance().sequence().value())
+        .build();
+  }
+
+  private static RollupV1.CIRCMessage.Builder toWire(CircMessage message) {
     var header = message.message().header();
     return RollupV1.CIRCMessage.newBuilder()
         .setSourceChain(write(header.source()))
@@ -234,13 +265,17 @@ final class InstanceCodec {
         .setXtId(XtCodec.toWire(message.xt()))
         .setLabelBytes(write(header.label()))
         .addData(write(message.message().data()))
-        .setSessionId(write(header.session()))
-        .setSlot(message.instance().slot().value())
-        .setXtSequenceNumber(message.instance().sequence().value())
-        .build();
+        .setSessionId(write(header.session()));
   }
 
-  static CircMessage fromWire(RollupV1.CIRCMessage in) {
+  static CircBatch fromWire(RollupV1.CIRCMessage in) {
+    var messages = Stream.concat(Stream.of(in), in.getMoreList().stream());
+    return new CircBatch(
+        instance(in.getSlot(), in.getXtSequenceNumber()),
+        messages.map(InstanceCodec::message).toList());
+  }
+
+  private static CircMessage message(RollupV1.CIRCMessage in) {
     var header =
         new MailboxHeader(
             chainId(in.getSourceChain(), "source_chain"),
@@ -250,7 +285,6 @@ final class InstanceCodec {
             hash(in.getSessionId(), "session_id"),
             bytes(in.getLabelBytes()));
     return new CircMessage(
-        instance(in.getSlot(), in.getXtSequenceNumber()),
         XtCodec.fromWire(in.getXtId()),
         new MailboxMessage(header, bytes(only(in.getDataList(), "data"))));
   }

@@ -7,7 +7,6 @@ import static network.superblock.wire.Scalars.hash;
 import static network.superblock.wire.Scalars.instance;
 import static network.superblock.wire.Scalars.require;
 import static network.superblock.wire.Scalars.write;
-import static network.superblock.wire.Scalars.xtId;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.RollupLedger;
@@ -152,22 +151,23 @@ final class LedgerCodec {
     return in.getActive() ? Membership.ACTIVE : Membership.LEFT;
   }
 
-  static RollupV1.CommittedXt.Builder toWire(InstanceId instance, CommittedXt xt) {
+  static RollupV1.CommittedXt.Builder toWire(InstanceId instance, CommittedBundle xt) {
     return RollupV1.CommittedXt.newBuilder()
         .setInstance(write(instance))
-        .setXtId(write(xt.id()))
+        .setXtId(write(xt.ids().getFirst()))
+        .addAllMoreXtIds(Scalars.writeXts(Scalars.allButFirst(xt.ids())))
         .addAllParticipantChainIds(Scalars.writeChains(xt.participants()));
   }
 
-  static SortedMap<InstanceId, CommittedXt> xts(List<RollupV1.CommittedXt> in, String field) {
+  static SortedMap<InstanceId, CommittedBundle> xts(List<RollupV1.CommittedXt> in, String field) {
     return Scalars.map(
         in,
         MAX_XTS,
         field,
         xt -> instance(xt.getInstance()),
         xt ->
-            new CommittedXt(
-                xtId(xt.getXtId()),
+            new CommittedBundle(
+                Scalars.bundleIds(xt.getXtId(), xt.getMoreXtIdsList()),
                 Scalars.chainIds(xt.getParticipantChainIdsList(), "participant_chain_ids")));
   }
 

@@ -7,7 +7,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Preconfirmation;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -103,7 +103,7 @@ public final class MessageCodec {
       case XtRequest m -> out.setXtRequest(XtCodec.toWire(m));
       case Vote m -> out.setVote(InstanceCodec.toWire(m));
       case Decided m -> out.setDecided(InstanceCodec.toWire(m));
-      case CircMessage m -> out.setCircMessage(InstanceCodec.toWire(m));
+      case CircBatch m -> out.setCircMessage(InstanceCodec.toWire(m));
       case StartSlot m -> out.setStartSlot(SlotCodec.toWire(m));
       case RequestSeal m -> out.setRequestSeal(SlotCodec.toWire(m));
       case RollBackAndStartSlot m -> out.setRollBackAndStartSlot(SlotCodec.toWire(m));

@@ -8,7 +8,7 @@ import java.util.Optional;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Preconfirmation;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -79,7 +79,7 @@ public enum MessageType {
       case XtRequest _ -> XT_REQUEST;
       case Vote _ -> VOTE;
       case Decided _ -> DECIDED;
-      case CircMessage _ -> CIRC_MESSAGE;
+      case CircBatch _ -> CIRC_MESSAGE;
       case StartSlot _ -> START_SLOT;
       case RequestSeal _ -> REQUEST_SEAL;
       case RollBackAndStartSlot _ -> ROLL_BACK_AND_START_SLOT;

@@ -29,34 +29,14 @@ final class ReasonCodec {
   }
 
   private static RollupV1.VoteRefusal.Cause toWire(VoteRefusal.Cause cause) {
-    return switch (cause) {
-      case EXECUTION_FAILED -> RollupV1.VoteRefusal.Cause.EXECUTION_FAILED;
-      case INVALID_TRANSACTION -> RollupV1.VoteRefusal.Cause.INVALID_TRANSACTION;
-      case MESSAGE_MISSING -> RollupV1.VoteRefusal.Cause.MESSAGE_MISSING;
-      case WRITE_TO_NON_PARTICIPANT -> RollupV1.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
-      case LABEL_NOT_UTF8 -> RollupV1.VoteRefusal.Cause.LABEL_NOT_UTF8;
-      case BLOCK_FULL -> RollupV1.VoteRefusal.Cause.BLOCK_FULL;
-      case RECOVERING -> RollupV1.VoteRefusal.Cause.RECOVERING;
-      case NODE_UNAVAILABLE -> RollupV1.VoteRefusal.Cause.NODE_UNAVAILABLE;
-      case HEAD_MOVED -> RollupV1.VoteRefusal.Cause.HEAD_MOVED;
-      case NONCE_TOO_HIGH -> RollupV1.VoteRefusal.Cause.NONCE_TOO_HIGH;
-    };
+    return RollupV1.VoteRefusal.Cause.valueOf(cause.name());
   }
 
   private static VoteRefusal.Cause fromWire(RollupV1.VoteRefusal.Cause cause) {
     return switch (cause) {
-      case EXECUTION_FAILED -> VoteRefusal.Cause.EXECUTION_FAILED;
-      case INVALID_TRANSACTION -> VoteRefusal.Cause.INVALID_TRANSACTION;
-      case MESSAGE_MISSING -> VoteRefusal.Cause.MESSAGE_MISSING;
-      case WRITE_TO_NON_PARTICIPANT -> VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
-      case LABEL_NOT_UTF8 -> VoteRefusal.Cause.LABEL_NOT_UTF8;
-      case BLOCK_FULL -> VoteRefusal.Cause.BLOCK_FULL;
-      case RECOVERING -> VoteRefusal.Cause.RECOVERING;
-      case NODE_UNAVAILABLE -> VoteRefusal.Cause.NODE_UNAVAILABLE;
-      case HEAD_MOVED -> VoteRefusal.Cause.HEAD_MOVED;
-      case NONCE_TOO_HIGH -> VoteRefusal.Cause.NONCE_TOO_HIGH;
       case CAUSE_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("cause is missing or unknown");
+      default -> VoteRefusal.Cause.valueOf(cause.name());
     };
   }
 

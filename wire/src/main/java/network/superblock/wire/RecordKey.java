@@ -8,7 +8,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Preconfirmation;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -35,7 +35,7 @@ public final class RecordKey {
     return switch (message) {
       case Vote m -> of(m.from());
       case VoteWithdrawn m -> of(m.from());
-      case CircMessage m -> of(m.message().header().destination());
+      case CircBatch m -> of(m.destination());
       case L2Block m -> of(m.chain());
       case CandidateBlock m -> of(m.block().chain());
       case BlockRequest m -> of(m.chain());

@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
@@ -22,6 +23,7 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.wire.v1.RollupV1;
 
 /**
@@ -35,7 +37,7 @@ final class Scalars {
   static final int MAX_CHAINS = 4096;
 
   /** xTs in one message. */
-  static final int MAX_XTS = 1 << 16;
+  static final int MAX_XTS = 1 << 17;
 
   /** UTF-8 bytes of a text for people: SlotClosed holds one for each aborted xT. */
   static final int MAX_DETAIL = 256;
@@ -86,6 +88,16 @@ final class Scalars {
     var xts = values.stream().map(Scalars::xtId).toList();
     require(new TreeSet<>(xts).size() == xts.size(), field, "names an xT twice");
     return xts;
+  }
+
+  /** The first xT of a bundle has a field of its own, as in the Compose specification. */
+  static List<XtId> bundleIds(ByteString first, List<ByteString> more) {
+    requireAtMost(Bundle.MAX_SIZE - 1, more, "more_xt_ids");
+    return xtIds(Stream.concat(Stream.of(first), more.stream()).toList(), "more_xt_ids");
+  }
+
+  static <T> List<T> allButFirst(List<T> items) {
+    return items.subList(1, items.size());
   }
 
   static ByteString write(Address value) {

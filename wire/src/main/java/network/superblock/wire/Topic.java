@@ -19,8 +19,8 @@ public enum Topic {
   BLOCK("sbcp.block", Size.BY_KEY, Size.NINE_MIB),
   /** Verdicts and recovered blocks, which may be as large as any, keyed by the block's chain. */
   BLOCK_VERDICT("sbcp.block-verdict", Size.BY_KEY, Size.NINE_MIB),
-  /** Keyed by the xT. */
-  XT("sbcp.xt", Size.BY_KEY, Size.MIB),
+  /** One partition keeps a wallet's offers in the order of their nonces. */
+  XT("sbcp.xt", Size.SINGLE, Size.MIB),
   /** What L1 makes of the superblocks, in one order. */
   SUPERBLOCK("sbcp.superblock", Size.SINGLE, Size.MIB),
   /** Keyed by the preconfirmed chain. */

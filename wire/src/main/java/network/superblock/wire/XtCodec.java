@@ -66,6 +66,7 @@ final class XtCodec {
         .setRank(offer.rank())
         .setQueuedAt(write(offer.queuedAt()))
         .setExpiresAt(write(offer.expiresAt()))
+        .addAllSigners(offer.signers().stream().map(Scalars::write).toList())
         .build();
   }
 
@@ -77,7 +78,8 @@ final class XtCodec {
         xtId(in.getXtId()),
         in.getRank(),
         instant(in.hasQueuedAt(), in.getQueuedAt(), "queued_at"),
-        instant(in.hasExpiresAt(), in.getExpiresAt(), "expires_at"));
+        instant(in.hasExpiresAt(), in.getExpiresAt(), "expires_at"),
+        in.getSignersList().stream().map(signer -> Scalars.address(signer, "signers")).toList());
   }
 
   static RollupV1.XtWithdrawal toWire(XtWithdrawal withdrawal) {

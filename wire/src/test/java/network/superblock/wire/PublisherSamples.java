@@ -48,14 +48,16 @@ final class PublisherSamples {
 
   private static void addDecisions(SortedMap<String, ProtocolMessage> all) {
     var votes = sorted(Map.of(A, new Decision.CountedVote(new VoteNumber(2), COMMIT)));
-    all.put("decided-commit", new Decided(Samples.INSTANCE, XT.id(), new Decision.Commit(votes)));
+    all.put(
+        "decided-commit",
+        new Decided(Samples.INSTANCE, List.of(XT.id()), new Decision.Commit(votes)));
     all.put("vote_released", new VoteReleased(Samples.INSTANCE, A, new VoteNumber(2)));
     all.put("adopt_candidate", new AdoptCandidate(Samples.INSTANCE, A, hash(0x0d)));
     abortReasons()
         .forEach((name, reason) ->
             all.put(
                 "decided-abort-" + name,
-                new Decided(Samples.INSTANCE, XT.id(), Decision.abort(reason))));
+                new Decided(Samples.INSTANCE, List.of(XT.id()), Decision.abort(reason))));
   }
 
   private static SortedMap<String, AbortReason> abortReasons() {

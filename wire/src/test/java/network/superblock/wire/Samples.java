@@ -24,6 +24,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -32,11 +33,13 @@ import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
@@ -88,7 +91,7 @@ public final class Samples {
   static final ChainHead HEAD = new ChainHead(new BlockNumber(12), hash(0x0c), BLOCK_TIME, MAILBOX);
   static final CandidateRef CANDIDATE =
       new CandidateRef(new BlockNumber(13), hash(0x0d), hash(0x0c));
-  static final CommittedXt COMMITTED = new CommittedXt(XT.id(), chains(A, B));
+  static final CommittedBundle COMMITTED = new CommittedBundle(List.of(XT.id()), chains(A, B));
   static final Ledger LEDGER =
       new Ledger(
           new SuperblockNumber(41),
@@ -120,7 +123,8 @@ public final class Samples {
 
   static final Vote.Ballot.Commit COMMIT =
       new Vote.Ballot.Commit(
-          CANDIDATE, sorted(Map.of(B, new MailboxDigest(hash(0x31), Hash32.ZERO))));
+          CANDIDATE,
+          new Digests(sorted(Map.of(B, List.of(new MailboxDigest(hash(0x31), Hash32.ZERO))))));
 
   private Samples() {}
 
@@ -137,7 +141,7 @@ public final class Samples {
   public static SortedMap<String, ProtocolMessage> all() {
     var all = new TreeMap<String, ProtocolMessage>();
     all.put("xt_request", XT);
-    all.put("start_sc", new StartSc(INSTANCE, XT, XT.id()));
+    all.put("start_sc", new StartSc(INSTANCE, Bundle.of(XT)));
     all.put("circ_message", circMessage());
     all.put("start_slot", new StartSlot(opening()));
     all.put(
@@ -153,7 +157,9 @@ public final class Samples {
     all.put("sequencer_claim", new SequencerClaim(A, new Term(4), "sequencer-0"));
     all.put("leader_claim", new LeaderClaim(new Term(4), "slot-1"));
     var queuedAt = Instant.parse("2026-01-02T03:04:05.000000006Z");
-    all.put("xt_offer", new XtOffer(SLOT, 2, XT, XT.id(), -2, queuedAt, queuedAt.plusSeconds(30)));
+    all.put(
+        "xt_offer",
+        new XtOffer(SLOT, 2, XT, XT.id(), -2, queuedAt, queuedAt.plusSeconds(30), List.of()));
     all.put("xt_withdrawal", new XtWithdrawal(SLOT, XT.id()));
     all.put("preconf_commitment", new Preconfirmation.Commitment(A, Bytes.of(new byte[382])));
     all.put("preconf_txlist", new Preconfirmation.TxList(A, hash(0x71), Bytes.fromHex("789c03")));
@@ -178,7 +184,7 @@ public final class Samples {
     return new Vote(INSTANCE, XT.id(), A, new VoteNumber(2), ballot);
   }
 
-  public static CircMessage circMessage() {
+  public static CircBatch circMessage() {
     var header =
         new MailboxHeader(
             A,
@@ -187,8 +193,9 @@ public final class Samples {
             Address.fromHex("22".repeat(20)),
             new Hash32(Bytes.of(padded(42))),
             Bytes.of("PING".getBytes(UTF_8)));
-    return new CircMessage(
-        INSTANCE, XT.id(), new MailboxMessage(header, Bytes.fromHex("48656c6c6f")));
+    return new CircBatch(
+        INSTANCE,
+        List.of(new CircMessage(XT.id(), new MailboxMessage(header, Bytes.fromHex("48656c6c6f")))));
   }
 
   public static L2Block block() {

@@ -23,7 +23,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
@@ -55,12 +55,12 @@ class StartSlotSizeTest {
   }
 
   private static StartSlot start(int pairsOfAChain, int unsettled) {
-    var xts = new TreeMap<InstanceId, CommittedXt>();
+    var xts = new TreeMap<InstanceId, CommittedBundle>();
     var outstanding = new TreeMap<ChainId, SortedMap<InstanceId, Hash32>>();
     for (int i = 0; i < unsettled; i++) {
       var instance = new InstanceId(new Slot(1_000_000), new SequenceNumber(i));
       var participants = new TreeSet<>(List.of(chain(i % CHAINS), chain((i + 1) % CHAINS)));
-      xts.put(instance, new CommittedXt(new XtId(hash("xt", i, 0)), participants));
+      xts.put(instance, new CommittedBundle(List.of(new XtId(hash("xt", i, 0))), participants));
       for (var chain : participants)
         outstanding
             .computeIfAbsent(chain, _ -> new TreeMap<>())

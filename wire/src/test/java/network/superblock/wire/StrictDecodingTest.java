@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
@@ -133,8 +135,11 @@ class StrictDecodingTest {
     assertMalformed(out -> out.setVote(abort.toBuilder().setVote(true)), "reason");
     assertMalformed(out -> out.setVote(abort.toBuilder().clearReason()), "reason is missing");
     assertMalformed(
-        out -> out.setVote(commit.toBuilder().addMailboxDigests(commit.getMailboxDigests(0))),
-        "names one twice");
+        out ->
+            out.setVote(
+                commit.toBuilder()
+                    .addAllMailboxDigests(Collections.nCopies(4096, commit.getMailboxDigests(0)))),
+        "more than 4096");
   }
 
   @Test
@@ -181,21 +186,23 @@ class StrictDecodingTest {
 
   @Test
   void hasNoWireFormForALabelThatIsNotUtf8() {
-    var header = Samples.circMessage().message().header();
+    var header = Samples.circMessage().messages().getFirst().message().header();
     var label = Bytes.fromHex("c328");
     var bad =
-        new CircMessage(
+        new CircBatch(
             Samples.INSTANCE,
-            Samples.XT.id(),
-            new MailboxMessage(
-                new MailboxHeader(
-                    header.source(),
-                    header.destination(),
-                    header.sender(),
-                    header.receiver(),
-                    header.session(),
-                    label),
-                Bytes.EMPTY));
+            List.of(
+                new CircMessage(
+                    Samples.XT.id(),
+                    new MailboxMessage(
+                        new MailboxHeader(
+                            header.source(),
+                            header.destination(),
+                            header.sender(),
+                            header.receiver(),
+                            header.session(),
+                            label),
+                        Bytes.EMPTY))));
     assertThatThrownBy(() -> MessageCodec.encode(SENDER, bad))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -22,7 +22,7 @@ class TopicTest {
     "sbcp.mailbox, 8, 1048576, SEQUENCER",
     "sbcp.block, 8, 9437184, SEQUENCER",
     "sbcp.block-verdict, 8, 9437184, BLOCK_STORE_SERVICE",
-    "sbcp.xt, 8, 1048576, XT_QUEUE_SERVICE",
+    "sbcp.xt, 1, 1048576, XT_QUEUE_SERVICE",
     "sbcp.superblock, 1, 1048576, SUPERBLOCK_SERVICE",
     "preconf.commitment, 8, 1048576, P2P_GATEWAY SEQUENCER",
     "preconf.txlist, 8, 9437184, P2P_GATEWAY SEQUENCER",

@@ -61,7 +61,7 @@ final class OfferWriter {
     this.window = new OfferWindow(queue.offerRules());
   }
 
-  /** Frees the place of an offer, because its xT has started or its slot is over. */
+  /** Frees the place of an offer, because its xT is decided or its slot is over. */
   void ended(XtId xt) {
     window.remove(xt);
     withdrawn.remove(xt);

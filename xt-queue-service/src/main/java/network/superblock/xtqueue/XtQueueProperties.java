@@ -21,7 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param retention how long an xT that has ended is kept; beyond what a settlement rollback can
  *     reach back
  * @param maxOffers how many offers stand at a time
- * @param maxOffersPerChain how many of them touch one chain
+ * @param maxOffersPerChain how many of them touch one chain; no bundle is larger
  * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains;
  *     the slot service has the same setting
  */
@@ -37,8 +37,8 @@ public record XtQueueProperties(
     @DefaultValue("10m") Duration defaultExpiry,
     @DefaultValue("1h") Duration maxExpiry,
     @DefaultValue("7d") Duration retention,
-    @DefaultValue("512") int maxOffers,
-    @DefaultValue("16") int maxOffersPerChain,
+    @DefaultValue("1024") int maxOffers,
+    @DefaultValue("256") int maxOffersPerChain,
     @DefaultValue("30s") Duration reserveAfter) {
 
   public XtQueueProperties {

@@ -2,10 +2,14 @@ package network.superblock.xtqueue;
 
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.math.BigInteger;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.superblock.embedded.junit.RawTopics;
 import network.superblock.embedded.junit.SpoiledTopics;
@@ -16,6 +20,8 @@ import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
@@ -245,5 +251,54 @@ class QueueLifecycleTest {
 
   private void tell(SuperblockStatus status) {
     scene.network.write(L1, Topic.SUPERBLOCK, new Term(0), status);
+  }
+
+  @Test
+  void aBundleThatIsPutOffCostsNoAttemptAndSaysWhy() {
+    var first = scene.submitted(81);
+    publisher.awaitStart(first);
+    var good = scene.submitted(82);
+    var bad = scene.submitted(83);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> {
+          publisher.takeOffers();
+          return publisher.offered().containsAll(List.of(good, bad));
+        });
+
+    publisher.votesFor(first);
+    publisher.votesAgainst(bad, B);
+    publisher.commitAll(List.of(good, bad));
+
+    for (var xt : List.of(good, bad)) {
+      scene.awaitStatus(xt, "COMMITTED");
+      var report = client.xt(xt);
+      assertThat(client.timeline(xt)).isEqualTo("QUEUED STARTED PUT_OFF STARTED COMMITTED");
+      assertThat(report.get("attempts").asInt()).isOne();
+      assertThat(report.at("/timeline/2/reason/blamed").asBoolean()).isEqualTo(xt.equals(bad));
+    }
+    assertThat(client.xt(good).at("/bundles/0/ranWith/0").asString()).isEqualTo(bad.toString());
+  }
+
+  @Test
+  void aHigherTipDoesNotOvertakeTheWalletsEarlierNonce() {
+    var wallet = new Wallet(84);
+    var xts = List.of(wallet.xt(BigInteger.ONE, Wallet.A, B), wallet.xt(Wallet.A, B));
+    xts.forEach(client::submit);
+
+    var offers = new TreeSet<>(XtOffer.BY_RANK);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> {
+          for (var message : publisher.poll())
+            if (message instanceof XtOffer offer && xts.contains(offer.xt())) offers.add(offer);
+          return offers.size() == 2;
+        });
+
+    assertThat(offers).map(XtOffer::xt).isEqualTo(xts);
+    assertThat(offers.first().signers()).containsExactly(wallet.address());
+    var ids = xts.stream().map(XtRequest::id).toList();
+    ids.forEach(publisher::take);
+    publisher.commitAll(ids);
   }
 }

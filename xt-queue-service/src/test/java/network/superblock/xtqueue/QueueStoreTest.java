@@ -30,8 +30,9 @@ import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -119,16 +120,16 @@ class QueueStoreTest {
 
   private static void runToL1(
       QueueStore store, Lease lease, int round, List<XtRequest> xts, Instant now) {
-    var committed = new TreeMap<InstanceId, CommittedXt>();
+    var committed = new TreeMap<InstanceId, CommittedBundle>();
     var starts = new ArrayList<ProtocolMessage>();
     var decisions = new ArrayList<ProtocolMessage>();
     for (var xt : xts) {
       var instance =
           new InstanceId(SLOT, new SequenceNumber((long) round * BATCH + committed.size()));
-      committed.put(instance, new CommittedXt(xt.id(), xt.chains()));
-      starts.add(new SlotRecord.StartSc(instance, xt, xt.id()));
+      committed.put(instance, new CommittedBundle(List.of(xt.id()), xt.chains()));
+      starts.add(new SlotRecord.StartSc(instance, Bundle.of(xt)));
       decisions.add(
-          new SlotRecord.Decided(instance, xt.id(), new Decision.Commit(new TreeMap<>())));
+          new SlotRecord.Decided(instance, List.of(xt.id()), new Decision.Commit(new TreeMap<>())));
     }
     var head = new ChainHead(new BlockNumber(round + 1L), HASH, now, MailboxRoots.EMPTY);
     var blocks =

@@ -21,7 +21,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
@@ -119,7 +119,7 @@ final class TestPublisher implements AutoCloseable {
   /** How often an xT was started. */
   long startsOf(XtId xt) {
     return publisher.written().stream()
-        .filter(record -> record instanceof StartSc start && start.id().equals(xt))
+        .filter(record -> record instanceof StartSc start && start.bundle().ids().contains(xt))
         .count();
   }
 
@@ -141,10 +141,7 @@ final class TestPublisher implements AutoCloseable {
         });
   }
 
-  /**
-   * Takes offers and commits what starts until all of these are. Those that meet on a chain start
-   * one after the other, in the queue's order.
-   */
+  /** Takes offers and commits what starts until all of these are. */
   void commitAll(Collection<XtId> xts) {
     var undecided = new ArrayList<>(xts);
     await()
@@ -153,8 +150,10 @@ final class TestPublisher implements AutoCloseable {
           takeOffers();
           for (var xt : List.copyOf(undecided))
             if (publisher.running(xt).isPresent()) {
+              var bundle =
+                  undecided.stream().filter(each -> publisher.running(each).isPresent()).toList();
               votesFor(xt);
-              undecided.remove(xt);
+              undecided.removeAll(bundle);
             }
           return undecided.isEmpty();
         });
@@ -172,7 +171,12 @@ final class TestPublisher implements AutoCloseable {
     var instance = publisher.running(xt).orElseThrow();
     var refusal = new VoteRefusal(cause, "no funds");
     publisher.read(
-        new Vote(instance, xt, chain, VoteNumber.NONE.next(), new Vote.Ballot.Abort(refusal)));
+        new Vote(
+            instance,
+            xt,
+            chain,
+            VoteNumber.NONE.next(),
+            new Vote.Ballot.Abort(refusal, List.of(xt))));
   }
 
   /** Nobody votes until the SCP timer runs out. */
@@ -188,7 +192,7 @@ final class TestPublisher implements AutoCloseable {
 
   /** L1 declares all superblocks after that void; the next slot says so. */
   void rollBackTo(SettledState lastValid) {
-    var xts = new TreeMap<InstanceId, CommittedXt>();
+    var xts = new TreeMap<InstanceId, CommittedBundle>();
     for (var record : publisher.written())
       if (record instanceof SlotClosed(_, Outcome.Built built, _)
           && built.number().compareTo(lastValid.number()) > 0) xts.putAll(built.xts());

@@ -21,6 +21,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.leadership.LeadershipRules;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
@@ -79,6 +80,7 @@ final class ManyRollups {
             SCHEDULE,
             Duration.ofMillis(250),
             count,
+            16,
             Duration.ofSeconds(30),
             count,
             10 * count,
@@ -119,7 +121,7 @@ final class ManyRollups {
     height++;
     var verdicts = new ArrayList<Accepted>();
     for (var start : started) {
-      var chains = List.copyOf(start.xt().chains());
+      var chains = List.copyOf(start.bundle().chains());
       for (var chain : chains) vote(start, chain, other(chains, chain));
       for (var chain : chains) verdicts.add(verdict(start, chain, other(chains, chain)));
     }
@@ -137,11 +139,13 @@ final class ManyRollups {
 
   private void offer(Slot slot, int index) {
     var xt = new XtRequest(List.of(leg(index), leg(index + 1)));
-    hear(new XtOffer(slot, 0, xt, xt.id(), index, now, now.plusSeconds(60)));
+    hear(new XtOffer(slot, 0, xt, xt.id(), index, now, now.plusSeconds(60), List.of()));
   }
 
   private void vote(StartSc start, ChainId chain, ChainId peer) {
-    var messages = new TreeMap<>(Map.of(peer, new MailboxDigest(sent(chain), sent(peer))));
+    var messages =
+        new Digests(
+            new TreeMap<>(Map.of(peer, List.of(new MailboxDigest(sent(chain), sent(peer))))));
     var index = index(chain);
     var parent = block(index, height - 1);
     var candidate = block(index, height);
@@ -151,7 +155,7 @@ final class ManyRollups {
         new CandidateAccepted(
             chain, instance, FIRST_VOTE, candidate.hash(), messages, CheckedBy.EVIDENCE));
     var commit = new Vote.Ballot.Commit(ref, messages);
-    hear(new Vote(instance, start.id(), chain, FIRST_VOTE, commit));
+    hear(new Vote(instance, start.bundle().firstId(), chain, FIRST_VOTE, commit));
   }
 
   private Accepted verdict(StartSc start, ChainId chain, ChainId peer) {

@@ -1,104 +1,133 @@
 package network.superblock.bench.decision;
 
-import java.util.ArrayList;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import network.superblock.bench.Benchmark;
 import network.superblock.bench.Effort;
-import network.superblock.bench.kafka.RawLatency;
+import network.superblock.bench.kafka.Clients;
+import network.superblock.bench.kafka.Listening;
 import network.superblock.bench.report.Measurement;
+import network.superblock.bench.report.Processor;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
+import network.superblock.embedded.kafka.EmbeddedKafka;
+import network.superblock.embedded.kafka.KafkaOptions;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.wire.Decoding;
+import network.superblock.wire.MessageCodec;
+import network.superblock.wire.Topic;
+import network.superblock.wire.envelope.SignedRecord;
 
-/** How long a decision takes, beside what Kafka alone takes; and how many there are a second. */
+/** Measures how many xTs slot-service decides on real Kafka when the sequencers vote at once. */
 public final class DecisionBenchmark implements Benchmark {
 
-  /** What of it is measured. */
-  public enum Part {
-    LATENCY,
-    RATE,
-    BOTH
-  }
+  private static final int XTS = 40_000;
+  private static final int STANDING_OFFERS = 768;
+  private static final int TRANSACTION_BYTES = 200;
+  private static final Duration SLOT = Duration.ofMinutes(20);
 
-  private static final int RAW_WARM_UP = 5_000;
-  private static final int RAW_RECORDS = 5_000;
-  private static final int WARM_UP_SLOTS = 2;
-  private static final int DEPTH = 4;
-  private static final int READERS = 100;
-  private static final double RECORDS_IN_A_ROW = 3;
-  private static final double OWN_MILLIS = 2;
-  private static final double SCALING = 4;
-
-  private final Part part;
-
-  public DecisionBenchmark(Part part) {
-    this.part = part;
-  }
+  private final Semaphore room = new Semaphore(STANDING_OFFERS);
+  private final CompletableFuture<Slot> slot = new CompletableFuture<>();
 
   @Override
   public void run(Effort effort, Results results) throws Exception {
-    try (var network = DecisionNetwork.start(effort)) {
-      results.tell("  warming up");
-      for (var i = 0; i < effort.of(WARM_UP_SLOTS); i++) network.run(Publisher.MOST_PAIRS, DEPTH);
-      if (part != Part.RATE) latency(network, effort, results);
-      if (part != Part.LATENCY) {
-        rate(network, "", "", results);
-        try (var _ = Audience.of(READERS, network.broker().bootstrapServers())) {
-          rate(network, ".readers", ", " + READERS + " more readers", results);
-        }
-      }
-    }
-  }
-
-  private static void latency(DecisionNetwork network, Effort effort, Results results)
-      throws InterruptedException {
-    try (var raw = new RawLatency(network.broker())) {
-      raw.send(effort.of(RAW_WARM_UP));
-      raw.latencies().clear();
-      raw.send(effort.of(RAW_RECORDS));
-      var decisions = network.run(1, 1).latencies();
-      // Once more: what the machine does meanwhile concerns both.
-      raw.send(effort.of(RAW_RECORDS));
-      var kafka = raw.latencies();
-      results.add(ms("kafka.p50", "(a) Kafka record of 1 KiB, one way, p50", kafka.median()));
-      results.add(ms("kafka.p99", "(a) Kafka record of 1 KiB, one way, p99", kafka.percentile(99)));
+    // An offer names its slot. One long slot lets us sign all offers before the measurement.
+    var genesis = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    var schedule = new SlotSchedule(genesis, SLOT, SLOT.dividedBy(2), Duration.ofSeconds(3));
+    try (var broker = EmbeddedKafka.start(KafkaOptions.temporary());
+        var _ = BenchedSlotService.start(broker.bootstrapServers(), schedule);
+        var rollups = new ScriptedRollups(broker.bootstrapServers());
+        var _ = readLog(broker.bootstrapServers(), rollups)) {
+      var open = slot.get(1, TimeUnit.MINUTES);
+      results.tell("  warms up");
+      decide(offers(open, effort.of(XTS), rollups), rollups);
+      var offers = offers(open, effort.of(XTS), rollups);
+      var processor = Processor.millis();
+      var begin = System.nanoTime();
+      decide(offers, rollups);
+      var rate = offers.size() * 1e9 / (System.nanoTime() - begin);
       results.add(
-          ms("decision.p50", "(b) StartSC written -> Decided read, p50", decisions.median())
-              .against(Target.atMost(RECORDS_IN_A_ROW * kafka.median() + OWN_MILLIS)));
+          Measurement.of("decision.rate", "scripted sequencers, decided xTs, 1 pair", rate, "/s")
+              .against(Target.atLeast(5_000)));
       results.add(
-          ms("decision.p99", "(b) StartSC written -> Decided read, p99", decisions.percentile(99)));
-    }
-  }
-
-  private static void rate(DecisionNetwork network, String id, String words, Results results)
-      throws InterruptedException {
-    var rates = new ArrayList<Double>();
-    for (var pairs = 1; pairs <= Publisher.MOST_PAIRS; pairs *= 2) {
-      var outcome = network.run(pairs, DEPTH);
-      rates.add(outcome.perSecond());
-      var of = pairs == 1 ? "1 pair" : pairs + " pairs";
-      var measured =
           Measurement.of(
-              "decisions%s.%d".formatted(id, pairs),
-              "(c) decided xTs, %s%s (p50 %.1f ms, %.1f ms of processor each%s)"
-                  .formatted(
-                      of,
-                      words,
-                      outcome.latencies().median(),
-                      outcome.processorMillis() / outcome.decided(),
-                      aborts(outcome)),
-              outcome.perSecond(),
-              "/s");
-      results.add(
-          pairs == Publisher.MOST_PAIRS
-              ? measured.against(Target.atLeast(SCALING * rates.getFirst()))
-              : measured);
+              "decision.processor",
+              "  processor time for each, with Kafka and the script",
+              (Processor.millis() - processor) / offers.size(),
+              "ms"));
     }
   }
 
-  private static String aborts(Trial.Outcome outcome) {
-    return outcome.aborted() == 0 ? "" : ", %d timed out".formatted(outcome.aborted());
+  private Listening readLog(String kafka, ScriptedRollups rollups) {
+    var consumer = Clients.consumerFromEnd(kafka, "log", List.of(Topic.SLOT.topicName()));
+    consumer.seekToBeginning(consumer.assignment());
+    return Listening.start(
+        consumer,
+        "log",
+        record -> {
+          if (MessageCodec.decode(Bytes.of(record.value())) instanceof Decoding.Decoded decoded)
+            read(decoded.message(), rollups);
+        });
   }
 
-  private static Measurement ms(String id, String what, double value) {
-    return Measurement.of(id, what, value, "ms");
+  private void read(ProtocolMessage record, ScriptedRollups rollups) {
+    switch (record) {
+      case SlotRecord.Opens opens -> {
+        rollups.makeBlocks();
+        slot.complete(opens.slot());
+      }
+      case SlotRecord.StartSc start -> rollups.vote(start);
+      case SlotRecord.Decided end when !end.putsOff() -> room.release(end.xts().size());
+      default -> {}
+    }
+  }
+
+  private void decide(List<SignedRecord> offers, ScriptedRollups rollups)
+      throws InterruptedException {
+    for (var offer : offers) {
+      awaitRoom(1, rollups);
+      rollups.offer(offer);
+    }
+    awaitRoom(STANDING_OFFERS, rollups);
+    room.release(STANDING_OFFERS);
+  }
+
+  private void awaitRoom(int offers, ScriptedRollups rollups) throws InterruptedException {
+    if (!room.tryAcquire(offers, 1, TimeUnit.MINUTES))
+      throw new IllegalStateException(
+          "no decision for a minute; failed writes: " + rollups.failures());
+  }
+
+  private static List<SignedRecord> offers(Slot slot, int count, ScriptedRollups rollups) {
+    var now = Instant.now();
+    return IntStream.range(0, count)
+        .parallel()
+        .mapToObj(rank -> {
+          var xt = new XtRequest(Participants.CHAINS.stream().map(DecisionBenchmark::leg).toList());
+          return rollups.signed(
+              new XtOffer(slot, 0, xt, xt.id(), rank, now, now.plus(SLOT), List.of()));
+        })
+        .toList();
+  }
+
+  private static TransactionRequest leg(ChainId chain) {
+    var content = new byte[TRANSACTION_BYTES];
+    ThreadLocalRandom.current().nextBytes(content);
+    return new TransactionRequest(chain, List.of(Bytes.of(content)));
   }
 }

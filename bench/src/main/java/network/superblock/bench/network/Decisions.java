@@ -26,15 +26,17 @@ public final class Decisions implements AutoCloseable {
     this.listening = Listening.start(consumer, "decisions", this::read);
   }
 
-  /** Completes when the xT is decided, also if it already is. */
+  /** Completes when the xT is decided for good, also if it already is. */
   public CompletableFuture<Decision> of(XtId xt) {
     return awaited.computeIfAbsent(xt, _ -> new CompletableFuture<>());
   }
 
   private void read(ConsumerRecord<byte[], byte[]> record) {
     if (MessageCodec.decode(Bytes.of(record.value())) instanceof Decoding.Decoded decoded
-        && decoded.message() instanceof Decided decided)
-      of(decided.xt()).complete(decided.decision());
+        && decoded.message() instanceof Decided decided
+        && !decided.putsOff()
+        && !(decided.decision() instanceof Decision.Abort(var why, _) && why.mayRunAgain()))
+      for (var xt : decided.xts()) of(xt).complete(decided.decision());
   }
 
   @Override

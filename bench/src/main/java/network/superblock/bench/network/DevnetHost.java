@@ -3,6 +3,7 @@ package network.superblock.bench.network;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
@@ -25,6 +26,9 @@ public final class DevnetHost {
   /** Names a {@link Hosting}. */
   public static final String HOSTING = "superblock.devnet.hosting";
 
+  /** Sets how many xTs a bundle holds at most. */
+  public static final String BUNDLE_SIZE = "superblock.devnet.bundle-size";
+
   private DevnetHost() {}
 
   /** Runs in the given directory until the standard input ends. */
@@ -38,6 +42,7 @@ public final class DevnetHost {
             .client(RollupClient.valueOf(System.getProperty(CLIENT, "ANVIL")))
             .distance(Duration.parse(System.getProperty(DISTANCE, "PT0S")))
             .in(Hosting.valueOf(System.getProperty(HOSTING, "ONE_JVM")));
+    Optional.ofNullable(Integer.getInteger(BUNDLE_SIZE)).ifPresent(options::maxBundleSize);
     try (var devnet = Devnet.start(options, line -> System.err.println("  " + line))) {
       ForkedJvm.reportReady(JsonMapper.shared().writeValueAsString(devnet.endpoints()));
       var _ = System.in.read();

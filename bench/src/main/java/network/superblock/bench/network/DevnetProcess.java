@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.ForkedJvm;
+import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.protocol.ChainId;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,6 +29,20 @@ public final class DevnetProcess implements AutoCloseable {
           "-Xmx640m",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
+
+  private static final List<String> KINDS =
+      List.of(
+          "console",
+          "slot-service",
+          "xt-queue-service",
+          "block-store-service",
+          "superblock-service",
+          "p2p-gateway",
+          "sequencer-service",
+          "verifier",
+          "geth",
+          "anvil",
+          "postgres");
 
   private final DataDirectory.Locked data = DataDirectory.temporary().lock("devnet");
   private final ForkedJvm jvm;
@@ -55,6 +70,27 @@ public final class DevnetProcess implements AutoCloseable {
 
   public ProcessHandle handle() {
     return jvm.handle();
+  }
+
+  /** Returns the processor time so far, in milliseconds, summed for each kind of process. */
+  public SortedMap<String, Long> processorMillis() {
+    var postgres = EmbeddedPostgres.processIn(data.resolve("postgres")).orElseThrow().handle();
+    var used = new TreeMap<String, Long>();
+    Stream.of(handle(), postgres)
+        .flatMap(parent -> Stream.concat(Stream.of(parent), parent.descendants()))
+        .distinct()
+        .forEach(process ->
+            used.merge(
+                kindOf(process),
+                process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis(),
+                Long::sum));
+    return used;
+  }
+
+  private String kindOf(ProcessHandle process) {
+    if (process.equals(handle())) return "kafka";
+    var line = process.info().commandLine().orElse("");
+    return KINDS.stream().filter(line::contains).findFirst().orElse("other");
   }
 
   public Path data() {

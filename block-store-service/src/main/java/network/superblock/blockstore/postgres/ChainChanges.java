@@ -9,10 +9,10 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.block.BundleProgress;
 import network.superblock.protocol.block.ChainState;
 import network.superblock.protocol.block.ChainState.Executing;
 import network.superblock.protocol.block.ChainState.Known;
-import network.superblock.protocol.block.XtRun;
 
 /** The rows in which the rollups' current states differ from the stored ones. */
 public final class ChainChanges {
@@ -37,7 +37,9 @@ public final class ChainChanges {
   }
 
   private void compareRuns(
-      ChainId chain, Map<InstanceId, XtRun> before, Map<InstanceId, XtRun> after) {
+      ChainId chain,
+      Map<InstanceId, BundleProgress> before,
+      Map<InstanceId, BundleProgress> after) {
     after.forEach((instance, run) -> {
       if (!run.equals(before.get(instance))) runs.add(RunRow.of(chain, instance, run));
     });
@@ -56,7 +58,7 @@ public final class ChainChanges {
     return state instanceof Executing executing ? executing.interrupted() : state;
   }
 
-  private static Map<InstanceId, XtRun> runsOf(ChainState state) {
+  private static Map<InstanceId, BundleProgress> runsOf(ChainState state) {
     return state instanceof Known known ? known.xts() : Map.of();
   }
 

@@ -12,10 +12,10 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
+import network.superblock.protocol.block.BundleProgress;
 import network.superblock.protocol.block.ChainState;
 import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
-import network.superblock.protocol.block.XtRun;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ record ChainRow(
   ChainState state(Collection<RunRow> runs, Collection<WaitingRow> blocks) {
     var waiting = blocks.stream().map(WaitingRow::sent).toList();
     if (head == null) return new Unknown(chainId, term, waiting);
-    var xts = new TreeMap<InstanceId, XtRun>();
+    var xts = new TreeMap<InstanceId, BundleProgress>();
     for (var row : runs) xts.put(row.start().instance(), row.run());
     var next = new InstanceId(requireNonNull(nextSlot), requireNonNull(nextSequence));
     return new Known(chainId, term, requireNonNull(since), head.head(), next, xts, waiting);

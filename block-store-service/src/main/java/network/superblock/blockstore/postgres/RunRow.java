@@ -10,8 +10,8 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.block.BundleProgress;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
-import network.superblock.protocol.block.XtRun;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateBlock;
@@ -35,26 +35,26 @@ record RunRow(
     @Nullable Instant candidateAt,
     @Nullable CandidateAccepted verdict) {
 
-  static RunRow of(ChainId chain, InstanceId instance, XtRun run) {
+  static RunRow of(ChainId chain, InstanceId instance, BundleProgress run) {
     var candidate =
         switch (run) {
-          case XtRun.VotedOn voted -> voted.candidate();
-          case XtRun.Committed committed -> committed.candidate();
-          case XtRun.Started _, XtRun.Inherited _ -> null;
+          case BundleProgress.VotedOn voted -> voted.candidate();
+          case BundleProgress.Committed committed -> committed.candidate();
+          case BundleProgress.Started _, BundleProgress.Inherited _ -> null;
         };
     var digests =
         switch (run) {
-          case XtRun.VotedOn voted -> voted.candidate().digests();
-          case XtRun.Owed owed -> owed.digests();
-          case XtRun.Started _ -> null;
+          case BundleProgress.VotedOn voted -> voted.candidate().digests();
+          case BundleProgress.Owed owed -> owed.digests();
+          case BundleProgress.Started _ -> null;
         };
     return new RunRow(
         chain,
         instance.slot(),
         instance.sequence(),
-        new StartSc(instance, run.xt(), run.xt().id()),
-        run instanceof XtRun.Started started ? started.released().value() : 0,
-        run instanceof XtRun.Owed,
+        new StartSc(instance, run.bundle()),
+        run instanceof BundleProgress.Started started ? started.released().value() : 0,
+        run instanceof BundleProgress.Owed,
         candidate == null ? null : candidate.sent().candidate(),
         candidate == null ? null : candidate.sent().term(),
         candidate == null ? null : candidate.sent().at(),
@@ -64,13 +64,15 @@ record RunRow(
                 chain, instance, new VoteNumber(1), Hash32.ZERO, digests, CheckedBy.EVIDENCE));
   }
 
-  XtRun run() {
-    var xt = start.xt();
-    if (verdict == null) return new XtRun.Started(xt, new VoteNumber(released));
-    if (candidate == null) return new XtRun.Inherited(xt, verdict.digests());
+  BundleProgress run() {
+    var bundle = start.bundle();
+    if (verdict == null) return new BundleProgress.Started(bundle, new VoteNumber(released));
+    if (candidate == null) return new BundleProgress.Inherited(bundle, verdict.digests());
     var sent =
         new CandidateSent(requireNonNull(candidateTerm), candidate, requireNonNull(candidateAt));
-    var voted = new XtRun.Candidate(sent, verdict.digests());
-    return committed ? new XtRun.Committed(xt, voted) : new XtRun.VotedOn(xt, voted);
+    var voted = new BundleProgress.Candidate(sent, verdict.digests());
+    return committed
+        ? new BundleProgress.Committed(bundle, voted)
+        : new BundleProgress.VotedOn(bundle, voted);
   }
 }

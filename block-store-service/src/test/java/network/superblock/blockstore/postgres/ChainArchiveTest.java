@@ -22,6 +22,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.Vectors;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.block.BlockValidity.Valid;
+import network.superblock.protocol.block.BundleProgress;
 import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.block.ChainState;
@@ -29,11 +30,11 @@ import network.superblock.protocol.block.ChainState.Executing;
 import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.block.SyntheticBlock;
-import network.superblock.protocol.block.XtRun;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.runtime.kafka.SlotPlace;
@@ -141,29 +142,32 @@ class ChainArchiveTest {
     var xt = SyntheticBlock.xt(CHAIN, SyntheticBlock.PEER, "xt");
     var instance = new InstanceId(new Slot(4), new SequenceNumber(0));
     var block = new SyntheticBlock(CHAIN, anchor).holding(xt).ended();
+    var bundle = Bundle.of(xt, SyntheticBlock.xt(CHAIN, SyntheticBlock.PEER, "second"));
     var term = new Term(3);
     var candidate = new CandidateBlock(instance, new VoteNumber(2), block.seal());
     var sent = new CandidateSent(term, candidate, AT);
     var digest = new MailboxDigest(Vectors.hash("sent"), Vectors.hash("received"));
-    var voted = new XtRun.Candidate(sent, new TreeMap<>(Map.of(SyntheticBlock.PEER, digest)));
+    var voted =
+        new BundleProgress.Candidate(
+            sent, new Digests(new TreeMap<>(Map.of(SyntheticBlock.PEER, List.of(digest, digest)))));
     var waits = new BlockSent(term, block.local("pool").seal(), AT);
     var next = new InstanceId(new Slot(4), new SequenceNumber(1));
 
     var known =
-        (Function<List<? extends XtRun>, Known>)
+        (Function<List<? extends BundleProgress>, Known>)
             runs -> {
-              var xts = new TreeMap<InstanceId, XtRun>();
+              var xts = new TreeMap<InstanceId, BundleProgress>();
               runs.forEach(run -> xts.put(instance, run));
               return new Known(CHAIN, term, anchor.number(), anchor, next, xts, List.of(waits));
             };
-    var committed = known.apply(List.of(new XtRun.Committed(xt, voted)));
+    var committed = known.apply(List.of(new BundleProgress.Committed(bundle, voted)));
     return List.of(
         new Unknown(CHAIN, term, List.of(sent, waits)),
         known.apply(List.of()),
-        known.apply(List.of(new XtRun.Started(xt, new VoteNumber(1)))),
-        known.apply(List.of(new XtRun.VotedOn(xt, voted))),
+        known.apply(List.of(new BundleProgress.Started(bundle, new VoteNumber(1)))),
+        known.apply(List.of(new BundleProgress.VotedOn(bundle, voted))),
         committed,
-        known.apply(List.of(new XtRun.Inherited(xt, voted.digests()))),
+        known.apply(List.of(new BundleProgress.Inherited(bundle, voted.digests()))),
         new Executing(idle(committed), waits, new Valid(anchor, Collections.emptySortedMap())),
         known.apply(List.of()));
   }

@@ -10,8 +10,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Preconfirmation;
@@ -39,6 +39,7 @@ import network.superblock.protocol.message.XtWithdrawal;
 public final class MessageText {
 
   private static final int SHORT = 10;
+  private static final int LISTED = 8;
 
   private MessageText() {}
 
@@ -48,14 +49,14 @@ public final class MessageText {
       case LeaderClaim m -> "%s leads, term %s".formatted(m.leader(), m.term());
       case Opens m -> "slot %s starts: %s".formatted(m.slot(), blocks(m));
       case StartSc m ->
-          "slot %s   xT %s starts on %s".formatted(m.slot(), brief(m.id()), list(m.xt().chains()));
+          "slot %s %s starts on %s"
+              .formatted(m.slot(), xts(m.bundle().ids()), list(m.bundle().chains()));
       case VoteReleased m ->
           "slot %s   %s may vote again on instance %s".formatted(m.slot(), m.chain(), m.instance());
       case AdoptCandidate m ->
           "chain %s does not answer, so the publisher adopts its candidate block %s"
               .formatted(m.chain(), brief(m.candidate()));
-      case Decided m ->
-          "slot %s   xT %s %s".formatted(m.slot(), brief(m.xt()), decision(m.decision()));
+      case Decided m -> "slot %s %s %s".formatted(m.slot(), xts(m.xts()), decision(m));
       case RequestSeal m -> "slot %s seals %s".formatted(m.slot(), xts(m.includedXts()));
       case SlotClosed m -> "slot %s closes: %s".formatted(m.slot(), outcome(m));
       case Vote m -> vote(m);
@@ -64,7 +65,7 @@ public final class MessageText {
               .formatted(m.instance().slot(), m.from(), m.instance());
       case SequencerClaim m ->
           "%s is the sequencer of %s, term %s".formatted(m.process(), m.chain(), m.term());
-      case CircMessage m -> message(m);
+      case CircBatch m -> message(m);
       case BlockVerdict m -> verdict(m);
       case SuperblockStatus m -> superblock(m);
       case SettlementEvent m -> "settlement: %s".formatted(m);
@@ -99,10 +100,11 @@ public final class MessageText {
     return heads.isEmpty() ? "no rollup takes part" : "rollups at " + heads;
   }
 
-  private static String decision(Decision decision) {
-    return switch (decision) {
+  private static String decision(Decided end) {
+    return switch (end.decision()) {
       case Decision.Commit _ -> "commits";
-      case Decision.Abort abort -> "aborts: " + Words.of(abort.reason());
+      case Decision.Abort abort ->
+          (end.putsOff() ? "will run again: " : "aborts: ") + Words.of(abort.reason());
     };
   }
 
@@ -115,7 +117,7 @@ public final class MessageText {
                       b.number(),
                       brief(b.hash()),
                       list(b.heads().keySet()),
-                      xts(b.xts().values().stream().map(CommittedXt::id).toList()));
+                      xts(CommittedBundle.idsOf(b.xts())));
           case Outcome.NothingToSettle _ -> "nothing to settle";
         };
     return closed.leftOut().isEmpty() ? outcome : outcome + ", left out " + list(closed.leftOut());
@@ -132,15 +134,18 @@ public final class MessageText {
         .formatted(vote.instance().slot(), brief(vote.xt()), vote.from(), ballot.strip());
   }
 
-  private static String message(CircMessage circ) {
+  private static String message(CircBatch batch) {
+    var circ = batch.messages().getFirst();
+    var more = batch.messages().size() - 1;
     var header = circ.message().header();
-    return "slot %s   xT %s message %s from %s to %s"
+    return "slot %s   xT %s message %s from %s to %s%s"
         .formatted(
-            circ.instance().slot(),
+            batch.instance().slot(),
             brief(circ.xt()),
             label(header.label().toArray()),
             header.source(),
-            header.destination());
+            header.destination(),
+            more == 0 ? "" : ", and " + more + " more");
   }
 
   private static String label(byte... label) {
@@ -179,6 +184,7 @@ public final class MessageText {
   }
 
   private static String xts(Collection<XtId> xts) {
+    if (xts.size() > LISTED) return xts.size() + " xTs";
     return xts.isEmpty()
         ? "no xT"
         : "xT " + xts.stream().map(MessageText::brief).collect(joining(", "));

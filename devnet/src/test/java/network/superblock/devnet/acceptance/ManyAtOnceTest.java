@@ -178,7 +178,7 @@ class ManyAtOnceTest {
         .containsExactlyElementsOf(
             decided.stream().filter(xt -> closed.contains(xt.slot())).sorted().toList());
     assertThat(relay.decided())
-        .extracting(Decided::xt)
+        .flatMap(Decided::xts)
         .containsAll(attempts.stream().map(attempt -> attempt.request().id()).toList());
   }
 

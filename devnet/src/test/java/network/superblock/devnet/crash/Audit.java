@@ -99,7 +99,7 @@ final class Audit {
   private void validity(Ballots ballots) {
     var participants = new HashMap<InstanceId, Set<ChainId>>();
     for (var start : records(StartSc.class))
-      participants.put(start.instance(), start.xt().chains());
+      participants.put(start.instance(), start.bundle().chains());
     for (var decided : records(Decided.class))
       ballots.requireFor(decided, requireNonNull(participants.get(decided.instance())));
   }
@@ -163,7 +163,7 @@ final class Audit {
   }
 
   private static boolean isIn(Built built, XtId xt) {
-    return built.xts().values().stream().anyMatch(settled -> settled.id().equals(xt));
+    return built.xts().values().stream().anyMatch(settled -> settled.ids().contains(xt));
   }
 
   private Map<ChainId, BigInteger> blocksOf(XtRequest xt) {
@@ -183,7 +183,7 @@ final class Audit {
   List<AbortReason> abortsOf(XtId xt) {
     var reasons = new ArrayList<AbortReason>();
     for (var decided : records(Decided.class))
-      if (decided.xt().equals(xt) && decided.decision() instanceof Decision.Abort(var reason))
+      if (decided.xts().contains(xt) && decided.decision() instanceof Decision.Abort(var reason, _))
         reasons.add(reason);
     return reasons;
   }

@@ -73,7 +73,7 @@ final class Ballots {
                 .as("the vote of %s that led to %s", chain, decided)
                 .isEqualTo(counted.ballot()));
       }
-      case Decision.Abort(AbortReason.VotedDown(var chain, _)) ->
+      case Decision.Abort(AbortReason.VotedDown(var chain, _), _) ->
           assertThat(cast.entrySet())
               .as("a vote of %s that led to %s", chain, decided)
               .anyMatch(vote ->

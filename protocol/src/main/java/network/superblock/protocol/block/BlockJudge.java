@@ -10,6 +10,9 @@ import network.superblock.protocol.Step;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.block.BlockValidity.Invalid;
 import network.superblock.protocol.block.BlockValidity.Valid;
+import network.superblock.protocol.block.BundleProgress.Candidate;
+import network.superblock.protocol.block.BundleProgress.Committed;
+import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainEffect.Adopt;
 import network.superblock.protocol.block.ChainEffect.Execute;
 import network.superblock.protocol.block.ChainEffect.ReadOn;
@@ -25,14 +28,11 @@ import network.superblock.protocol.block.ChainInput.SequencerClaimed;
 import network.superblock.protocol.block.ChainState.Executing;
 import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
-import network.superblock.protocol.block.XtRun.Candidate;
-import network.superblock.protocol.block.XtRun.Committed;
-import network.superblock.protocol.block.XtRun.VotedOn;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.protocol.message.SlotRecord.Opens;
-import network.superblock.protocol.message.XtRequest;
 
 /**
  * Judges the blocks and candidate blocks of one rollup by the same rules, each as soon as the log
@@ -126,7 +126,7 @@ public final class BlockJudge {
   }
 
   private Step<ChainState, ChainEffect> check(
-      Known chain, Sent sent, SortedMap<InstanceId, XtRequest> xts) {
+      Known chain, Sent sent, SortedMap<InstanceId, Bundle> xts) {
     var latest = sent.at().plus(rules.clockTolerance());
     var expected = new ExpectedBlock(chain.chain(), chain.head(), xts, latest);
     return switch (rules.check().check(expected, sent.block())) {
@@ -185,7 +185,7 @@ public final class BlockJudge {
         new BlockVerdict.CandidateAccepted(
             chain.chain(), instance, block.vote(), sent.block().hash(), digests, rules.checkedBy());
     return Step.to(
-        chain.with(instance, new VotedOn(run.xt(), new Candidate(sent, digests))),
+        chain.with(instance, new VotedOn(run.bundle(), new Candidate(sent, digests))),
         new Tell(sent.block(), verdict));
   }
 

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.block.BundleProgress.Owed;
+import network.superblock.protocol.block.BundleProgress.Started;
+import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.block.ChainInput.Sent;
 import network.superblock.protocol.block.ChainState.Known;
-import network.superblock.protocol.block.XtRun.Owed;
-import network.superblock.protocol.block.XtRun.Started;
-import network.superblock.protocol.block.XtRun.VotedOn;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.XtRequest;
 
 /**
  * Whether a block that was sent can be the next one of its rollup, before anybody looks into it.
@@ -21,15 +21,15 @@ import network.superblock.protocol.message.XtRequest;
 sealed interface BlockPlace {
 
   /** It can, if it holds exactly these xTs. */
-  record Due(SortedMap<InstanceId, XtRequest> xts) implements BlockPlace {
+  record Due(SortedMap<InstanceId, Bundle> xts) implements BlockPlace {
 
     public Due {
       xts = Collections.unmodifiableSortedMap(new TreeMap<>(xts));
     }
 
-    private Due with(InstanceId instance, XtRequest xt) {
+    private Due with(InstanceId instance, Bundle bundle) {
       var more = new TreeMap<>(xts);
-      more.put(instance, xt);
+      more.put(instance, bundle);
       return new Due(more);
     }
   }
@@ -64,7 +64,7 @@ sealed interface BlockPlace {
     return switch (chain.xts().get(instance)) {
       case Started run when vote.isAfter(run.released()) -> {
         var place = onHead(sent.block(), before, chain);
-        yield place instanceof Due due ? due.with(instance, run.xt()) : place;
+        yield place instanceof Due due ? due.with(instance, run.bundle()) : place;
       }
       case VotedOn run when vote.isAfter(run.candidate().vote()) -> new Early();
       case null -> new Past();
@@ -81,8 +81,8 @@ sealed interface BlockPlace {
     if (hasParentAmong(before, block)) return new Early();
     if (!block.parentHash().equals(head.hash())) return new Refused(BlockFault.WRONG_PARENT, last);
     if (chain.hasOpenVote()) return new Early();
-    var xts = new TreeMap<InstanceId, XtRequest>();
-    chain.owed().forEach((instance, run) -> xts.put(instance, run.xt()));
+    var xts = new TreeMap<InstanceId, Bundle>();
+    chain.owed().forEach((instance, run) -> xts.put(instance, run.bundle()));
     return new Due(xts);
   }
 

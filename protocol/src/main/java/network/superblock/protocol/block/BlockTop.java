@@ -41,9 +41,10 @@ final class BlockTop {
   private void read() throws InvalidBlockException {
     while (next < transactions.size() && transactions.get(next).isDeposit()) next++;
     requireOthers(transactions.subList(0, next));
-    for (var xt : expected.xts().entrySet()) {
-      requireCall(new Begun(xt.getValue().id()), BlockFault.MISSING_XT);
-      messages.add(xt.getKey(), xt.getValue(), leg(xt.getValue()));
+    for (var bundle : expected.bundles().entrySet()) {
+      var accesses = new ArrayList<List<MailboxAccess>>();
+      for (var xt : bundle.getValue().xts()) accesses.add(leg(xt));
+      messages.add(bundle.getKey(), bundle.getValue(), accesses);
     }
     if (!expected.xts().isEmpty()) requireCall(new Ended(), BlockFault.STRAY_COORDINATOR_CALL);
     requireOthers(transactions.subList(next, transactions.size()));
@@ -57,19 +58,21 @@ final class BlockTop {
     next++;
   }
 
-  /** Takes the xT's own transactions; what they did to the mailbox. */
+  /** Reads the xT's {@code begin} and transactions, and returns their mailbox accesses. */
   private List<MailboxAccess> leg(XtRequest xt) throws InvalidBlockException {
+    var id = xt.id();
+    requireCall(new Begun(id), BlockFault.MISSING_XT);
     var accesses = new ArrayList<MailboxAccess>();
     for (var own : xt.transactionsOn(expected.chain())) {
       require(
           next < transactions.size() && transactions.get(next).signed().equals(own),
           BlockFault.MISSING_XT,
-          "transaction " + next + " is not the next one of xT " + xt.id());
+          "transaction " + next + " is not the next one of xT " + id);
       var transaction = transactions.get(next);
       require(
           transaction.succeeded(),
           BlockFault.FAILED_XT_TRANSACTION,
-          "transaction " + next + " of xT " + xt.id() + " failed");
+          "transaction " + next + " of xT " + id + " failed");
       for (var event : transaction.events()) {
         if (!(event instanceof MailboxAccess access)) throw strayCall(event);
         accesses.add(access);
@@ -81,7 +84,7 @@ final class BlockTop {
 
   private void requireOthers(List<MinedTransaction> others) throws InvalidBlockException {
     var legs = new HashSet<Bytes>();
-    for (var xt : expected.xts().values()) legs.addAll(xt.transactionsOn(expected.chain()));
+    for (var xt : expected.xts()) legs.addAll(xt.transactionsOn(expected.chain()));
     for (var other : others) {
       require(
           !legs.contains(other.signed()),

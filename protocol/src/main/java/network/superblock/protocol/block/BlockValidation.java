@@ -60,7 +60,8 @@ public final class BlockValidation implements BlockCheck {
 
   private static void requireXts(ExpectedBlock expected, L2Block block)
       throws InvalidBlockException {
-    var due = expected.xts().values().stream().map(XtRequest::id).toList();
+    var due = expected.xts().stream().map(XtRequest::id).toList();
+    if (due.equals(block.includedXts())) return;
     for (var xt : block.includedXts())
       require(due.contains(xt), BlockFault.NOT_DECIDED, "xT " + xt + " has no place in the block");
     requireEqual(due, block.includedXts(), BlockFault.MISSING_XT);

@@ -3,9 +3,8 @@ package network.superblock.protocol.block;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.ChainHead;
 
 /** Whether a block is what the log demands. */
@@ -15,10 +14,9 @@ public sealed interface BlockValidity {
    * The block breaks no rule that can be checked without executing it.
    *
    * @param head the block, with the mailbox roots towards all {@link ExpectedBlock#peers() peers}
-   * @param digests for each of its xTs and each other participant what was sent and consumed
+   * @param digests the messages of each of its bundles
    */
-  record Valid(ChainHead head, SortedMap<InstanceId, SortedMap<ChainId, MailboxDigest>> digests)
-      implements BlockValidity {
+  record Valid(ChainHead head, SortedMap<InstanceId, Digests> digests) implements BlockValidity {
 
     public Valid {
       digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));

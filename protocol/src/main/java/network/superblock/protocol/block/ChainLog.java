@@ -8,15 +8,15 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.block.BundleProgress.Committed;
+import network.superblock.protocol.block.BundleProgress.Inherited;
+import network.superblock.protocol.block.BundleProgress.Owed;
+import network.superblock.protocol.block.BundleProgress.Started;
+import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainState.Executing;
 import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
-import network.superblock.protocol.block.XtRun.Committed;
-import network.superblock.protocol.block.XtRun.Inherited;
-import network.superblock.protocol.block.XtRun.Owed;
-import network.superblock.protocol.block.XtRun.Started;
-import network.superblock.protocol.block.XtRun.VotedOn;
-import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.Decision.Abort;
 import network.superblock.protocol.message.Decision.Commit;
@@ -32,7 +32,6 @@ import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
-import network.superblock.protocol.message.XtRequest;
 
 /** What the slot topic says of one rollup's xTs. A record that was read before changes nothing. */
 final class ChainLog {
@@ -76,7 +75,7 @@ final class ChainLog {
         state.waiting());
   }
 
-  private static SortedMap<InstanceId, XtRun> startedIn(ChainState state) {
+  private static SortedMap<InstanceId, BundleProgress> startedIn(ChainState state) {
     return switch (state) {
       case Unknown _ -> Collections.emptySortedMap();
       case Known known -> known.xts();
@@ -99,8 +98,8 @@ final class ChainLog {
       case StartSc start -> {
         var id = start.instance();
         var after = reached(chain, new InstanceId(id.slot(), id.sequence().next()));
-        yield start.xt().concerns(chain.chain())
-            ? after.with(id, new Started(start.xt(), VoteNumber.NONE))
+        yield start.bundle().concerns(chain.chain())
+            ? after.with(id, new Started(start.bundle(), VoteNumber.NONE))
             : after;
       }
       case VoteReleased released when released.chain().equals(chain.chain()) ->
@@ -118,9 +117,9 @@ final class ChainLog {
     var number = released.number();
     return switch (chain.xts().get(released.instance())) {
       case Started run when number.isAfter(run.released()) ->
-          chain.with(released.instance(), new Started(run.xt(), number));
+          chain.with(released.instance(), new Started(run.bundle(), number));
       case VotedOn run when !run.candidate().vote().isAfter(number) ->
-          chain.with(released.instance(), new Started(run.xt(), number));
+          chain.with(released.instance(), new Started(run.bundle(), number));
       case null -> chain;
       case Started _, VotedOn _, Owed _ -> chain;
     };
@@ -135,20 +134,17 @@ final class ChainLog {
       case Commit(var votes) ->
           chain.with(
               instance,
-              run instanceof VotedOn(var xt, var candidate)
-                  ? new Committed(xt, candidate)
-                  : inherited(chain.chain(), run.xt(), votes));
+              run instanceof VotedOn(var bundle, var candidate)
+                  ? new Committed(bundle, candidate)
+                  : inherited(chain.chain(), run.bundle(), votes));
     };
   }
 
   private static Inherited inherited(
-      ChainId chain, XtRequest xt, SortedMap<ChainId, CountedVote> votes) {
+      ChainId chain, Bundle bundle, SortedMap<ChainId, CountedVote> votes) {
     var vote = votes.get(chain);
     if (vote == null)
-      throw new IllegalStateException("xT " + xt.id() + " is decided 1 without chain " + chain);
-    var digests = new TreeMap<ChainId, MailboxDigest>();
-    for (var peer : xt.chains())
-      if (!peer.equals(chain)) digests.put(peer, vote.ballot().towards(peer));
-    return new Inherited(xt, digests);
+      throw new IllegalStateException("a bundle is decided 1 without chain " + chain);
+    return new Inherited(bundle, vote.ballot().digests());
   }
 }

@@ -11,9 +11,9 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.block.BlockValidity.Valid;
+import network.superblock.protocol.block.BundleProgress.Owed;
+import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainInput.Sent;
-import network.superblock.protocol.block.XtRun.Owed;
-import network.superblock.protocol.block.XtRun.VotedOn;
 import network.superblock.protocol.message.ChainHead;
 
 /** A rollup's chain of accepted blocks, and what may become the next one. */
@@ -54,7 +54,7 @@ public sealed interface ChainState {
       BlockNumber since,
       ChainHead head,
       InstanceId next,
-      SortedMap<InstanceId, XtRun> xts,
+      SortedMap<InstanceId, BundleProgress> xts,
       List<Sent> waiting)
       implements ChainState {
 
@@ -89,7 +89,7 @@ public sealed interface ChainState {
       return new Known(chain, term, since, head, reached, xts, waiting);
     }
 
-    Known with(InstanceId instance, XtRun run) {
+    Known with(InstanceId instance, BundleProgress run) {
       var others = new TreeMap<>(xts);
       others.put(instance, run);
       return new Known(chain, term, since, head, next, others, waiting);

@@ -12,7 +12,6 @@ import network.superblock.protocol.Bytes;
  * @param from the account in whose name the code ran, also inside a delegatecall
  * @param to whose code ran; empty when nothing did, as for a failed creation
  * @param failure why the call was undone; empty when it was not
- * @param logs what the call itself emitted, without its calls; empty when it was undone
  */
 public record CallFrame(
     Kind kind,
@@ -21,7 +20,6 @@ public record CallFrame(
     Bytes input,
     Bytes output,
     Optional<String> failure,
-    List<Emitted> logs,
     List<CallFrame> calls) {
 
   /** How the code was entered. */
@@ -39,11 +37,8 @@ public record CallFrame(
     }
   }
 
-  /** A log entry and its place among all of the transaction. */
-  public record Emitted(int index, ContractLog log) {}
-
   public CallFrame {
-    logs = List.copyOf(logs);
+
     calls = List.copyOf(calls);
   }
 

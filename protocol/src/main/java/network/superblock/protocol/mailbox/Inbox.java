@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import network.superblock.protocol.ChainId;
 
 /**
@@ -39,19 +38,12 @@ public record Inbox(SortedMap<MailboxHeader, MailboxMessage> messages) {
     return new Inbox(rest);
   }
 
-  /** Those messages alone whose header satisfies {@code wanted}. */
-  public Inbox filter(Predicate<MailboxHeader> wanted) {
-    var rest = new TreeMap<>(messages);
-    rest.keySet().removeIf(wanted.negate());
-    return new Inbox(rest);
-  }
-
   public Optional<MailboxMessage> find(MailboxHeader header) {
     return Optional.ofNullable(messages.get(header));
   }
 
   /** How many messages of {@code source} wait. */
-  public long countFrom(ChainId source) {
+  private long countFrom(ChainId source) {
     return messages.keySet().stream().filter(header -> header.source().equals(source)).count();
   }
 }

@@ -1,9 +1,17 @@
 package network.superblock.protocol.mailbox;
 
+import network.superblock.protocol.ChainId;
+
 /** What an execution did to the mailbox; frames of reverted calls do not count. */
 public sealed interface MailboxAccess extends MailboxEvent {
 
   MailboxMessage message();
+
+  /** Returns the chain at the other end of the message. */
+  default ChainId peer() {
+    var header = message().header();
+    return this instanceof Written ? header.destination() : header.source();
+  }
 
   /** A message was written to another chain: the outbox root folded it. */
   record Written(MailboxMessage message) implements MailboxAccess {}

@@ -1,14 +1,11 @@
 package network.superblock.protocol.message;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.Digests;
 
 /** The block store's word on a block or a candidate block. */
 public sealed interface BlockVerdict extends ProtocolMessage {
@@ -50,14 +47,9 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       InstanceId instance,
       VoteNumber vote,
       Hash32 hash,
-      SortedMap<ChainId, MailboxDigest> digests,
+      Digests digests,
       CheckedBy checkedBy)
-      implements BlockVerdict {
-
-    public CandidateAccepted {
-      digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
-    }
-  }
+      implements BlockVerdict {}
 
   /**
    * The block or candidate block is invalid and changes nothing.

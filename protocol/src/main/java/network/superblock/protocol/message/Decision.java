@@ -1,6 +1,7 @@
 package network.superblock.protocol.message;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -8,6 +9,7 @@ import java.util.TreeSet;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
 
 /** The publisher's word on an instance. */
 public sealed interface Decision {
@@ -24,13 +26,23 @@ public sealed interface Decision {
     }
   }
 
-  record Abort(AbortReason reason) implements Decision {}
+  /**
+   * Nothing of the bundle commits.
+   *
+   * @param blamed the xTs that spoiled a bundle of several, if that is known. They run alone next
+   */
+  record Abort(AbortReason reason, List<XtId> blamed) implements Decision {
+
+    public Abort {
+      blamed = List.copyOf(blamed);
+    }
+  }
 
   /** A vote for the xT that was counted. */
   record CountedVote(VoteNumber number, Vote.Ballot.Commit ballot) {}
 
   static Decision abort(AbortReason reason) {
-    return new Abort(reason);
+    return new Abort(reason, List.of());
   }
 
   default boolean isCommit() {

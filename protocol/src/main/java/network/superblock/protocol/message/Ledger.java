@@ -28,7 +28,7 @@ public record Ledger(
     Slot sealed,
     Slot closed,
     SortedMap<ChainId, RollupLedger> rollups,
-    SortedMap<InstanceId, CommittedXt> unsettled,
+    SortedMap<InstanceId, CommittedBundle> unsettled,
     long rollBacks) {
 
   public Ledger {

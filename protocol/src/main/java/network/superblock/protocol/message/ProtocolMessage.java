@@ -5,7 +5,7 @@ public sealed interface ProtocolMessage
     permits BlockRequest,
         BlockVerdict,
         CandidateBlock,
-        CircMessage,
+        CircBatch,
         L2Block,
         Preconfirmation,
         SequencerClaim,

@@ -35,7 +35,7 @@ public sealed interface SettlementEvent extends ProtocolMessage {
       long ordinal,
       SettledState lastValid,
       SuperblockNumber last,
-      SortedMap<InstanceId, CommittedXt> xts)
+      SortedMap<InstanceId, CommittedBundle> xts)
       implements SettlementEvent {
 
     public RollBackFinalized {

@@ -26,7 +26,7 @@ public record SlotOpening(
     Ledger ledger) {
 
   /** The protocol of this code. */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   public SlotOpening {
     heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));

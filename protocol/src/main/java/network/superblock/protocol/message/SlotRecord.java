@@ -63,13 +63,8 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
   }
 
-  /** An instance starts; whoever reads it recomputes {@code id} from {@code xt}. */
-  record StartSc(InstanceId instance, XtRequest xt, XtId id) implements OfInstance {
-
-    public StartSc {
-      if (!xt.id().equals(id)) throw new IllegalArgumentException("xT id does not match: " + id);
-    }
-  }
+  /** An instance starts. */
+  record StartSc(InstanceId instance, Bundle bundle) implements OfInstance {}
 
   /**
    * The publisher has read a withdrawal in time: the rollup's votes up to the number count no more,
@@ -78,8 +73,18 @@ public sealed interface SlotRecord extends ProtocolMessage {
   record VoteReleased(InstanceId instance, ChainId chain, VoteNumber number)
       implements OfInstance {}
 
-  /** The one decision on an instance. */
-  record Decided(InstanceId instance, XtId xt, Decision decision) implements OfInstance {}
+  /** The one decision on an instance, and so on all xTs of its bundle. */
+  record Decided(InstanceId instance, List<XtId> xts, Decision decision) implements OfInstance {
+
+    public Decided {
+      xts = List.copyOf(xts);
+    }
+
+    /** Whether the xTs only run again: a 0 counts against an xT only if it ran alone. */
+    public boolean putsOff() {
+      return xts.size() > 1 && !decision.isCommit();
+    }
+  }
 
   /**
    * A rollup stayed away too long with xTs that are decided 1. Unless a block of it still waits for
@@ -130,7 +135,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
         Hash32 hash,
         Hash32 parentHash,
         SortedMap<ChainId, ChainHead> heads,
-        SortedMap<InstanceId, CommittedXt> xts)
+        SortedMap<InstanceId, CommittedBundle> xts)
         implements Outcome {
 
       public Built {

@@ -1,40 +1,40 @@
 package network.superblock.protocol.message;
 
-import java.util.Collections;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.List;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.Digests;
 
-/** A participant's word on an instance. The last one that was not withdrawn counts. */
+/**
+ * A participant's vote on an instance. The last one that was not withdrawn counts.
+ *
+ * @param xt the first xT of the bundle
+ */
 public record Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number, Ballot ballot)
     implements ProtocolMessage {
 
   /** For or against. */
   public sealed interface Ballot {
 
-    /**
-     * The rollup's execution client has built and executed the block that holds the xT.
-     *
-     * @param candidate that block
-     * @param digests for every other participant what was sent to it and consumed from it
-     */
-    record Commit(CandidateRef candidate, SortedMap<ChainId, MailboxDigest> digests)
-        implements Ballot {
+    /** The rollup's execution client has built and executed the block that holds the bundle. */
+    record Commit(CandidateRef candidate, Digests digests) implements Ballot {}
 
-      public Commit {
-        digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
+    /**
+     * The rollup cannot execute the bundle.
+     *
+     * @param blamed the xTs that failed or conflicted in a bundle of several, if that is known
+     */
+    record Abort(VoteRefusal refusal, List<XtId> blamed) implements Ballot {
+
+      public Abort {
+        blamed = List.copyOf(blamed);
       }
 
-      /** The digest towards {@code peer}; nothing sent or received where none was given. */
-      public MailboxDigest towards(ChainId peer) {
-        return digests.getOrDefault(peer, MailboxDigest.NONE);
+      public Abort(VoteRefusal refusal) {
+        this(refusal, List.of());
       }
     }
-
-    record Abort(VoteRefusal refusal) implements Ballot {}
   }
 }

@@ -25,7 +25,7 @@ public record VoteRefusal(Cause cause, String detail) {
     RECOVERING,
     /** The sequencer's execution client does not answer. */
     NODE_UNAVAILABLE,
-    /** On the rollup's new head the xT sends other messages than it has sent already. */
+    /** A new head, or an earlier xT of its bundle, changes a message that the xT has sent. */
     HEAD_MOVED,
     /** An earlier transaction of the same account must come first. */
     NONCE_TOO_HIGH

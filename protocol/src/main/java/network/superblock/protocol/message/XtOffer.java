@@ -2,6 +2,8 @@ package network.superblock.protocol.message;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
+import network.superblock.protocol.Address;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 
@@ -15,9 +17,17 @@ import network.superblock.protocol.XtId;
  * @param rank the queue's order: the lowest starts first
  * @param queuedAt when the xT first entered the queue
  * @param expiresAt from when on it must not start any more
+ * @param signers the wallets that signed it: their later xTs must not overtake it
  */
 public record XtOffer(
-    Slot slot, int attempt, XtRequest xt, XtId id, long rank, Instant queuedAt, Instant expiresAt)
+    Slot slot,
+    int attempt,
+    XtRequest xt,
+    XtId id,
+    long rank,
+    Instant queuedAt,
+    Instant expiresAt,
+    List<Address> signers)
     implements ProtocolMessage {
 
   /** The queue's order, made total by the identity. */
@@ -27,5 +37,6 @@ public record XtOffer(
   public XtOffer {
     if (!xt.id().equals(id)) throw new IllegalArgumentException("xT id does not match: " + id);
     if (attempt < 0) throw new IllegalArgumentException("attempt must not be negative");
+    signers = List.copyOf(signers);
   }
 }

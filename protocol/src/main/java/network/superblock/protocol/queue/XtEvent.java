@@ -6,6 +6,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.SlotRecord;
 
 /** What can happen to an xT after it was queued. */
 public sealed interface XtEvent {
@@ -13,6 +14,16 @@ public sealed interface XtEvent {
   record StartedAs(InstanceId instance) implements XtEvent {}
 
   record DecidedAs(InstanceId instance, Decision decision) implements XtEvent {}
+
+  /** Its bundle was decided 0. That does not count as an attempt, and its offer still stands. */
+  record PutOff(InstanceId instance, Decision.Abort decision) implements XtEvent {}
+
+  /** Returns what a decision means for each xT of its bundle. */
+  static XtEvent of(SlotRecord.Decided end) {
+    return end.putsOff() && end.decision() instanceof Decision.Abort abort
+        ? new PutOff(end.instance(), abort)
+        : new DecidedAs(end.instance(), end.decision());
+  }
 
   /**
    * An accepted block of a participant holds it. That can be read before the decision, since it

@@ -65,10 +65,12 @@ public final class XtLifecycle {
       case When(Queued _, SlotStarted _) when isExpired -> new Expired();
       case When(Queued _, ExpiryPassed e) when !e.offered() && isExpired -> new Expired();
 
+      case When(Started s, XtEvent.PutOff e) when e.instance().equals(s.instance()) ->
+          new Queued(s.attempts() - 1);
       case When(Started s, DecidedAs e) when e.instance().equals(s.instance()) ->
           switch (e.decision()) {
             case Decision.Commit _ -> new Committed(Blocks.none(s.instance()));
-            case Decision.Abort(var reason) when !reason.mayRunAgain() -> new Aborted(reason);
+            case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> new Aborted(reason);
             case Decision.Abort _ when isExpired -> new Expired();
             case Decision.Abort _ when s.attempts() >= maxAttempts -> new Exhausted(s.attempts());
             case Decision.Abort _ -> new Queued(s.attempts());
@@ -107,6 +109,7 @@ public final class XtLifecycle {
 
       case When(_, StartedAs _),
           When(_, DecidedAs _),
+          When(_, XtEvent.PutOff _),
           When(_, IncludedIn _),
           When(_, SettledBy _),
           When(_, PublishedOnL1 _),

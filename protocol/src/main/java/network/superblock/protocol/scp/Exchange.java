@@ -8,7 +8,7 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * The messages of one instance, as one participant sees them.
+ * The messages of one xT, as one participant sees them.
  *
  * @param arrived messages that no execution has asked for yet
  * @param delivered messages that one has asked for, in that order: {@code begin} delivers them
@@ -16,13 +16,11 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  */
 public record Exchange(Inbox arrived, List<MailboxMessage> delivered, List<MailboxMessage> sent) {
 
+  static final Exchange NONE = new Exchange(Inbox.EMPTY, List.of(), List.of());
+
   public Exchange {
     delivered = List.copyOf(delivered);
     sent = List.copyOf(sent);
-  }
-
-  static Exchange startingWith(Inbox arrived) {
-    return new Exchange(arrived, List.of(), List.of());
   }
 
   Exchange keeping(MailboxMessage message) {

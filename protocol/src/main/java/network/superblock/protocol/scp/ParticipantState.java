@@ -1,10 +1,7 @@
 package network.superblock.protocol.scp;
 
-import java.util.Collections;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.mailbox.MailboxDigest;
+import java.util.List;
+import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.VoteRefusal;
@@ -44,18 +41,13 @@ public sealed interface ParticipantState {
   /**
    * The leg has succeeded on the head, with exactly the messages that were delivered.
    *
-   * @param digests for every peer what was sent to it and consumed from it
+   * @param accesses its reads and writes of the mailbox, in order
    */
-  record Executed(Leg leg, Exchange exchange, SortedMap<ChainId, MailboxDigest> digests)
-      implements Running {
-
-    public Executed {
-      digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
-    }
+  record Executed(Leg leg, Exchange exchange, List<MailboxAccess> accesses) implements Running {
 
     @Override
     public Executed with(Exchange next) {
-      return new Executed(leg, next, digests);
+      return new Executed(leg, next, accesses);
     }
   }
 

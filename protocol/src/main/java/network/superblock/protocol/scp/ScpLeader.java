@@ -2,9 +2,12 @@ package network.superblock.protocol.scp;
 
 import static java.util.stream.Collectors.toCollection;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -13,8 +16,10 @@ import java.util.function.UnaryOperator;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.Decision.CountedVote;
@@ -27,7 +32,7 @@ import network.superblock.protocol.message.VoteWithdrawn;
  * from topics that know no common order, so each may be read before what it belongs to. See
  * docs/protocol.md, P3 to P5.
  */
-public record ScpLeader(SortedMap<ChainId, Participant> participants) {
+public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> participants) {
 
   private static final String WRONG_MESSAGES = "wrong_messages";
 
@@ -36,10 +41,10 @@ public record ScpLeader(SortedMap<ChainId, Participant> participants) {
   }
 
   /** Nobody has voted yet. */
-  public static ScpLeader among(SortedSet<ChainId> participants) {
+  public static ScpLeader of(Bundle bundle) {
     var silent = new TreeMap<ChainId, Participant>();
-    for (var chain : participants) silent.put(chain, Participant.SILENT);
-    return new ScpLeader(silent);
+    for (var chain : bundle.chains()) silent.put(chain, Participant.SILENT);
+    return new ScpLeader(bundle.ids(), silent);
   }
 
   /** Notes a vote; without effect if it was withdrawn before. */
@@ -70,7 +75,7 @@ public record ScpLeader(SortedMap<ChainId, Participant> participants) {
   public Optional<Decision> decision() {
     for (var each : participants.entrySet()) {
       var objection = each.getValue().objection(each.getKey());
-      if (objection.isPresent()) return objection.map(Decision::abort);
+      if (objection.isPresent()) return objection.map(this::withinBundle);
     }
     if (!silent().isEmpty()) return Optional.empty();
     var commits = new TreeMap<ChainId, CountedVote>();
@@ -78,7 +83,7 @@ public record ScpLeader(SortedMap<ChainId, Participant> participants) {
         (chain, participant) -> participant.counted().ifPresent(vote -> commits.put(chain, vote)));
     // Only what valid blocks show is the xT's own fault.
     return firstMismatch(commits)
-        .map(Decision::abort)
+        .map(this::withinBundle)
         .or(() -> Optional.of(new Decision.Commit(commits)));
   }
 
@@ -90,13 +95,24 @@ public record ScpLeader(SortedMap<ChainId, Participant> participants) {
         .collect(toCollection(TreeSet::new));
   }
 
-  private static Optional<AbortReason> firstMismatch(SortedMap<ChainId, CountedVote> commits) {
+  /** A lying sequencer may blame any id, and an xT that ran alone needs no blame. */
+  private Decision withinBundle(Decision.Abort abort) {
+    var blamed = xts.size() > 1 ? Set.copyOf(abort.blamed()) : Set.<XtId>of();
+    return new Decision.Abort(abort.reason(), xts.stream().filter(blamed::contains).toList());
+  }
+
+  private Optional<Decision.Abort> firstMismatch(SortedMap<ChainId, CountedVote> commits) {
     for (var one : commits.entrySet())
       for (var other : commits.tailMap(one.getKey()).entrySet()) {
         if (one.getKey().equals(other.getKey())) continue;
-        var sent = one.getValue().ballot().towards(other.getKey());
-        if (!sent.mirrors(other.getValue().ballot().towards(one.getKey())))
-          return Optional.of(new AbortReason.MailboxMismatch(one.getKey(), other.getKey()));
+        var blamed = new ArrayList<XtId>();
+        for (var place = 0; place < xts.size(); place++) {
+          var sent = one.getValue().ballot().digests().towards(other.getKey(), place);
+          var received = other.getValue().ballot().digests().towards(one.getKey(), place);
+          if (!sent.mirrors(received)) blamed.add(xts.get(place));
+        }
+        var reason = new AbortReason.MailboxMismatch(one.getKey(), other.getKey());
+        if (!blamed.isEmpty()) return Optional.of(new Decision.Abort(reason, blamed));
       }
     return Optional.empty();
   }
@@ -106,7 +122,7 @@ public record ScpLeader(SortedMap<ChainId, Participant> participants) {
     if (participant == null) return this;
     var next = new TreeMap<>(participants);
     next.put(chain, change.apply(participant));
-    return new ScpLeader(next);
+    return new ScpLeader(xts, next);
   }
 
   /**
@@ -151,18 +167,20 @@ public record ScpLeader(SortedMap<ChainId, Participant> participants) {
     }
 
     /** Why the xT can't be decided 1 with the vote that counts. */
-    private Optional<AbortReason> objection(ChainId chain) {
+    private Optional<Decision.Abort> objection(ChainId chain) {
       if (votes.isEmpty()) return Optional.empty();
       return switch (votes.sequencedValues().getLast().ballot()) {
-        case Ballot.Abort(var refusal) -> Optional.of(new AbortReason.VotedDown(chain, refusal));
+        case Ballot.Abort(var refusal, var blamed) ->
+            Optional.of(new Decision.Abort(new AbortReason.VotedDown(chain, refusal), blamed));
         case Ballot.Commit commit -> {
           var candidate = commit.candidate().hash();
           yield Optional.ofNullable(rejected.get(candidate))
               .or(() ->
                   verdictOn(commit)
-                      .filter(verdict -> !showsMessagesOf(commit, verdict))
+                      .filter(verdict -> !verdict.digests().equals(commit.digests()))
                       .map(_ -> WRONG_MESSAGES))
-              .map(fault -> new AbortReason.CandidateRejected(chain, candidate, fault));
+              .map(fault -> new AbortReason.CandidateRejected(chain, candidate, fault))
+              .map(reason -> new Decision.Abort(reason, List.of()));
         }
       };
     }
@@ -178,11 +196,6 @@ public record ScpLeader(SortedMap<ChainId, Participant> participants) {
     private Optional<CandidateAccepted> verdictOn(Ballot.Commit lastVote) {
       return Optional.ofNullable(accepted.get(votes.lastKey()))
           .filter(verdict -> verdict.hash().equals(lastVote.candidate().hash()));
-    }
-
-    private static boolean showsMessagesOf(Ballot.Commit vote, CandidateAccepted verdict) {
-      return verdict.digests().entrySet().stream()
-          .allMatch(digest -> digest.getValue().equals(vote.towards(digest.getKey())));
     }
 
     private static <K extends Comparable<K>, V> SortedMap<K, V> and(

@@ -2,12 +2,8 @@ package network.superblock.protocol.scp;
 
 import java.util.List;
 import network.superblock.protocol.Step;
-import network.superblock.protocol.mailbox.Inbox;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.scp.ParticipantEvent.HeadMoved;
-import network.superblock.protocol.scp.ParticipantEvent.MessageReceived;
-import network.superblock.protocol.scp.ParticipantEvent.SimulationEnded;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
 import network.superblock.protocol.scp.ParticipantState.Executed;
 import network.superblock.protocol.scp.ParticipantState.Executing;
@@ -29,40 +25,34 @@ public final class ScpParticipant {
 
   private ScpParticipant() {}
 
-  private record When(ParticipantState state, ParticipantEvent event) {}
-
-  /** Starts the leg. {@code arrived} are the messages that were there before the instance was. */
-  public static Executing start(Leg leg, Inbox arrived) {
-    return new Executing(leg, Exchange.startingWith(arrived.filter(leg::expects)));
+  /** Starts the leg. */
+  public static Executing start(Leg leg) {
+    return new Executing(leg, Exchange.NONE);
   }
 
-  /** What {@code event} leads to in {@code state}. */
-  public static Step<ParticipantState, CircMessage> on(
-      ParticipantState state, ParticipantEvent event) {
-    return switch (new When(state, event)) {
-      case When(Running s, MessageReceived e) when !s.leg().expects(e.message().header()) ->
-          Step.to(s);
-      case When(AwaitingMessage s, MessageReceived e) when s.awaits(e.message()) ->
-          Step.to(new Executing(s.leg(), s.exchange().delivering(e.message())));
-      case When(Running s, MessageReceived e) -> Step.to(s.with(s.exchange().keeping(e.message())));
+  /** Takes a peer's message, and delivers it if the leg waits for it. */
+  public static Running receive(Running s, MailboxMessage message) {
+    if (!s.leg().expects(message.header())) return s;
+    return s instanceof AwaitingMessage waiting && waiting.awaits(message)
+        ? new Executing(s.leg(), s.exchange().delivering(message))
+        : s.with(s.exchange().keeping(message));
+  }
 
-      case When(Executing s, SimulationEnded(var r)) when Objections.to(s, r).isPresent() ->
-          Step.to(new Refused(s.leg(), Objections.to(s, r).orElseThrow()));
-      case When(Executing s, SimulationEnded(Succeeded r)) ->
-          send(s, r.written())
-              .then(
-                  sent -> Step.to(new Executed(s.leg(), sent, Digests.of(s.leg(), r.accesses()))));
-      case When(Executing s, SimulationEnded(MissingMessage r)) ->
-          send(s, r.written()).then(sent -> Step.to(deliver(s.with(sent), r)));
+  /** Forgets the leg's result, because the state before it has changed. */
+  public static Executing again(Running s) {
+    return new Executing(s.leg(), s.exchange());
+  }
 
-      case When(Running s, HeadMoved _) -> Step.to(new Executing(s.leg(), s.exchange()));
-
-      // What comes too late changes nothing; a failure is an objection above.
-      case When(Executing _, SimulationEnded(Failed _)),
-          When(AwaitingMessage _, SimulationEnded _),
-          When(Executed _, SimulationEnded _),
-          When(Refused _, _) ->
-          Step.to(state);
+  /** Takes the result of the leg's latest execution. */
+  public static Step<ParticipantState, CircMessage> executed(
+      Running before, SimulationResult result) {
+    var s = again(before);
+    var objection = Objections.to(s, result).<SimulationResult>map(Failed::new);
+    return switch (objection.orElse(result)) {
+      case Failed(var refusal) -> Step.to(new Refused(s.leg(), refusal));
+      case Succeeded r ->
+          send(s, r.written()).then(sent -> Step.to(new Executed(s.leg(), sent, r.accesses())));
+      case MissingMessage r -> send(s, r.written()).then(sent -> Step.to(deliver(s.with(sent), r)));
     };
   }
 
@@ -78,10 +68,7 @@ public final class ScpParticipant {
   /** Sends what no earlier execution has written: once each, however often it is executed. */
   private static Step<Exchange, CircMessage> send(Executing s, List<MailboxMessage> written) {
     var unsent = s.exchange().unsent(written);
-    var messages =
-        unsent.stream()
-            .map(message -> new CircMessage(s.leg().instance(), s.leg().xt(), message))
-            .toList();
+    var messages = unsent.stream().map(message -> new CircMessage(s.leg().xt(), message)).toList();
     return new Step<>(s.exchange().sending(unsent), messages);
   }
 }

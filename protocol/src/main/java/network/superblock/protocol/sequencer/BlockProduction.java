@@ -26,6 +26,9 @@ final class BlockProduction {
    */
   private static final Duration POOL_PATIENCE = Duration.ofMillis(500);
 
+  /** With this much time left a trial always runs, so that one slow trial does not stop all. */
+  private static final Duration LONGEST_GUESS = Duration.ofMillis(300);
+
   /** The next block. */
   private sealed interface Next {}
 
@@ -46,6 +49,8 @@ final class BlockProduction {
   private Instant timestamp;
   private Next next = new Unplanned();
   private boolean hasMoved;
+  private boolean isFull;
+  private Duration trialTimePerLeg = Duration.ZERO;
 
   /** The xTs that the next block must hold, as far as their legs are known. */
   private final List<TopXt> draft = new ArrayList<>();
@@ -77,6 +82,7 @@ final class BlockProduction {
     timestamp = newTimestamp;
     next = new Unplanned();
     hasMoved = true;
+    isFull = false;
     draft.clear();
   }
 
@@ -106,9 +112,24 @@ final class BlockProduction {
     next = new Due(new Build(planned, draft, pool), now);
   }
 
-  /** Adds an xT that was voted on behind the draft. */
-  void commit(TopXt xt) {
-    draft.add(xt);
+  /** Adds a committed bundle behind the draft. */
+  void commit(List<TopXt> bundle) {
+    draft.addAll(bundle);
+  }
+
+  void noteTrial(Build trial, Duration took) {
+    trialTimePerLeg = took.dividedBy(trial.top().size());
+  }
+
+  /** The client works on one order at a time, so a trial should end before the block is due. */
+  boolean hasTimeFor(Build trial, Instant now) {
+    return isDueAfter(now.plus(LONGEST_GUESS))
+        || isDueAfter(now.plus(trialTimePerLeg.multipliedBy(trial.top().size())));
+  }
+
+  /** The draft leaves no room for the running bundle, which waits for the next block. */
+  void noteFull() {
+    isFull = true;
   }
 
   boolean drafts(XtId xt) {
@@ -136,11 +157,11 @@ final class BlockProduction {
     return next instanceof Planned(var attributes) && attributes.timestamp().isAfter(time);
   }
 
-  /** The block to vote on: the next one with {@code xt} behind the draft, unless it is due. */
-  Optional<ClientOrder> candidateWith(TopXt xt) {
-    if (!(next instanceof Planned(var attributes))) return Optional.empty();
+  /** The block to vote on: the next one with the bundle behind the draft, unless it is due. */
+  Optional<Build> candidateWith(List<TopXt> bundle) {
+    if (!(next instanceof Planned(var attributes)) || isFull) return Optional.empty();
     var top = new ArrayList<>(draft);
-    top.add(xt);
+    top.addAll(bundle);
     return Optional.of(new Build(attributes, top, new Pool.Empty()));
   }
 

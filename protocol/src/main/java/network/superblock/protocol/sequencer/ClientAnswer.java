@@ -3,6 +3,7 @@ package network.superblock.protocol.sequencer;
 import java.time.Instant;
 import java.util.List;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
@@ -13,9 +14,8 @@ public sealed interface ClientAnswer {
   /**
    * The block is built and executed. It begins with exactly the transactions of the top.
    *
-   * @param results what each xT of the top came to, in the top's order. The first one that did not
-   *     succeed spoils those behind it and the block, which then needs no evidence. A block with a
-   *     pool part may leave them out if all have succeeded
+   * @param results what each xT of the top came to, in the top's order. A block with a pool part
+   *     may leave them out if all have succeeded
    */
   record Built(BuiltBlock block, List<SimulationResult> results) implements ClientAnswer {
     public Built {
@@ -23,8 +23,13 @@ public sealed interface ClientAnswer {
     }
   }
 
-  /** The client puts a transaction of this xT's leg into no block: nonce, fee, balance, gas. */
-  record TopRefused(InstanceId instance, VoteRefusal refusal) implements ClientAnswer {}
+  /**
+   * The client puts a transaction of this instance into no block: nonce, fee, balance, gas.
+   *
+   * @param blamed the xTs that may hold the transaction; empty if the client does not tell
+   */
+  record TopRefused(InstanceId instance, VoteRefusal refusal, List<XtId> blamed)
+      implements ClientAnswer {}
 
   /** The client's head. */
   record HeadIs(BlockRef head, Instant timestamp) implements ClientAnswer {}

@@ -15,6 +15,7 @@ final class CurrentOrder {
   private Optional<ClientOrder> order = Optional.empty();
   private Instant pausedUntil = Instant.MIN;
   private boolean isFailing;
+  private Instant givenAt = Instant.MIN;
 
   /**
    * Gives the client what is wanted now, also in place of what it has. It is left alone while it
@@ -24,6 +25,7 @@ final class CurrentOrder {
     if (wanted.equals(order) || order.filter(ClientOrder::movesHead).isPresent())
       return Optional.empty();
     order = now.isBefore(pausedUntil) ? Optional.empty() : wanted;
+    givenAt = now;
     return order.map(given -> new GiveOrder(++number, given));
   }
 
@@ -33,6 +35,15 @@ final class CurrentOrder {
     var answered = order;
     order = Optional.empty();
     return answered;
+  }
+
+  /** Returns when the client got its last order. */
+  Instant givenAt() {
+    return givenAt;
+  }
+
+  boolean has(ClientOrder wanted) {
+    return order.filter(wanted::equals).isPresent();
   }
 
   /** Nothing came of an order; whether that is news. */

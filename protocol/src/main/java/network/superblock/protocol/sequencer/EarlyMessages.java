@@ -1,11 +1,14 @@
 package network.superblock.protocol.sequencer;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.Slot;
-import network.superblock.protocol.mailbox.Inbox;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 
 /**
@@ -14,28 +17,25 @@ import network.superblock.protocol.message.CircMessage;
  */
 final class EarlyMessages {
 
-  private final SortedMap<InstanceId, Inbox> inboxes = new TreeMap<>();
+  private static final int MESSAGES_PER_SOURCE = 2 * CircBatch.MAX_MESSAGES;
 
-  void add(CircMessage circ) {
-    if (countFrom(circ.message().header().source()) < Inbox.CAPACITY_PER_SOURCE)
-      inboxes.merge(
-          circ.instance(),
-          Inbox.EMPTY.with(circ.message()),
-          (before, _) -> before.with(circ.message()));
+  private final SortedMap<ChainId, Deque<CircBatch>> bySource = new TreeMap<>();
+
+  void add(CircBatch batch) {
+    var batches = bySource.computeIfAbsent(batch.source(), _ -> new ArrayDeque<>());
+    batches.add(batch);
+    var held = batches.stream().mapToInt(each -> each.messages().size()).sum();
+    while (held > MESSAGES_PER_SOURCE) held -= batches.removeFirst().messages().size();
   }
 
-  /** The messages of an instance that starts now. */
-  Inbox take(InstanceId instance) {
-    var inbox = inboxes.remove(instance);
-    return inbox == null ? Inbox.EMPTY : inbox;
-  }
-
-  /** The slot is open: the instances of earlier ones are decided. */
-  void open(Slot slot) {
-    inboxes.keySet().removeIf(instance -> slot.isAfter(instance.slot()));
-  }
-
-  private long countFrom(ChainId source) {
-    return inboxes.values().stream().mapToLong(inbox -> inbox.countFrom(source)).sum();
+  /** Returns the messages of an instance that starts now, and forgets those of earlier ones. */
+  List<CircMessage> take(InstanceId instance) {
+    var messages = new ArrayList<CircMessage>();
+    for (var batches : bySource.values()) {
+      for (var batch : batches)
+        if (batch.instance().equals(instance)) messages.addAll(batch.messages());
+      batches.removeIf(batch -> batch.instance().compareTo(instance) <= 0);
+    }
+    return messages;
   }
 }

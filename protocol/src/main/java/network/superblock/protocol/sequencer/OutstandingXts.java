@@ -20,11 +20,11 @@ import network.superblock.protocol.message.SlotRecord.Decided;
 final class OutstandingXts {
 
   /**
-   * An xT.
+   * A committed bundle.
    *
-   * @param candidate the block that was voted on: the rollup's block of that number holds the xT
+   * @param candidate the block that was voted on: the rollup's block of that number holds the xTs
    */
-  record Outstanding(XtId xt, BlockRef candidate) {}
+  record Outstanding(List<XtId> xts, BlockRef candidate) {}
 
   private final ChainId chain;
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
@@ -48,7 +48,7 @@ final class OutstandingXts {
         .forEach((instance, xt) -> {
           var candidate = rollup.outstanding().get(instance);
           if (candidate != null)
-            xts.put(instance, new Outstanding(xt.id(), new BlockRef(number, candidate)));
+            xts.put(instance, new Outstanding(xt.ids(), new BlockRef(number, candidate)));
         });
   }
 
@@ -64,7 +64,7 @@ final class OutstandingXts {
       var candidate = votes.get(chain).ballot().candidate();
       xts.put(
           end.instance(),
-          new Outstanding(end.xt(), new BlockRef(candidate.number(), candidate.hash())));
+          new Outstanding(end.xts(), new BlockRef(candidate.number(), candidate.hash())));
     }
   }
 
@@ -95,6 +95,6 @@ final class OutstandingXts {
   }
 
   List<XtId> ids() {
-    return xts.values().stream().map(Outstanding::xt).toList();
+    return xts.values().stream().flatMap(bundle -> bundle.xts().stream()).toList();
   }
 }

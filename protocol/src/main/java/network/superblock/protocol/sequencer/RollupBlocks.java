@@ -131,13 +131,13 @@ final class RollupBlocks {
   private Optional<Outstanding> missing(OutstandingXts outstanding) {
     return outstanding
         .owedAfter(outbox.sent().number())
-        .filter(owed -> !production.drafts(owed.xt()) && !isAdopted(owed));
+        .filter(owed -> !production.drafts(owed.xts().getLast()) && !isAdopted(owed));
   }
 
   private boolean isAdopted(Outstanding owed) {
     return outbox
         .find(owed.candidate().number())
-        .filter(block -> block.includedXts().contains(owed.xt()))
+        .filter(block -> block.includedXts().contains(owed.xts().getLast()))
         .isPresent();
   }
 

@@ -6,7 +6,6 @@ import static network.superblock.protocol.message.VoteRefusal.Cause.RECOVERING;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -38,13 +37,6 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
-import network.superblock.protocol.scp.ParticipantEvent;
-import network.superblock.protocol.scp.ParticipantEvent.MessageReceived;
-import network.superblock.protocol.scp.ParticipantEvent.SimulationEnded;
-import network.superblock.protocol.scp.ParticipantState.Executed;
-import network.superblock.protocol.scp.ParticipantState.Executing;
-import network.superblock.protocol.scp.ParticipantState.Running;
-import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Failed;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
@@ -175,18 +167,21 @@ public final class Sequencer {
       case When(_, SlotRecordRead(Opens r)) when isLater(r.slot()) -> open(r.opening());
 
       // Q2
-      case When(Ready _, SlotRecordRead(StartSc r)) when startsHere(r) ->
-          new BuildingLocked(voting.start(r, early.take(r.instance())));
+      case When(Ready _, SlotRecordRead(StartSc r)) when startsHere(r) -> {
+        var deadline = now.plus(rules.schedule().scpTimer().dividedBy(2));
+        var legs = BundleLegs.start(r, rules.chain(), deadline).receiving(early.take(r.instance()));
+        yield new BuildingLocked(new Unvoted(legs, VoteNumber.NONE));
+      }
       case When(Waiting s, SlotRecordRead(StartSc r)) when startsHere(r) -> {
-        var why = new VoteRefusal(RECOVERING, s.reason().text());
-        voting.refuse(r.instance(), r.id(), VoteNumber.NONE, why);
+        var why = new Vote.Ballot.Abort(new VoteRefusal(RECOVERING, s.reason().text()));
+        voting.refuse(r.instance(), r.bundle().firstId(), VoteNumber.NONE, why);
         yield s;
       }
 
       // One run of an xT
       case When(BuildingLocked(Taken run), CircReceived(var circ))
           when circ.instance().equals(run.instance()) ->
-          new BuildingLocked(voting.carryOn(run, new MessageReceived(circ.message())));
+          new BuildingLocked(run.with(run.legs().receiving(circ.messages())));
       case When(_, CircReceived(var circ)) when outstanding.isOpen(circ.instance()) -> {
         early.add(circ);
         yield state;
@@ -195,7 +190,7 @@ public final class Sequencer {
       // Q5: the xT joins the draft, or the candidate block takes the place of blocks kept back
       case When(BuildingLocked(var run), SlotRecordRead(Decided r)) when isOf(run, r) -> {
         if (run instanceof Voted voted && r.decision().isCommit())
-          blocks.next().commit(topXt(voted.participant()));
+          blocks.next().commit(voted.legs().top());
         outstanding.read(r);
         yield ready();
       }
@@ -223,10 +218,11 @@ public final class Sequencer {
       // Q7, Q8
       case When(BuildingLocked(Withdrawn run), SlotRecordRead(VoteReleased r))
           when answers(run, r) ->
-          new BuildingLocked(runAgain(new Unvoted(run.participant(), run.number())));
+          new BuildingLocked(new Unvoted(run.legs().toExecuteAgain(), run.number()));
       case When(BuildingLocked(Inherited run), SlotRecordRead(VoteReleased r))
           when answers(run, r) -> {
-        var why = new VoteRefusal(RECOVERING, "the sequencer was started again");
+        var why =
+            new Vote.Ballot.Abort(new VoteRefusal(RECOVERING, "the sequencer was started again"));
         yield new BuildingLocked(voting.refuse(run.instance(), run.xt(), run.number(), why));
       }
 
@@ -288,7 +284,7 @@ public final class Sequencer {
   }
 
   private boolean startsHere(StartSc start) {
-    return start.xt().concerns(rules.chain()) && outstanding.isOpen(start.instance());
+    return start.bundle().concerns(rules.chain()) && outstanding.isOpen(start.instance());
   }
 
   private boolean commitsHere(Decided end) {
@@ -314,7 +310,7 @@ public final class Sequencer {
         outstanding.read(r.opening());
         if (r.opening().headOf(rules.chain()).isPresent()) tenure.repeat().ifPresent(effects::add);
       }
-      case StartSc r when startsHere(r) -> history.start(r.instance(), r.id());
+      case StartSc r when startsHere(r) -> history.start(r.instance(), r.bundle().firstId());
       case Decided r -> {
         history.decide(r.instance());
         if (commitsHere(r)) outstanding.read(r);
@@ -351,7 +347,7 @@ public final class Sequencer {
   private SequencerState open(SlotOpening slot) {
 
     opening = Optional.of(slot);
-    early.open(slot.slot());
+
     var accepted = slot.headOf(rules.chain());
     if (accepted.isPresent() && blocks.isJoined()) blocks.hold(accepted.get(), this::send);
     else if (accepted.isPresent()) {
@@ -377,41 +373,55 @@ public final class Sequencer {
     return state instanceof Ready ? ready() : state;
   }
 
-  /** Q3, Q4: the client has executed the leg, or could not. */
+  /** Q3, Q4: the client has executed the bundle, or could not. */
   private XtRun simulated(Unvoted run, Build order, ClientAnswer answer, Instant now) {
     // Blocks may go on while every xT fails, for example when the coordinator has no funds.
     if (answer instanceof Failed(var why) && !hasRunFailed)
       effects.add(new Report(new Alarm.ClientFailed(why)));
     hasRunFailed = answer instanceof Failed;
-    var next = voting.carryOn(run, new SimulationEnded(resultOf(run, answer)));
-    if (!(next instanceof Unvoted(Executed leg, var last))
-        || !(answer instanceof Built built)
-        || !blocks.next().isDueAfter(now.plus(SequencerRules.VOTE_MARGIN))) return next;
-    var candidate = rules.block(built.block(), order.top());
-    blocks.know(candidate);
-    return voting.vote(leg, last.next(), candidate);
-  }
-
-  private static SimulationResult resultOf(Unvoted run, ClientAnswer answer) {
     return switch (answer) {
-      case Built built -> built.results().getLast();
-      case TopRefused refused when refused.instance().equals(run.instance()) ->
-          new SimulationResult.Failed(refused.refusal());
-      case Failed failed ->
-          new SimulationResult.Failed(new VoteRefusal(NODE_UNAVAILABLE, failed.detail()));
-      default -> new SimulationResult.Failed(new VoteRefusal(NODE_UNAVAILABLE, answer.toString()));
+      case Built built -> executed(run, order, built, now);
+      case TopRefused(_, var why, _)
+          when why.cause() == VoteRefusal.Cause.BLOCK_FULL
+              && order.top().size() > run.legs().all().size()
+              && !blocks.next().isDueAfter(run.legs().deadline()) -> {
+        blocks.next().noteFull();
+        yield run;
+      }
+      case TopRefused(var instance, var why, var blamed) when instance.equals(run.instance()) ->
+          voting.refuse(run, why, blamed);
+      case Failed(var why) -> voting.refuse(run, new VoteRefusal(NODE_UNAVAILABLE, why), List.of());
+      default ->
+          voting.refuse(run, new VoteRefusal(NODE_UNAVAILABLE, answer.toString()), List.of());
     };
   }
 
-  private XtRun runAgain(Unvoted run) {
-    return voting.carryOn(run, new ParticipantEvent.HeadMoved());
+  private XtRun executed(Unvoted run, Build order, Built built, Instant now) {
+    blocks.next().noteTrial(order, Duration.between(client.givenAt(), now));
+    var end = built.results().size();
+    var next = voting.executed(run, built.results().subList(end - run.legs().all().size(), end));
+    if (!(next instanceof Unvoted done)
+        || !blocks.next().isDueAfter(now.plus(SequencerRules.VOTE_MARGIN))) return next;
+    var digests = done.legs().digests();
+    if (digests.isEmpty()) return next;
+    var candidate = rules.block(built.block(), order.top());
+    blocks.know(candidate);
+    return voting.vote(done, digests.get(), candidate);
+  }
+
+  /** One xT whose message never comes must not make its whole bundle miss the timer. */
+  private void blameOverdue(Unvoted run, Instant now) {
+    var overdue = run.legs().overdue(now);
+    if (overdue.isEmpty()) return;
+    var why = new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, "the rest of the bundle is done");
+    state = new BuildingLocked(voting.refuse(run, why, overdue));
   }
 
   /** What was executed or voted on the old head counts no more. */
   private SequencerState headMoved(Instant now) {
     effects.add(new HeadMoved(blocks.head(), blocks.next().timestamp()));
     return switch (state) {
-      case BuildingLocked(Unvoted run) -> new BuildingLocked(runAgain(run));
+      case BuildingLocked(Unvoted run) -> new BuildingLocked(run.with(run.legs().toExecuteAgain()));
       case BuildingLocked(Voted run) -> new BuildingLocked(voting.withdraw(run, now));
       case BuildingLocked _, Ready _, Waiting _ -> state;
     };
@@ -432,6 +442,7 @@ public final class Sequencer {
 
   /** Does what the state asks for, whatever has led to it. */
   private void pursue(Instant now) {
+    if (state instanceof BuildingLocked(Unvoted run)) blameOverdue(run, now);
     blocks.next().expire(now);
     blocks.include(outstanding);
     if (maySend()) blocks.send(this::send);
@@ -444,9 +455,13 @@ public final class Sequencer {
     return blocks
         .order(!mustWait, maySend())
         .or(() ->
-            state instanceof BuildingLocked(Unvoted(Executing leg, _))
+            state instanceof BuildingLocked(Unvoted(var legs, _))
+                    && legs.needExecution()
                     && blocks.canVote(outstanding)
-                ? blocks.next().candidateWith(topXt(leg))
+                ? blocks
+                    .next()
+                    .candidateWith(legs.top())
+                    .filter(trial -> client.has(trial) || blocks.next().hasTimeFor(trial, now))
                 : Optional.empty());
   }
 
@@ -459,24 +474,23 @@ public final class Sequencer {
 
   /** Anyone who has seen a leg could send it alone. */
   private SortedSet<Bytes> withheld() {
-    return state instanceof BuildingLocked(Taken run)
-        ? new TreeSet<>(run.participant().leg().transactions())
-        : Collections.emptySortedSet();
+    var legs = new TreeSet<Bytes>();
+    if (state instanceof BuildingLocked(Taken run))
+      for (var each : run.legs().all()) legs.addAll(each.leg().transactions());
+    return legs;
   }
 
   private Optional<Instant> nextAlarm(Instant now) {
-    var answer =
-        state instanceof BuildingLocked(Withdrawn run)
-            ? Stream.of(run.until())
-            : Stream.<Instant>empty();
-    return Stream.of(blocks.alarms(), answer, Stream.of(client.pausedUntil()))
+    var run =
+        switch (state) {
+          case BuildingLocked(Withdrawn vote) -> Stream.of(vote.until());
+          case BuildingLocked(Unvoted(var legs, _)) -> Stream.of(legs.deadline());
+          case BuildingLocked _, Ready _, Waiting _ -> Stream.<Instant>empty();
+        };
+    return Stream.of(blocks.alarms(), run, Stream.of(client.pausedUntil()))
         .flatMap(alarms -> alarms)
         .filter(alarm -> alarm.isAfter(now))
         .min(Instant::compareTo);
-  }
-
-  private static TopXt topXt(Running participant) {
-    return new TopXt(participant.leg(), participant.exchange().delivered());
   }
 
   private void send(ProtocolMessage message) {

@@ -2,7 +2,7 @@ package network.superblock.protocol.sequencer;
 
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
@@ -15,7 +15,7 @@ public sealed interface SequencerInput {
   record SlotRecordRead(SlotRecord record) implements SequencerInput {}
 
   /** A message to this rollup, signed by the sequencer of its source chain. */
-  record CircReceived(CircMessage circ) implements SequencerInput {}
+  record CircReceived(CircBatch circ) implements SequencerInput {}
 
   /** A verdict on a block of this rollup. */
   record VerdictRead(BlockVerdict verdict) implements SequencerInput {}

@@ -4,32 +4,32 @@ import java.time.Instant;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.scp.ParticipantState.Running;
 
 /** The instance that a rollup is in, as its sequencer sees it. */
 public sealed interface XtRun {
 
   InstanceId instance();
 
+  /** Returns the first xT of the bundle. */
   XtId xt();
 
-  /** The sequencer has executed the leg or will do so. */
+  /** The sequencer has executed the legs or will do so. */
   sealed interface Taken extends XtRun {
-    Running participant();
+    BundleLegs legs();
 
     /** The number of the last vote, 0 before the first. */
     VoteNumber number();
 
-    Taken with(Running next);
+    Taken with(BundleLegs next);
 
     @Override
     default InstanceId instance() {
-      return participant().leg().instance();
+      return legs().all().getFirst().leg().instance();
     }
 
     @Override
     default XtId xt() {
-      return participant().leg().xt();
+      return legs().all().getFirst().leg().xt();
     }
   }
 
@@ -41,17 +41,17 @@ public sealed interface XtRun {
   }
 
   /** No vote counts. */
-  record Unvoted(Running participant, VoteNumber number) implements Taken {
+  record Unvoted(BundleLegs legs, VoteNumber number) implements Taken {
     @Override
-    public Unvoted with(Running next) {
+    public Unvoted with(BundleLegs next) {
       return new Unvoted(next, number);
     }
   }
 
   /** Voted 1. */
-  record Voted(Running participant, VoteNumber number) implements Taken {
+  record Voted(BundleLegs legs, VoteNumber number) implements Taken {
     @Override
-    public Voted with(Running next) {
+    public Voted with(BundleLegs next) {
       return new Voted(next, number);
     }
   }
@@ -61,10 +61,9 @@ public sealed interface XtRun {
    *
    * @param until how long that block waits for the answer
    */
-  record Withdrawn(Running participant, VoteNumber number, Instant until)
-      implements Taken, Unanswered {
+  record Withdrawn(BundleLegs legs, VoteNumber number, Instant until) implements Taken, Unanswered {
     @Override
-    public Withdrawn with(Running next) {
+    public Withdrawn with(BundleLegs next) {
       return new Withdrawn(next, number, until);
     }
   }

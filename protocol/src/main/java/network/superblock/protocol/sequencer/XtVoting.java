@@ -1,28 +1,30 @@
 package network.superblock.protocol.sequencer;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.function.Consumer;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.mailbox.Inbox;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CandidateRef;
+import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
-import network.superblock.protocol.scp.Leg;
-import network.superblock.protocol.scp.ParticipantEvent;
 import network.superblock.protocol.scp.ParticipantState;
 import network.superblock.protocol.scp.ParticipantState.Running;
 import network.superblock.protocol.scp.ScpParticipant;
+import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.XtRun.Refused;
-import network.superblock.protocol.sequencer.XtRun.Taken;
 import network.superblock.protocol.sequencer.XtRun.Unvoted;
 import network.superblock.protocol.sequencer.XtRun.Voted;
 import network.superblock.protocol.sequencer.XtRun.Withdrawn;
@@ -38,43 +40,52 @@ final class XtVoting {
     this.topics = topics;
   }
 
-  /** Takes part in an instance. {@code arrived} are the messages that came before its start. */
-  Unvoted start(StartSc start, Inbox arrived) {
-    var leg = Leg.of(start.instance(), chain, start.xt());
-    return new Unvoted(ScpParticipant.start(leg, arrived), VoteNumber.NONE);
+  /**
+   * Takes the result of each leg and sends their new messages. If some cannot commit, it votes
+   * against the bundle and blames them.
+   */
+  XtRun executed(Unvoted run, List<SimulationResult> results) {
+    var running = new ArrayList<Running>();
+    var refused = new LinkedHashMap<XtId, VoteRefusal>();
+    var messages = new ArrayList<CircMessage>();
+    for (var i = 0; i < results.size(); i++) {
+      var step = ScpParticipant.executed(run.legs().all().get(i), results.get(i));
+      messages.addAll(step.effects());
+      switch (step.state()) {
+        case Running leg -> running.add(leg);
+        case ParticipantState.Refused(var leg, var why) -> refused.put(leg.xt(), why);
+      }
+    }
+    if (!refused.isEmpty())
+      return refuse(run, refused.firstEntry().getValue(), List.copyOf(refused.keySet()));
+    CircBatch.pack(run.instance(), messages).forEach(topics);
+    return run.with(new BundleLegs(running, run.legs().deadline()));
   }
 
-  /** Goes on with the leg, and votes against it if it can't commit. */
-  XtRun carryOn(Taken run, ParticipantEvent event) {
-    var step = ScpParticipant.on(run.participant(), event);
-    step.effects().forEach(topics);
-    return switch (step.state()) {
-      case Running next -> run.with(next);
-      case ParticipantState.Refused refused ->
-          refuse(run.instance(), run.xt(), run.number(), refused.refusal());
-    };
-  }
-
-  /** Votes for the xT with the block that holds it. */
-  Voted vote(ParticipantState.Executed leg, VoteNumber number, L2Block candidate) {
-    var instance = leg.leg().instance();
+  /** Votes for the bundle with the block that holds it. */
+  Voted vote(Unvoted run, Digests digests, L2Block candidate) {
+    var number = run.number().next();
     var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
-    topics.accept(new CandidateBlock(instance, number, candidate));
+    topics.accept(new CandidateBlock(run.instance(), number, candidate));
     topics.accept(
-        new Vote(instance, leg.leg().xt(), chain, number, new Ballot.Commit(ref, leg.digests())));
-    return new Voted(leg, number);
+        new Vote(run.instance(), run.xt(), chain, number, new Ballot.Commit(ref, digests)));
+    return new Voted(run.legs(), number);
   }
 
-  /** Votes against the xT, after a vote or withdrawal with the number {@code last}. */
-  Refused refuse(InstanceId instance, XtId xt, VoteNumber last, VoteRefusal refusal) {
-    topics.accept(new Vote(instance, xt, chain, last.next(), new Ballot.Abort(refusal)));
+  Refused refuse(Unvoted run, VoteRefusal refusal, List<XtId> blamed) {
+    return refuse(run.instance(), run.xt(), run.number(), new Ballot.Abort(refusal, blamed));
+  }
+
+  /** Votes against the bundle, after a vote or withdrawal with the number {@code last}. */
+  Refused refuse(InstanceId instance, XtId xt, VoteNumber last, Ballot.Abort ballot) {
+    topics.accept(new Vote(instance, xt, chain, last.next(), ballot));
     return new Refused(instance, xt);
   }
 
   /** Takes the vote back. A due block waits for the answer until {@code until}. */
   Withdrawn withdraw(Voted run, Instant until) {
     withdraw(run.instance(), run.number());
-    return new Withdrawn(run.participant(), run.number(), until);
+    return new Withdrawn(run.legs(), run.number(), until);
   }
 
   void withdraw(InstanceId instance, VoteNumber number) {

@@ -18,7 +18,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.RollupLedger;
@@ -42,7 +42,7 @@ public record LedgerState(
     Slot sealed,
     Slot closed,
     TreePMap<ChainId, RollupLedger> rollups,
-    TreePMap<InstanceId, CommittedXt> unsettled,
+    TreePMap<InstanceId, CommittedBundle> unsettled,
     long rollBacks,
     Superblocks superblocks) {
 
@@ -88,11 +88,15 @@ public record LedgerState(
 
   /** The xTs decided 1 in a slot that is not closed, in sequence order. */
   List<XtId> committedIn(Slot slot) {
-    var committed = new TreeMap<InstanceId, XtId>();
+    var committed = new TreeMap<InstanceId, CommittedBundle>();
     unsettled.forEach((instance, xt) -> {
-      if (instance.slot().equals(slot)) committed.put(instance, xt.id());
+      if (instance.slot().equals(slot)) committed.put(instance, xt);
     });
-    return List.copyOf(committed.values());
+    return CommittedBundle.idsOf(committed);
+  }
+
+  int countUnsettledXts() {
+    return unsettled.values().stream().mapToInt(bundle -> bundle.ids().size()).sum();
   }
 
   /** The rollups that closed slots have left out: those with an unsettled xT from one of them. */
@@ -113,7 +117,7 @@ public record LedgerState(
     return heads;
   }
 
-  LedgerState committed(InstanceId instance, XtId xt, Decision.Commit decision) {
+  LedgerState committed(InstanceId instance, List<XtId> xts, Decision.Commit decision) {
     var next = rollups;
     for (var vote : decision.votes().entrySet()) {
       var candidate = vote.getValue().ballot().candidate().hash();
@@ -123,7 +127,8 @@ public record LedgerState(
     }
     return with(
         next,
-        unsettled.plus(instance, new CommittedXt(xt, new TreeSet<>(decision.votes().keySet()))));
+        unsettled.plus(
+            instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))));
   }
 
   /** The blocks of a rollup that left and owes nothing any more are no concern of the network. */
@@ -274,7 +279,7 @@ public record LedgerState(
 
   private LedgerState with(
       TreePMap<ChainId, RollupLedger> nextRollups,
-      TreePMap<InstanceId, CommittedXt> nextUnsettled) {
+      TreePMap<InstanceId, CommittedBundle> nextUnsettled) {
     return new LedgerState(
         number, hash, built, sealed, closed, nextRollups, nextUnsettled, rollBacks, superblocks);
   }

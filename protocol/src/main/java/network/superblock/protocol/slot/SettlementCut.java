@@ -9,7 +9,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;
@@ -29,7 +29,7 @@ final class SettlementCut {
    */
   static SlotClosed close(LedgerState ledger, long settleAfter) {
     var slot = ledger.sealed();
-    var due = new TreeMap<InstanceId, CommittedXt>();
+    var due = new TreeMap<InstanceId, CommittedBundle>();
     ledger
         .unsettled()
         .forEach((instance, xt) -> {
@@ -45,7 +45,7 @@ final class SettlementCut {
    * @param due loses the xTs that can't settle
    */
   private static SortedSet<ChainId> leaveOut(
-      LedgerState ledger, SortedMap<InstanceId, CommittedXt> due) {
+      LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due) {
     var leftOut = new TreeSet<ChainId>();
     ledger
         .rollups()
@@ -68,7 +68,7 @@ final class SettlementCut {
 
   private static Outcome outcome(
       LedgerState ledger,
-      SortedMap<InstanceId, CommittedXt> xts,
+      SortedMap<InstanceId, CommittedBundle> xts,
       SortedSet<ChainId> leftOut,
       long settleAfter) {
     // On void superblocks nothing can be built.
@@ -90,7 +90,7 @@ final class SettlementCut {
                 });
         });
     if (heads.isEmpty()) return new Outcome.NothingToSettle();
-    var ids = xts.values().stream().map(CommittedXt::id).toList();
+    var ids = CommittedBundle.idsOf(xts);
     var superblock = new Superblock(ledger.number().next(), slot, ledger.hash(), blocks, ids);
     return new Outcome.Built(superblock.number(), superblock.hash(), ledger.hash(), heads, xts);
   }

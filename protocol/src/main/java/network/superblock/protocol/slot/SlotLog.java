@@ -1,7 +1,6 @@
 package network.superblock.protocol.slot;
 
 import java.util.TreeMap;
-import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -76,19 +75,13 @@ public final class SlotLog {
 
   private static InSlot start(InSlot s, StartSc start) {
     var running = new TreeMap<>(s.running());
-    running.put(start.instance(), new Instance(start, ScpLeader.among(start.xt().chains())));
-    return s.with(s.run().started(start.id()), running);
+    running.put(start.instance(), new Instance(start, ScpLeader.of(start.bundle())));
+    return s.with(s.run().started(), running);
   }
 
   private static InSlot decide(InSlot s, Decided decided) {
     var running = new TreeMap<>(s.running());
     running.remove(decided.instance());
-    return s.with(
-        switch (decided.decision()) {
-          case Decision.Commit commit ->
-              s.run().with(s.ledger().committed(decided.instance(), decided.xt(), commit));
-          case Decision.Abort _ -> s.run();
-        },
-        running);
+    return s.with(s.run().decided(decided), running);
   }
 }

@@ -1,9 +1,8 @@
 package network.superblock.protocol.slot;
 
-import static java.util.stream.Collectors.toCollection;
-
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -12,7 +11,7 @@ import network.superblock.protocol.Step;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
@@ -49,11 +48,13 @@ import network.superblock.protocol.slot.SlotState.StartingSlot;
 final class SlotProtocol {
 
   private final SlotRules rules;
-  private final XtAdmission admission;
+  private final BundleSizes sizes;
+  private final BundleScheduler scheduler;
 
   SlotProtocol(SlotRules rules) {
     this.rules = rules;
-    this.admission = new XtAdmission(rules);
+    this.sizes = new BundleSizes(rules);
+    this.scheduler = new BundleScheduler(rules, sizes);
   }
 
   private record When(SlotState state, SlotEvent event) {}
@@ -62,12 +63,12 @@ final class SlotProtocol {
   Step<SlotState, SlotRecord> on(SlotState state, SlotEvent event, Instant now) {
     return switch (new When(state, event)) {
       // P0
-      case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged());
+      case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged(), now);
       // P1, P10
       case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
       // P2
       case When(InSlot s, Received(XtOffer offer)) when offer.slot().equals(s.run().slot()) ->
-          goOn(Step.to(s.with(s.run().offered(offer, rules.maxWaiting()))), now);
+          offer(s, offer, now);
       case When(InSlot s, Received(XtWithdrawal e)) when e.slot().equals(s.run().slot()) ->
           Step.to(s.with(s.run().with(s.run().offers().without(e.xt()))));
       // P3
@@ -82,13 +83,13 @@ final class SlotProtocol {
       case When(InSlot s, Received(VoteWithdrawn e)) when isNew(s, e) -> release(s, e);
       // P5
       case When(InSlot s, VotingTimedOut(var instance)) when s.running().containsKey(instance) ->
-          goOn(timeOut(s, instance), now);
+          goOn(timeOut(s, instance, now), now);
       // P6
       case When(Building s, CutoverNear(var slot)) when slot.equals(s.run().slot()) ->
           goOn(Step.to(new Sealing(s.run(), s.running())), now);
       // P7
       case When(InSlot s, CutoverReached(var slot)) when slot.equals(s.run().slot()) ->
-          abortRunning(s, new AbortReason.CutOff()).then(next -> seal((InSlot) next));
+          abortRunning(s, new AbortReason.CutOff(), now).then(next -> seal((InSlot) next));
       // P8
       case When(SlotState s, Received(Accepted block)) -> accept(s, block, now);
       // P10
@@ -116,9 +117,7 @@ final class SlotProtocol {
               new RollBackAndStartSlot(
                   opening(registered.afterRollBack(by), e),
                   by.last(),
-                  by.xts().values().stream()
-                      .map(CommittedXt::id)
-                      .collect(toCollection(TreeSet::new))));
+                  new TreeSet<>(CommittedBundle.idsOf(by.xts()))));
     };
   }
 
@@ -132,14 +131,21 @@ final class SlotProtocol {
         ledger.toLedger());
   }
 
+  private Step<SlotState, SlotRecord> offer(InSlot s, XtOffer offer, Instant now) {
+    var offers = s.run().offers().with(offer, rules.maxWaiting());
+    var step = Step.<SlotState, SlotRecord>to(s.with(s.run().with(offers)));
+    return Collections.disjoint(s.busyChains(), offer.xt().chains()) ? goOn(step, now) : step;
+  }
+
   /** Starts what can start now. A slot that is being sealed needs only its last decision. */
   private Step<SlotState, SlotRecord> goOn(Step<SlotState, SlotRecord> step, Instant now) {
     return switch (step.state()) {
       case Building s -> {
         var next = step;
         var instance = s.run().nextInstance();
-        for (var offer : admission.startable(s, now)) {
-          next = write(next, new StartSc(instance, offer.xt(), offer.id()));
+        for (var bundle : scheduler.startable(s, now)) {
+          next = write(next, new StartSc(instance, bundle));
+          sizes.started(instance, now);
           instance = new InstanceId(instance.slot(), instance.sequence().next());
         }
         yield next;
@@ -156,7 +162,7 @@ final class SlotProtocol {
     return next.instance(id)
         .voting()
         .decision()
-        .map(decision -> goOn(decide(Step.to(next), id, decision), now))
+        .map(decision -> goOn(decide(Step.to(next), id, decision, now), now))
         .orElseGet(() -> Step.to(next));
   }
 
@@ -170,21 +176,22 @@ final class SlotProtocol {
         new VoteReleased(e.instance(), e.from(), e.number()));
   }
 
-  private static Step<SlotState, SlotRecord> timeOut(InSlot s, InstanceId id) {
+  private Step<SlotState, SlotRecord> timeOut(InSlot s, InstanceId id, Instant now) {
     var reason = new AbortReason.TimedOut(s.instance(id).voting().silent());
-    return decide(Step.to(s), id, Decision.abort(reason));
+    return decide(Step.to(s), id, Decision.abort(reason), now);
   }
 
-  private static Step<SlotState, SlotRecord> abortRunning(InSlot s, AbortReason reason) {
+  private Step<SlotState, SlotRecord> abortRunning(InSlot s, AbortReason reason, Instant now) {
     Step<SlotState, SlotRecord> step = Step.to(s);
-    for (var id : s.running().keySet()) step = decide(step, id, Decision.abort(reason));
+    for (var id : s.running().keySet()) step = decide(step, id, Decision.abort(reason), now);
     return step;
   }
 
-  private static Step<SlotState, SlotRecord> decide(
-      Step<SlotState, SlotRecord> step, InstanceId id, Decision decision) {
-    var xt = ((InSlot) step.state()).instance(id).start().id();
-    return write(step, new Decided(id, xt, decision));
+  private Step<SlotState, SlotRecord> decide(
+      Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
+    var instance = ((InSlot) step.state()).instance(id);
+    sizes.decided(instance.start(), decision, step.state().ledger(), now);
+    return write(step, new Decided(id, instance.voting().xts(), decision));
   }
 
   /** Seals the slot, in which no instance runs any more. */
@@ -221,8 +228,8 @@ final class SlotProtocol {
     Step<SlotState, SlotRecord> step = isLast ? close(Step.to(next)) : Step.to(next);
     return s instanceof InSlot before
             && next instanceof InSlot after
-            && !admission.isReady(before.run(), block.chain(), now)
-            && admission.isReady(after.run(), block.chain(), now)
+            && !scheduler.isReady(before.run(), block.chain(), now)
+            && scheduler.isReady(after.run(), block.chain(), now)
         ? goOn(step, now)
         : step;
   }

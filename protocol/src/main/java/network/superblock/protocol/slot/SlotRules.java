@@ -2,13 +2,15 @@ package network.superblock.protocol.slot;
 
 import java.time.Duration;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.message.Bundle;
 
 /**
  * What the operators of a network agree on.
  *
  * @param sealGrace how long before the cutover no xT starts any more, so that those that run can
  *     still be decided
- * @param maxConcurrentInstances how many xTs may be voted on at a time
+ * @param maxConcurrentInstances how many bundles may be voted on at a time
+ * @param maxBundleSize how many xTs one bundle holds at most
  * @param reserveAfter how old a blocked offer becomes before no lower-ranked one may take its
  *     chains
  * @param maxWaiting how many offers of a slot wait for their turn at most; the worst ranked gives
@@ -22,6 +24,7 @@ public record SlotRules(
     SlotSchedule schedule,
     Duration sealGrace,
     int maxConcurrentInstances,
+    int maxBundleSize,
     Duration reserveAfter,
     int maxWaiting,
     int maxUnsettled,
@@ -33,6 +36,8 @@ public record SlotRules(
       throw new IllegalArgumentException("seal grace must lie between slot start and cutover");
     if (maxConcurrentInstances < 1)
       throw new IllegalArgumentException("at least one instance must be allowed");
+    if (maxBundleSize < 1 || maxBundleSize > Bundle.MAX_SIZE)
+      throw new IllegalArgumentException("maxBundleSize must be 1 to " + Bundle.MAX_SIZE);
     if (reserveAfter.isNegative() || settleAfter.isNegative())
       throw new IllegalArgumentException("reserveAfter and settleAfter must not be negative");
     if (maxWaiting < 1 || maxUnsettled < 1 || patience < 1)

@@ -5,59 +5,52 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotOpening;
-import network.superblock.protocol.message.XtOffer;
-import org.pcollections.TreePMap;
+import network.superblock.protocol.message.SlotRecord;
 
 /**
- * What an open slot has come to so far.
+ * The state of an open slot.
  *
  * @param leftOut the rollups that could not settle with the slots before
  * @param next the sequence number of the next instance
- * @param starts how often each xT was started in this slot
  */
 public record SlotRun(
     Slot slot,
     LedgerState ledger,
     SortedSet<ChainId> leftOut,
     SequenceNumber next,
-    TreePMap<XtId, Integer> starts,
     WaitingOffers offers) {
 
   static SlotRun opened(SlotOpening opening) {
     var ledger = LedgerState.of(opening.ledger());
     return new SlotRun(
-        opening.slot(),
-        ledger,
-        ledger.leftOut(),
-        new SequenceNumber(0),
-        TreePMap.empty(),
-        WaitingOffers.NONE);
+        opening.slot(), ledger, ledger.leftOut(), new SequenceNumber(0), WaitingOffers.NONE);
   }
 
   InstanceId nextInstance() {
     return new InstanceId(slot, next);
   }
 
-  int startsOf(XtId xt) {
-    return starts.getOrDefault(xt, 0);
+  SlotRun started() {
+    return new SlotRun(slot, ledger, leftOut, next.next(), offers);
   }
 
-  SlotRun started(XtId xt) {
-    return new SlotRun(
-        slot, ledger, leftOut, next.next(), starts.plus(xt, startsOf(xt) + 1), offers.without(xt));
+  SlotRun decided(SlotRecord.Decided end) {
+    return switch (end.decision()) {
+      case Decision.Commit commit ->
+          with(ledger.committed(end.instance(), end.xts(), commit)).with(offers.used(end.xts()));
+      case Decision.Abort abort when end.putsOff() ->
+          with(offers.putOff(end.xts(), abort.blamed()));
+      case Decision.Abort _ -> with(offers.used(end.xts()));
+    };
   }
 
   SlotRun with(LedgerState changed) {
-    return new SlotRun(slot, changed, leftOut, next, starts, offers);
+    return new SlotRun(slot, changed, leftOut, next, offers);
   }
 
   SlotRun with(WaitingOffers changed) {
-    return new SlotRun(slot, ledger, leftOut, next, starts, changed);
-  }
-
-  SlotRun offered(XtOffer offer, int limit) {
-    return with(offers.with(offer, startsOf(offer.id()), limit));
+    return new SlotRun(slot, ledger, leftOut, next, changed);
   }
 }

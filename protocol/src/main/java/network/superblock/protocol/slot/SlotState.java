@@ -73,7 +73,7 @@ public sealed interface SlotState {
     /** The instance that the chain takes part in; it is one at most. */
     default Optional<InstanceId> runningOn(ChainId chain) {
       return running().entrySet().stream()
-          .filter(each -> each.getValue().start().xt().concerns(chain))
+          .filter(each -> each.getValue().start().bundle().concerns(chain))
           .map(Map.Entry::getKey)
           .findFirst();
     }
@@ -126,6 +126,6 @@ public sealed interface SlotState {
     }
   }
 
-  /** An xT that is being voted on. */
+  /** A bundle that is being voted on. */
   record Instance(StartSc start, ScpLeader voting) {}
 }

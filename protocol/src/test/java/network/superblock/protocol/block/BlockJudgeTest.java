@@ -25,6 +25,7 @@ import network.superblock.protocol.block.ChainInput.FoundInvalid;
 import network.superblock.protocol.block.ChainInput.FoundValid;
 import network.superblock.protocol.block.ChainInput.ReadUpTo;
 import network.superblock.protocol.block.ChainInput.SequencerClaimed;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxDigest;
@@ -131,7 +132,7 @@ class BlockJudgeTest {
                   FIRST,
                   new VoteNumber(1),
                   candidate.hash(),
-                  new TreeMap<>(Map.of(PEER, digest)),
+                  new Digests(new TreeMap<>(Map.of(PEER, List.of(digest)))),
                   CheckedBy.EVIDENCE)));
       var block = ping(story).local("pool").seal();
       story.sends(block).thenNothing().commits(FIRST, xt).thenAccepts(block);
@@ -380,7 +381,9 @@ class BlockJudgeTest {
     }
 
     private Decision decided() {
-      var digests = new TreeMap<>(Map.of(PEER, new MailboxDigest(fold(PING), fold(PONG))));
+      var digests =
+          new Digests(
+              new TreeMap<>(Map.of(PEER, List.of(new MailboxDigest(fold(PING), fold(PONG))))));
       var candidate =
           new CandidateRef(new BlockNumber(41), Vectors.hash("candidate"), Vectors.hash("parent"));
       var vote = new CountedVote(new VoteNumber(1), new Vote.Ballot.Commit(candidate, digests));

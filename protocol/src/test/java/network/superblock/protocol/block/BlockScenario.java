@@ -3,6 +3,7 @@ package network.superblock.protocol.block;
 import static network.superblock.protocol.block.SyntheticBlock.*;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Vectors;
 import network.superblock.protocol.block.BlockValidity.Valid;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxDigest;
@@ -21,6 +23,7 @@ import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.XtRequest;
@@ -69,7 +72,7 @@ final class BlockScenario {
     return new ExpectedBlock(
         CHAIN,
         parent,
-        new TreeMap<>(Map.of(firstRun, first, secondRun, second)),
+        new TreeMap<>(Map.of(firstRun, Bundle.of(first), secondRun, Bundle.of(second))),
         parent.timestamp().plusSeconds(2));
   }
 
@@ -98,8 +101,8 @@ final class BlockScenario {
         new ChainHead(sealed.number(), sealed.hash(), block.timestamp, new MailboxRoots(changed)),
         new TreeMap<>(
             Map.of(
-                firstRun, new TreeMap<>(Map.of(PEER, ofFirst)),
-                secondRun, new TreeMap<>(Map.of(THIRD, ofSecond)))));
+                firstRun, new Digests(new TreeMap<>(Map.of(PEER, List.of(ofFirst)))),
+                secondRun, new Digests(new TreeMap<>(Map.of(THIRD, List.of(ofSecond)))))));
   }
 
   /** Puts the body in this order of its present positions, receipts alike. */

@@ -29,6 +29,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.Decision;
@@ -123,11 +124,11 @@ final class ChainStory {
   }
 
   ChainStory starts(InstanceId instance, XtRequest xt) {
-    return reads(new StartSc(instance, xt, xt.id()));
+    return reads(new StartSc(instance, Bundle.of(xt)));
   }
 
   ChainStory decides(InstanceId instance, XtRequest xt, Decision decision) {
-    return reads(new Decided(instance, xt.id(), decision));
+    return reads(new Decided(instance, List.of(xt.id()), decision));
   }
 
   ChainStory commits(InstanceId instance, XtRequest xt) {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
@@ -21,6 +22,7 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.Inbox;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
@@ -31,9 +33,6 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.scp.ParticipantEvent.HeadMoved;
-import network.superblock.protocol.scp.ParticipantEvent.MessageReceived;
-import network.superblock.protocol.scp.ParticipantEvent.SimulationEnded;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
 import network.superblock.protocol.scp.ParticipantState.Executed;
 import network.superblock.protocol.scp.ParticipantState.Executing;
@@ -61,16 +60,20 @@ class ScpParticipantTest {
   private static final MailboxMessage PING2 = message(A, B, "PING2", "cc");
   private static final MailboxMessage PONG2 = message(B, A, "PONG2", "dd");
 
+  private static final Event HEAD_MOVES = s -> Step.to(ScpParticipant.again(s));
+
+  private interface Event
+      extends Function<ParticipantState.Running, Step<ParticipantState, CircMessage>> {}
+
   @Test
   void comesToTheDigestsOfWhatItWroteAndRead() {
     started()
         .when(succeeded(new Written(PING)))
         .then(circ(PING))
         .where(s ->
-            assertThat(((Executed) s).digests())
-                .containsOnlyKeys(B, C)
-                .containsEntry(B, new MailboxDigest(fold(PING), Hash32.ZERO))
-                .containsEntry(C, MailboxDigest.NONE));
+            assertThat(Digests.of(List.of(((Executed) s).accesses())).byPeer())
+                .containsOnlyKeys(B)
+                .containsEntry(B, List.of(new MailboxDigest(fold(PING), Hash32.ZERO))));
   }
 
   @Test
@@ -125,27 +128,27 @@ class ScpParticipantTest {
   void ignoresMessagesOfNonParticipantsAndForOthers() {
     startedWith(Inbox.EMPTY.with(message(STRANGER, A, "X", "01")).with(message(B, C, "X", "01")))
         .when(arrival(message(STRANGER, A, "PONG", "bb")))
-        .endsIn(new Executing(LEG, Exchange.startingWith(Inbox.EMPTY)));
+        .endsIn(new Executing(LEG, Exchange.NONE));
   }
 
   @Test
   void executesAgainOnANewHeadAndSendsNothingTwice() {
     started()
         .when(missing(PONG, PING))
-        .when(new HeadMoved())
+        .when(HEAD_MOVES)
         .where(executes())
         .when(missing(PONG, PING))
         .thenNothing()
         .when(arrival(PONG))
         .when(succeeded(new Written(PING), new Consumed(PONG)))
-        .when(new HeadMoved())
+        .when(HEAD_MOVES)
         .where(executes(PONG));
   }
 
   @Test
   void refusesToTakeBackWhatItHasSent() {
     var other = message(A, B, "PING", "ee");
-    var sent = started().when(succeeded(new Written(PING))).when(new HeadMoved()).state();
+    var sent = started().when(succeeded(new Written(PING))).when(HEAD_MOVES).state();
     assertRefused(sent, succeeded(new Written(other)), HEAD_MOVED);
     assertRefused(sent, missing(PONG, other), HEAD_MOVED);
     assertRefused(sent, succeeded(), HEAD_MOVED);
@@ -160,7 +163,7 @@ class ScpParticipantTest {
   @Test
   void refusesALegThatFails() {
     var why = new VoteRefusal(EXECUTION_FAILED, "insufficient funds");
-    started().when(new SimulationEnded(new Failed(why))).endsIn(new Refused(LEG, why));
+    started().when(ended(new Failed(why))).endsIn(new Refused(LEG, why));
   }
 
   @Test
@@ -193,31 +196,29 @@ class ScpParticipantTest {
   @Test
   void refusesMessagesThatCostMoreGasThanTheLegMayUse() {
     // A plain payment has a lower limit than opening the mailbox costs.
-    started()
-        .when(new SimulationEnded(new Succeeded(List.of(), 50_000, 21_000)))
-        .endsIn(Executed.class);
+    started().when(ended(new Succeeded(List.of(), 50_000, 21_000))).endsIn(Executed.class);
     assertRefused(
         startedWith(Inbox.EMPTY.with(PONG)).when(missing(PONG)).state(),
-        new SimulationEnded(new Succeeded(List.of(new Consumed(PONG)), 100_001, 100_000)),
+        ended(new Succeeded(List.of(new Consumed(PONG)), 100_001, 100_000)),
         EXECUTION_FAILED);
   }
 
-  private static void assertRefused(
-      ParticipantState state, ParticipantEvent event, VoteRefusal.Cause cause) {
-    var step = ScpParticipant.on(state, event);
+  private static void assertRefused(ParticipantState state, Event event, VoteRefusal.Cause cause) {
+    var step = event.apply((ParticipantState.Running) state);
     assertThat(step.state())
         .isInstanceOfSatisfying(
             Refused.class, refused -> assertThat(refused.refusal().cause()).isEqualTo(cause));
     assertThat(step.effects()).isEmpty();
   }
 
-  private static Scenario<ParticipantState, ParticipantEvent, CircMessage> started() {
+  private static Scenario<ParticipantState, Event, CircMessage> started() {
     return startedWith(Inbox.EMPTY);
   }
 
-  private static Scenario<ParticipantState, ParticipantEvent, CircMessage> startedWith(
-      Inbox arrived) {
-    return Scenario.given(ScpParticipant::on, Step.to(ScpParticipant.start(LEG, arrived)));
+  private static Scenario<ParticipantState, Event, CircMessage> startedWith(Inbox arrived) {
+    ParticipantState.Running start = ScpParticipant.start(LEG);
+    for (var message : arrived.messages().values()) start = ScpParticipant.receive(start, message);
+    return Scenario.given((s, event) -> event.apply((ParticipantState.Running) s), Step.to(start));
   }
 
   private static Consumer<ParticipantState> executes(MailboxMessage... delivered) {
@@ -225,20 +226,20 @@ class ScpParticipantTest {
         assertThat(((Executing) state).exchange().delivered()).containsExactly(delivered);
   }
 
-  private static MessageReceived arrival(MailboxMessage message) {
-    return new MessageReceived(message);
+  private static Event arrival(MailboxMessage message) {
+    return s -> Step.to(ScpParticipant.receive(s, message));
   }
 
-  private static SimulationEnded succeeded(MailboxAccess... accesses) {
-    return new SimulationEnded(new Succeeded(List.of(accesses), 0, 0));
+  private static Event succeeded(MailboxAccess... accesses) {
+    return ended(new Succeeded(List.of(accesses), 0, 0));
   }
 
-  private static SimulationEnded missing(MailboxMessage wanted, MailboxMessage... written) {
-    return new SimulationEnded(new MissingMessage(wanted.header(), List.of(written)));
+  private static Event missing(MailboxMessage wanted, MailboxMessage... written) {
+    return ended(new MissingMessage(wanted.header(), List.of(written)));
   }
 
   private static CircMessage circ(MailboxMessage message) {
-    return new CircMessage(INSTANCE, XT, message);
+    return new CircMessage(XT, message);
   }
 
   private static Hash32 fold(MailboxMessage... messages) {
@@ -258,5 +259,9 @@ class ScpParticipantTest {
         Address.fromHex("22".repeat(20)),
         Hash32.ZERO,
         label);
+  }
+
+  private static Event ended(SimulationResult result) {
+    return s -> ScpParticipant.executed(s, result);
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
@@ -30,9 +31,10 @@ import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
@@ -78,7 +80,7 @@ final class TestRollup {
   private final Map<Hash32, L2Block> store = new HashMap<>();
   private final Deque<SequencerInput> inputs = new ArrayDeque<>();
   private final Map<XtId, InstanceId> instances = new HashMap<>();
-  private final TreeMap<InstanceId, CommittedXt> unsettled = new TreeMap<>();
+  private final TreeMap<InstanceId, CommittedBundle> unsettled = new TreeMap<>();
   private final TreeMap<InstanceId, Hash32> outstanding = new TreeMap<>();
 
   private Sequencer sequencer;
@@ -260,7 +262,14 @@ final class TestRollup {
     var xt = xt(name);
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
     instances.put(xt.id(), instance);
-    read(new SlotRecord.StartSc(instance, xt, xt.id()));
+    read(new SlotRecord.StartSc(instance, Bundle.of(xt)));
+  }
+
+  void startBundle(String... names) {
+    var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
+    read(
+        new SlotRecord.StartSc(
+            instance, new Bundle(Stream.of(names).map(TestRollup::xt).toList())));
   }
 
   InstanceId instanceOf(String name) {
@@ -281,16 +290,16 @@ final class TestRollup {
     var votes = new TreeMap<ChainId, Decision.CountedVote>();
     votes.put(US, new Decision.CountedVote(vote.number(), ballot));
     var id = xt(name).id();
-    unsettled.put(instance, new CommittedXt(id, xt(name).chains()));
+    unsettled.put(instance, new CommittedBundle(List.of(id), xt(name).chains()));
     outstanding.put(instance, ballot.candidate().hash());
-    read(new SlotRecord.Decided(instance, id, new Decision.Commit(votes)));
+    read(new SlotRecord.Decided(instance, List.of(id), new Decision.Commit(votes)));
   }
 
   void abort(String name) {
     read(
         new SlotRecord.Decided(
             instanceOf(name),
-            xt(name).id(),
+            List.of(xt(name).id()),
             Decision.abort(new Decision.AbortReason.LeaderChanged())));
   }
 

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,6 +20,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.hash.Keccak256;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRef;
@@ -27,6 +28,7 @@ import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.Decision;
@@ -68,6 +70,7 @@ final class Fixtures {
         SCHEDULE,
         Duration.ofMillis(250),
         maxConcurrentInstances,
+        16,
         Duration.ofSeconds(30),
         100,
         maxUnsettled,
@@ -101,7 +104,7 @@ final class Fixtures {
   }
 
   static XtOffer offer(Slot slot, XtRequest xt, int attempt, long rank, Instant queuedAt) {
-    return new XtOffer(slot, attempt, xt, xt.id(), rank, queuedAt, SCHEDULE.endOf(slot));
+    return new XtOffer(slot, attempt, xt, xt.id(), rank, queuedAt, SCHEDULE.endOf(slot), List.of());
   }
 
   static InstanceId instance(Slot slot, int sequence) {
@@ -109,7 +112,7 @@ final class Fixtures {
   }
 
   static StartSc startSc(InstanceId instance, XtRequest xt) {
-    return new StartSc(instance, xt, xt.id());
+    return new StartSc(instance, Bundle.of(xt));
   }
 
   static Vote votesFor(InstanceId instance, XtRequest xt, ChainId from, int number) {
@@ -131,7 +134,7 @@ final class Fixtures {
   }
 
   static CandidateAccepted accepts(InstanceId instance, ChainId chain, int number) {
-    return accepts(instance, chain, number, Collections.emptySortedMap());
+    return accepts(instance, chain, number, Digests.NONE);
   }
 
   /** A valid candidate block that shows messages to {@code peer}. */
@@ -140,7 +143,7 @@ final class Fixtures {
   }
 
   private static CandidateAccepted accepts(
-      InstanceId instance, ChainId chain, int number, SortedMap<ChainId, MailboxDigest> digests) {
+      InstanceId instance, ChainId chain, int number, Digests digests) {
     return new CandidateAccepted(
         chain,
         instance,
@@ -150,10 +153,9 @@ final class Fixtures {
         CheckedBy.EVIDENCE);
   }
 
-  private static SortedMap<ChainId, MailboxDigest> digests(ChainId peer) {
-    var digests = new TreeMap<ChainId, MailboxDigest>();
-    digests.put(peer, new MailboxDigest(hash("sent"), Hash32.ZERO));
-    return digests;
+  private static Digests digests(ChainId peer) {
+    return new Digests(
+        new TreeMap<>(Map.of(peer, List.of(new MailboxDigest(hash("sent"), Hash32.ZERO)))));
   }
 
   static Rejected rejects(ChainId chain, int number) {
@@ -169,11 +171,11 @@ final class Fixtures {
     SortedMap<ChainId, CountedVote> votes = new TreeMap<>();
     for (var chain : xt.chains())
       votes.put(chain, new CountedVote(new VoteNumber(number), ballot(chain, number)));
-    return new Decided(instance, xt.id(), new Decision.Commit(votes));
+    return new Decided(instance, List.of(xt.id()), new Decision.Commit(votes));
   }
 
   static Decided aborts(InstanceId instance, XtRequest xt, AbortReason reason) {
-    return new Decided(instance, xt.id(), Decision.abort(reason));
+    return new Decided(instance, List.of(xt.id()), Decision.abort(reason));
   }
 
   /** An accepted block of a chain, whose mailbox it changed if it holds an xT. */
@@ -197,6 +199,6 @@ final class Fixtures {
   private static Ballot.Commit ballot(ChainId chain, int number) {
     return new Ballot.Commit(
         new CandidateRef(new BlockNumber(2), candidate(chain, number), block(chain, 1).hash()),
-        Collections.emptySortedMap());
+        Digests.NONE);
   }
 }

@@ -118,9 +118,11 @@ class PublisherHistoryTest {
       for (; read < world.log.size(); read++)
         switch (world.log.get(read)) {
           case Opens opens -> open = Optional.of(opens.slot());
-          case StartSc start -> attempts.merge(start.id(), 1, Integer::sum);
-          case Decided(_, var xt, Decision.Abort(var reason)) when reason.mayRunAgain() ->
-              offer(xt);
+          case Decided(_, var ids, Decision.Abort(var reason, _))
+              when ids.size() == 1 && reason.mayRunAgain() -> {
+            attempts.merge(ids.getFirst(), 1, Integer::sum);
+            offer(ids.getFirst());
+          }
           default -> {}
         }
     }
@@ -153,7 +155,8 @@ class PublisherHistoryTest {
           case Decided d -> {
             assertThat(running.remove(d.instance())).as("one decision for each instance").isTrue();
             if (d.decision() instanceof Decision.Commit(var votes)) {
-              assertThat(committedOnce.add(d.xt())).as("an xT is decided 1 once").isTrue();
+              for (var xt : d.xts())
+                assertThat(committedOnce.add(xt)).as("an xT is decided 1 once").isTrue();
               committed.put(d.instance(), d);
               unsettled.add(d.instance());
               released

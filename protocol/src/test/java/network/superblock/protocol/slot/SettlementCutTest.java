@@ -52,7 +52,8 @@ class SettlementCutTest {
 
   private void commit(InstanceId instance, XtRequest xt) {
     ledger =
-        ledger.committed(instance, xt.id(), (Decision.Commit) commits(instance, xt).decision());
+        ledger.committed(
+            instance, List.of(xt.id()), (Decision.Commit) commits(instance, xt).decision());
   }
 
   /** The block's mailbox has a root of its own towards {@code peer}. */

@@ -102,7 +102,12 @@ final class SlotScenario {
     return switch (state) {
       case SlotState.StartingSlot _ -> common;
       case SlotState.InSlot s ->
-          List.of(common, s.run().nextInstance(), s.run().starts(), s.running().keySet());
+          List.of(
+              common,
+              s.run().nextInstance(),
+              s.run().offers().decisions(),
+              s.run().offers().blamed(),
+              s.running().keySet());
     };
   }
 }

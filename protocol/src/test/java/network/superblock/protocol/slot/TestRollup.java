@@ -55,7 +55,7 @@ final class TestRollup {
 
   private void read(SlotRecord record) {
     switch (record) {
-      case StartSc start when start.xt().concerns(chain) -> vote(start, 1);
+      case StartSc start when start.bundle().concerns(chain) -> vote(start, 1);
       case VoteReleased released
           when released.chain().equals(chain)
               && voting
@@ -79,15 +79,21 @@ final class TestRollup {
     var instance = start.instance();
     switch (random.nextInt(20)) {
       case 0 ->
-          world.inputs.add(Fixtures.votesAgainst(instance, start.xt(), chain, Fixtures.REVERTED));
-      case 1 -> world.inputs.add(Fixtures.votesFor(instance, start.xt(), chain, number));
+          world.inputs.add(
+              Fixtures.votesAgainst(
+                  instance, start.bundle().xts().getFirst(), chain, Fixtures.REVERTED));
+      case 1 ->
+          world.inputs.add(
+              Fixtures.votesFor(instance, start.bundle().xts().getFirst(), chain, number));
       case 2 -> world.inputs.add(Fixtures.rejects(chain, number));
       case 3, 4, 5, 6, 7 -> {
         world.inputs.add(Fixtures.accepts(instance, chain, number));
-        world.inputs.add(Fixtures.votesFor(instance, start.xt(), chain, number));
+        world.inputs.add(
+            Fixtures.votesFor(instance, start.bundle().xts().getFirst(), chain, number));
       }
       default -> {
-        world.inputs.add(Fixtures.votesFor(instance, start.xt(), chain, number));
+        world.inputs.add(
+            Fixtures.votesFor(instance, start.bundle().xts().getFirst(), chain, number));
         world.inputs.add(Fixtures.accepts(instance, chain, number));
       }
     }

@@ -8,6 +8,7 @@ import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.BlockHeader;
+import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 
@@ -62,12 +63,8 @@ public interface ExecutionClient {
   /** Proves an account and some of its storage slots in the state of such a block (EIP-1186). */
   AccountProof prove(Payload executed, Address account, List<Hash32> slots);
 
-  /**
-   * All that there is to know of such a block, in one exchange: votes wait for it.
-   *
-   * @param account whose place in the state is proven, with some slots of its storage (EIP-1186)
-   */
-  Inspection inspect(Payload executed, Address account, List<Hash32> slots);
+  /** Traces the calls of each transaction of such a block. */
+  List<CallFrame> trace(Payload executed);
 
   /** Takes back what was built or executed last, where a client keeps it on its chain. */
   default void endTrial() {}

@@ -8,8 +8,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Preconfirmation;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -53,16 +53,16 @@ final class Subjects {
       case XtRequest request -> List.of(request.id());
       case XtOffer offer -> List.of(offer.id());
       case XtWithdrawal withdrawal -> List.of(withdrawal.xt());
-      case StartSc start -> List.of(start.id());
-      case CircMessage circ -> List.of(circ.xt());
+      case StartSc start -> start.bundle().ids();
+      case CircBatch circ -> circ.messages().stream().map(each -> each.xt()).distinct().toList();
       case Vote vote -> List.of(vote.xt());
-      case Decided decided -> List.of(decided.xt());
+      case Decided decided -> decided.xts();
       case RequestSeal seal -> seal.includedXts();
       case L2Block block -> remembered(block.hash(), block.includedXts());
       case CandidateBlock candidate -> of(candidate.block());
       case BlockVerdict verdict -> recall(verdict.hash());
       case SlotClosed(_, Outcome.Built built, _) ->
-          remembered(built.hash(), built.xts().values().stream().map(CommittedXt::id).toList());
+          remembered(built.hash(), CommittedBundle.idsOf(built.xts()));
       case SuperblockStatus status -> recall(status.hash());
       // They name an instance, or no xT at all.
       case VoteWithdrawn _,

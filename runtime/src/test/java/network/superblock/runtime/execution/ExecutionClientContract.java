@@ -22,7 +22,6 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.BlockHeader;
 import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.ethereum.EthereumBlock;
-import network.superblock.protocol.ethereum.Receipt;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.trie.AccountState;
 import network.superblock.protocol.trie.OrderedRoot;
@@ -121,16 +120,12 @@ public abstract class ExecutionClientContract {
     assertThat(client.execute(payload)).isEqualTo(new Valid());
 
     assertThat(payload.block().transactions()).containsExactly(write.raw(), reverting.raw());
-    Inspection found = client.inspect(payload, contract, List.of());
-    assertThat(found.receipts()).extracting(Receipt::succeeded).containsExactly(true, false);
-    assertThat(found.receipts().getFirst().logs())
-        .extracting(log -> log.contract())
-        .containsExactly(contract);
+
     assertThat(OrderedRoot.of(client.receipts(payload))).isEqualTo(payload.header().receiptsRoot());
-    var traces = found.traces();
+    List<CallFrame> traces = client.trace(payload);
     assertThat(traces).extracting(CallFrame::from).containsExactly(ALICE.address(), BOB.address());
     assertThat(traces).extracting(CallFrame::failed).containsExactly(false, true);
-    assertThat(traces.getFirst().logs()).hasSize(1);
+
     assertThat(traces.getLast().input()).isEqualTo(Bytes.of((byte) 7));
     assertThat(valueOfSlot(payload, contract)).isEqualTo(new Present<>(ONE));
     assertThat(client.head()).isEqualTo(head);
@@ -142,8 +137,7 @@ public abstract class ExecutionClientContract {
   }
 
   private Object valueOfSlot(Payload payload, Address contract) {
-    var proof = client.inspect(payload, contract, List.of(SLOT)).proof();
-    assertThat(client.prove(payload, contract, List.of(SLOT))).isEqualTo(proof);
+    AccountProof proof = client.prove(payload, contract, List.of(SLOT));
     var account = StateProof.account(payload.header().stateRoot(), contract, proof.account());
     if (!(account instanceof Present<?>(AccountState state))) return account;
     var slot = proof.slots().getFirst();

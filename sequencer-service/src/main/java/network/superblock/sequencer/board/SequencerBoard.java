@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -19,13 +20,16 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.Alarm;
+import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerStatus;
 import network.superblock.runtime.http.News;
 import network.superblock.runtime.http.RecentEvents;
 import network.superblock.runtime.http.StreamEvent;
 import network.superblock.sequencer.board.SequencerReport.AlarmReport;
+import org.springframework.stereotype.Component;
 
 /** What people see of the sequencer. Written by the loop's thread, read by many. */
+@Component
 public final class SequencerBoard {
 
   private static final int EVENTS_KEPT = 4_096;
@@ -42,17 +46,13 @@ public final class SequencerBoard {
   private volatile Optional<SequencerStatus> status = Optional.empty();
   private volatile String waiting = "starting";
 
-  /**
-   * Has nothing to show yet.
-   *
-   * @param now when the service starts
-   */
-  public SequencerBoard(ChainId chain, Duration blockTime, MeterRegistry meters, Instant now) {
+  public SequencerBoard(
+      ChainId chain, BlockClock blocks, MeterRegistry meters, InstantSource clock) {
     this.chain = chain;
-    this.blockTime = blockTime;
+    this.blockTime = blocks.blockTime();
     this.meters = meters;
     // Ids grow over restarts too, for a client may come back with one from before.
-    this.lastNews = new AtomicLong(now.toEpochMilli() * 1000);
+    this.lastNews = new AtomicLong(clock.millis() * 1000);
     this.delay =
         Timer.builder("superblock.sequencer.block.delay")
             .description("How long after it was due the execution client adopted a block")
@@ -86,7 +86,7 @@ public final class SequencerBoard {
         var ballot =
             switch (vote.ballot()) {
               case Vote.Ballot.Commit _ -> "commit";
-              case Vote.Ballot.Abort(var refusal) ->
+              case Vote.Ballot.Abort(var refusal, _) ->
                   refusal.cause().name().toLowerCase(Locale.ROOT);
             };
         meters.counter("superblock.sequencer.votes", "ballot", ballot).increment();

@@ -9,6 +9,7 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.ethereum.BlockHeader;
 import network.superblock.protocol.ethereum.EthereumBlock;
 import network.superblock.protocol.ethereum.Receipt;
@@ -18,6 +19,7 @@ import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.rlp.MalformedRlpException;
+import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.sequencer.BuiltBlock;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
@@ -52,6 +54,7 @@ import org.springframework.stereotype.Component;
 public final class BlockBuilder {
 
   private static final Logger log = LoggerFactory.getLogger(BlockBuilder.class);
+  private static final AccountProof NO_PROOF = new AccountProof(List.of(), List.of());
 
   private final ExecutionClient client;
   private final Coordinator coordinator;
@@ -129,6 +132,11 @@ public final class BlockBuilder {
 
   private ClientAnswer execute(ClientOrder.Build order, Payload payload, int topSize) {
     var top = order.top();
+    // The other half belongs to the rollup's own users, and xTs alone never raise the base fee.
+    if (order.pool() instanceof Pool.Empty
+        && top.size() > 1
+        && payload.header().gasUsed() > payload.header().gasLimit() / 2)
+      return full(top, "xTs may use half of a block's gas");
     var status = client.execute(payload);
     if (status instanceof PayloadStatus.Syncing(var remedy)) return new Failed(remedy);
     if (status instanceof PayloadStatus.Invalid(var reason))
@@ -137,32 +145,33 @@ public final class BlockBuilder {
     var peers = new TreeSet<ChainId>();
     for (var xt : top) peers.addAll(xt.leg().peers());
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
-    // The top was traced for the votes. A second trace would run all of the mempool's part again.
-    if (order.pool() instanceof Pool.Mempool) {
-      var receipts = client.receipts(payload);
-      if (!receipts.stream().limit(topSize).allMatch(BlockBuilder::succeeded))
-        return new Failed("a committed xT fails in block " + payload.header().ref());
-      var proof = client.prove(payload, coordinator.mailbox(), slots);
-      return new Built(block(payload, receipts, proof), List.of());
+    var encoded = client.receipts(payload);
+    var receipts = encoded.stream().limit(topSize).map(BlockBuilder::receipt).toList();
+    if (receipts.stream().allMatch(Receipt::succeeded)) {
+      var block = block(payload, encoded, client.prove(payload, coordinator.mailbox(), slots));
+      return new Built(
+          block,
+          order.pool() instanceof Pool.Empty ? results.of(top, List.of(), receipts) : List.of());
     }
-    var found = client.inspect(payload, coordinator.mailbox(), slots);
-    var receipts = found.receipts().stream().map(Receipt::encoded).toList();
+    if (order.pool() instanceof Pool.Mempool)
+      return new Failed("a committed xT fails in block " + payload.header().ref());
+    // Nobody votes with this block, so it needs no proof. Only a trace tells why a leg failed.
     return new Built(
-        block(payload, receipts, found.proof()), results.of(top, found.traces(), found.receipts()));
+        block(payload, encoded, NO_PROOF), results.of(top, client.trace(payload), receipts));
   }
 
-  private static boolean succeeded(Bytes receipt) {
+  private static Receipt receipt(Bytes encoded) {
     try {
-      return Receipt.decode(receipt).succeeded();
-    } catch (MalformedRlpException _) {
-      return false;
+      return Receipt.decode(encoded);
+    } catch (MalformedRlpException e) {
+      throw new UnavailableException("the execution client gave a malformed receipt", e);
     }
   }
 
   private BuiltBlock block(Payload payload) {
     var isEmpty = payload.block().transactions().isEmpty();
     var receipts = isEmpty ? List.<Bytes>of() : client.receipts(payload);
-    return block(payload, receipts, new AccountProof(List.of(), List.of()));
+    return block(payload, receipts, NO_PROOF);
   }
 
   /** The block with its evidence: the mailbox's roots towards all other participants. */
@@ -179,21 +188,32 @@ public final class BlockBuilder {
 
   /** Names the xT whose transaction cannot be in the block. */
   private ClientAnswer refused(List<TopXt> top, BuildResult.Refused refused) {
+    if (refused.cause() == BuildResult.Cause.BLOCK_FULL && !top.isEmpty())
+      return full(top, refused.reason());
     if (refused.sender().filter(coordinator.address()::equals).isPresent())
       return new Failed(
           "the client refuses the coordinator's transaction; does %s have funds? %s"
               .formatted(coordinator.address(), refused.reason()));
     var cause =
-        switch (refused.cause()) {
-          case BLOCK_FULL -> VoteRefusal.Cause.BLOCK_FULL;
-          case NONCE_TOO_HIGH -> VoteRefusal.Cause.NONCE_TOO_HIGH;
-          case UNFUNDED, INVALID -> VoteRefusal.Cause.INVALID_TRANSACTION;
-        };
-    // The xTs before it were in a block that the client has built.
-    for (var xt : top.reversed())
-      if (refused.sender().isEmpty() || sends(xt, refused.sender().get()))
-        return new TopRefused(xt.leg().instance(), new VoteRefusal(cause, refused.reason()));
-    return new Failed(refused.reason());
+        refused.cause() == BuildResult.Cause.NONCE_TOO_HIGH
+            ? VoteRefusal.Cause.NONCE_TOO_HIGH
+            : VoteRefusal.Cause.INVALID_TRANSACTION;
+    var suspects =
+        top.stream()
+            .filter(xt -> refused.sender().stream().allMatch(sender -> sends(xt, sender)))
+            .map(TopXt::leg)
+            .toList();
+    if (suspects.isEmpty()) return new Failed(refused.reason());
+    var blamed =
+        refused.sender().isPresent() ? suspects.stream().map(Leg::xt).toList() : List.<XtId>of();
+    // The bundles before the last one were in a block that the client has built.
+    return new TopRefused(
+        suspects.getLast().instance(), new VoteRefusal(cause, refused.reason()), blamed);
+  }
+
+  private static TopRefused full(List<TopXt> top, String detail) {
+    var refusal = new VoteRefusal(VoteRefusal.Cause.BLOCK_FULL, detail);
+    return new TopRefused(top.getLast().leg().instance(), refusal, List.of());
   }
 
   private static boolean sends(TopXt xt, Address sender) {

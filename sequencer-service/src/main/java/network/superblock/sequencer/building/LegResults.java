@@ -27,40 +27,31 @@ final class LegResults {
     this.mailbox = mailbox;
   }
 
-  /** One result for each xT, in order. */
+  /** Returns one result for each xT, in order. It needs traces only if a transaction has failed. */
   List<SimulationResult> of(List<TopXt> top, List<CallFrame> traces, List<Receipt> receipts) {
     var results = new ArrayList<SimulationResult>();
-    var place = 0;
+    var begin = 0;
     for (var xt : top) {
-      var begin = place;
-      var next = begin + 1 + xt.leg().transactions().size();
-      var legs = traces.subList(begin + 1, next);
-      var beginGas = receipts.get(begin).cumulativeGasUsed() - gasBefore(receipts, begin);
-      results.add(
-          traces.get(begin).failed()
-              ? failed("the mailbox did not open: " + reason(traces.get(begin)))
-              : of(xt, legs, receipts.subList(begin + 1, next), beginGas));
-      place = next;
+      results.add(of(xt, begin, traces, receipts));
+      begin += 1 + xt.leg().transactions().size();
     }
     return results;
   }
 
-  private SimulationResult of(
-      TopXt xt, List<CallFrame> legs, List<Receipt> receipts, long beginGas) {
-    for (var transaction : legs) {
-      if (transaction.failed())
-        return mailbox
-            .missingReadOf(transaction)
-            .<SimulationResult>map(missing -> {
-              var written = writes(receipts);
-              written.addAll(missing.writesBefore());
-              return new MissingMessage(missing.header(), written);
-            })
-            .orElseGet(() -> failed(reason(transaction)));
-      if (mailbox.isImitatedBy(transaction))
-        return failed("it runs the mailbox's code on the storage of another contract");
+  private SimulationResult of(TopXt xt, int begin, List<CallFrame> traces, List<Receipt> receipts) {
+    if (!receipts.get(begin).succeeded())
+      return failed("the mailbox did not open: " + reason(traces.get(begin)));
+    var end = begin + 1 + xt.leg().transactions().size();
+    for (var i = begin + 1; i < end; i++) {
+      if (receipts.get(i).succeeded()) continue;
+      var missing = mailbox.missingReadOf(traces.get(i));
+      if (missing.isEmpty()) return failed(reason(traces.get(i)));
+      var written = writes(receipts.subList(begin, end));
+      written.addAll(missing.get().writesBefore());
+      return new MissingMessage(missing.get().header(), written);
     }
-    return new Succeeded(accessesOf(receipts), beginGas, gasLimitOf(xt));
+    var beginGas = receipts.get(begin).cumulativeGasUsed() - gasBefore(receipts, begin);
+    return new Succeeded(accessesOf(receipts.subList(begin, end)), beginGas, gasLimitOf(xt));
   }
 
   private List<MailboxAccess> accessesOf(List<Receipt> receipts) {

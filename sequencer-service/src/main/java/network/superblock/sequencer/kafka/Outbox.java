@@ -1,6 +1,7 @@
 package network.superblock.sequencer.kafka;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -8,7 +9,7 @@ import java.util.concurrent.Executors;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
@@ -39,6 +40,7 @@ public final class Outbox implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofDays(7);
 
   private final TopicWriter writer;
+  private final List<Outgoing> pending = new ArrayList<>();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("outbox").factory());
 
@@ -46,19 +48,23 @@ public final class Outbox implements AutoCloseable {
     this.writer = topics.writer("sequencer", PATIENCE);
   }
 
-  /** Writes a message to the topic that it belongs to. */
+  /** Adds a message to the next batch. */
   public void send(Term term, ProtocolMessage message) {
-    append(new Outgoing(topicOf(message), term, message));
+    pending.add(new Outgoing(topicOf(message), term, message));
   }
 
   public void claim(OwnTopic topic, SequencerClaim claim) {
-    append(new Outgoing(topicOf(topic), claim.term(), claim));
+    pending.add(new Outgoing(topicOf(topic), claim.term(), claim));
   }
 
-  private void append(Outgoing message) {
+  /** Writes the messages of one step of the sequencer as one batch. */
+  public void flush() {
+    if (pending.isEmpty()) return;
+    var batch = List.copyOf(pending);
+    pending.clear();
     thread.execute(() -> {
       try {
-        write(message);
+        write(batch);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
@@ -66,30 +72,36 @@ public final class Outbox implements AutoCloseable {
   }
 
   /**
-   * Hands the message to the producer, which keeps trying by itself. It can't be made while no
+   * Hands the batch to the producer, which keeps trying by itself. It can't be made while no
    * broker's name is known, and nothing is signed while a remote signer is away.
    */
-  private void write(Outgoing message) throws InterruptedException {
-    var kind = message.message().getClass().getSimpleName();
+  private void write(List<Outgoing> batch) throws InterruptedException {
+    var messages = batch.stream().map(Outgoing::message).toList();
+    var kind = messages.getLast().getClass().getSimpleName();
     var written =
         BackOff.DEFAULT.retry(
             "sending a " + kind,
             () -> {
-              var begun = begin(message);
+              var begun = begin(batch);
               if (!begun.isCompletedExceptionally() || isHopeless(begun.exceptionNow()))
                 return begun;
               throw new UnavailableException("the producer refuses it", begun.exceptionNow());
             });
+    if (written.isCompletedExceptionally() && batch.size() > 1) {
+      // One message that is too large must not cost the others.
+      for (var message : batch) write(List.of(message));
+      return;
+    }
     var _ =
         written.whenComplete((_, failure) -> {
-          if (failure == null) Failpoints.reach("sequencer.sent", List.of(message.message()));
+          if (failure == null) Failpoints.reach("sequencer.sent", messages);
           else log.error("a {} is lost: {}", kind, Reason.of(failure));
         });
   }
 
-  private CompletableFuture<?> begin(Outgoing message) {
+  private CompletableFuture<?> begin(List<Outgoing> batch) {
     try {
-      return writer.append(message);
+      return writer.append(batch);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -117,7 +129,7 @@ public final class Outbox implements AutoCloseable {
   private static Topic topicOf(ProtocolMessage message) {
     return switch (message) {
       case Vote _, VoteWithdrawn _ -> Topic.VOTE;
-      case CircMessage _ -> Topic.MAILBOX;
+      case CircBatch _ -> Topic.MAILBOX;
       case L2Block _, CandidateBlock _, BlockRequest _ -> Topic.BLOCK;
       default -> throw new IllegalArgumentException("no sequencer sends a " + message.getClass());
     };

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
@@ -172,7 +172,7 @@ public final class RollupTopics implements AutoCloseable {
           Optional.of(
               new SequencerInput.ClaimRead(
                   received.topic() == Topic.VOTE ? OwnTopic.VOTES : OwnTopic.BLOCKS, claim));
-      case CircMessage circ when circ.message().header().destination().equals(chain) ->
+      case CircBatch circ when circ.destination().equals(chain) ->
           Optional.of(new SequencerInput.CircReceived(circ));
       case BlockVerdict verdict when verdict.chain().equals(chain) ->
           Optional.of(new SequencerInput.VerdictRead(verdict));

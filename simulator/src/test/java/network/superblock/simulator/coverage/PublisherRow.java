@@ -53,7 +53,7 @@ public enum PublisherRow {
   private static PublisherRow of(Decision decision) {
     return switch (decision) {
       case Decision.Commit _ -> P3_COMMIT;
-      case Decision.Abort(var reason) ->
+      case Decision.Abort(var reason, _) ->
           switch (reason) {
             case AbortReason.VotedDown _ -> P3_VOTED_DOWN;
             case AbortReason.MailboxMismatch _ -> P3_MISMATCH;

@@ -101,7 +101,7 @@ public enum SequencerRow {
       case VoteWithdrawn _ -> List.of(Q7_WITHDRAW);
       case Vote vote ->
           switch (vote.ballot()) {
-            case Ballot.Abort(var refusal) -> of(refusal.cause());
+            case Ballot.Abort(var refusal, _) -> of(refusal.cause());
             case Ballot.Commit _ ->
                 vote.number().value() > 1 ? List.of(Q3_VOTE, Q6_VOTE_AGAIN) : List.of(Q3_VOTE);
           };

@@ -21,7 +21,8 @@ import network.superblock.simulator.ethereum.State.Account;
 /** Executes transactions one after the other, as they stand in a block. */
 final class BlockExecution {
 
-  private static final long GAS_LIMIT = 30_000_000;
+  private static final long GAS_LIMIT = 7_000_000;
+  private static final Address COUNTER = Mailbox.address(0xcc);
 
   /** What a transaction came to. */
   sealed interface Result {
@@ -135,6 +136,11 @@ final class BlockExecution {
         var height = AbiWord.of(number.value()).bytes();
         mailbox.write(new MailboxMessage(mailbox.sent(to, session, label), height));
         yield Optional.empty();
+      }
+      case Op.WriteCount(var to, var label) -> {
+        var count = nonceOf(COUNTER) + 1;
+        state = state.with(COUNTER, new Account(count, 0));
+        yield run(new Op.Write(to, label, AbiWord.of(count).bytes()), session, sender);
       }
       case Op.Read(var from, var label) -> {
         var header = mailbox.received(from, session, label);

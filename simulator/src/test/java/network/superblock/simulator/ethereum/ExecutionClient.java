@@ -15,6 +15,7 @@ import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -155,8 +156,10 @@ public final class ExecutionClient {
     var results = new ArrayList<SimulationResult>();
     for (var xt : top) {
       var refusal = run(execution, attributes.number(), xt, results);
-      if (refusal.isPresent())
-        return new ClientAnswer.TopRefused(xt.leg().instance(), refusal.get());
+      if (refusal.isEmpty()) continue;
+      var blamed =
+          refusal.get().cause() == Cause.BLOCK_FULL ? List.<XtId>of() : List.of(xt.leg().xt());
+      return new ClientAnswer.TopRefused(xt.leg().instance(), refusal.get(), blamed);
     }
     if (!top.isEmpty()) call(execution, new Call.End());
     if (pool instanceof Pool.Mempool(var withheld)) fill(execution, withheld);

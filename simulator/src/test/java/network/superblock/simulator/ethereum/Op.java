@@ -11,6 +11,9 @@ public sealed interface Op {
   /** Writes the number of the block in which it is executed. */
   record WriteHeight(ChainId to, Bytes label) implements Op {}
 
+  /** Raises a counter that all users share, and writes its value. */
+  record WriteCount(ChainId to, Bytes label) implements Op {}
+
   /** Reverts if the message is not there. */
   record Read(ChainId from, Bytes label) implements Op {}
 

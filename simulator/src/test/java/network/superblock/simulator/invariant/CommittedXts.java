@@ -38,10 +38,11 @@ final class CommittedXts extends Invariant {
 
   @Override
   void recorded(SlotRecord record) {
-    if (record instanceof StartSc start) participants.put(start.id(), start.xt().chains());
+    if (record instanceof StartSc start)
+      participants.put(start.bundle().firstId(), start.bundle().chains());
     if (record instanceof Decided decided && decided.decision() instanceof Decision.Commit)
-      for (var chain : participants.getOrDefault(decided.xt(), Set.of()))
-        committed.computeIfAbsent(chain, _ -> new ArrayList<>()).add(decided.xt());
+      for (var chain : participants.getOrDefault(decided.xts().getFirst(), Set.of()))
+        committed.computeIfAbsent(chain, _ -> new ArrayList<>()).addAll(decided.xts());
   }
 
   @Override

@@ -44,7 +44,8 @@ final class ConsistentCut extends Invariant {
 
   @Override
   void recorded(SlotRecord record) {
-    if (record instanceof StartSc start) participants.put(start.id(), start.xt().chains());
+    if (record instanceof StartSc start)
+      for (var xt : start.bundle().ids()) participants.put(xt, start.bundle().chains());
     if (record instanceof RollBackAndStartSlot start) rollBack(start);
     if (record instanceof Opens opens) requireLedger(opens);
     if (record instanceof SlotClosed closed && closed.outcome() instanceof Built built)

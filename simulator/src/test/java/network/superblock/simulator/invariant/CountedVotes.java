@@ -5,12 +5,14 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.Decision.Commit;
 import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.SlotRecord;
@@ -18,7 +20,6 @@ import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
-import network.superblock.protocol.message.XtRequest;
 import network.superblock.simulator.kafka.Signed;
 
 /**
@@ -29,7 +30,7 @@ final class CountedVotes extends Invariant {
 
   private record Voter(InstanceId instance, ChainId chain) {}
 
-  private final Map<InstanceId, XtRequest> xts = new HashMap<>();
+  private final Map<InstanceId, Bundle> xts = new HashMap<>();
   private final Set<Vote> votes = new HashSet<>();
   private final Set<CandidateAccepted> accepted = new HashSet<>();
   private final Map<Voter, VoteNumber> released = new HashMap<>();
@@ -40,11 +41,11 @@ final class CountedVotes extends Invariant {
 
   @Override
   void recorded(SlotRecord record) {
-    if (record instanceof StartSc start) xts.put(start.instance(), start.xt());
+    if (record instanceof StartSc start) xts.put(start.instance(), start.bundle());
     if (record instanceof VoteReleased e)
       released.merge(new Voter(e.instance(), e.chain()), e.number(), CountedVotes::later);
-    if (record instanceof Decided(var instance, var xt, Commit(var counted)))
-      requireVotes(instance, xt, counted);
+    if (record instanceof Decided(var instance, var ids, Commit(var counted)))
+      requireVotes(instance, ids.getFirst(), counted);
   }
 
   @Override
@@ -81,7 +82,12 @@ final class CountedVotes extends Invariant {
       counted.forEach((peer, other) ->
           require(
               peer.equals(chain)
-                  || vote.ballot().towards(peer).mirrors(other.ballot().towards(chain)),
+                  || IntStream.range(0, request.size())
+                      .allMatch(place ->
+                          vote.ballot()
+                              .digests()
+                              .towards(peer, place)
+                              .mirrors(other.ballot().digests().towards(chain, place))),
               () -> instance + ": the digests of " + chain + " and " + peer + " differ"));
     });
   }

@@ -1,7 +1,9 @@
 package network.superblock.simulator.invariant;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.superblock.protocol.InstanceId;
@@ -15,7 +17,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 /** One decision for an instance, and no xT is decided 1 twice. */
 final class OneDecision extends Invariant {
 
-  private final Map<InstanceId, XtId> running = new HashMap<>();
+  private final Map<InstanceId, List<XtId>> running = new HashMap<>();
   private final Set<InstanceId> started = new HashSet<>();
   private final Set<XtId> committed = new HashSet<>();
 
@@ -27,14 +29,16 @@ final class OneDecision extends Invariant {
   void recorded(SlotRecord record) {
     if (record instanceof StartSc start) {
       require(started.add(start.instance()), () -> start.instance() + " starts twice");
-      require(!committed.contains(start.id()), () -> start.id() + " starts after a decision 1");
-      require(!running.containsValue(start.id()), () -> start.id() + " runs twice at a time");
-      running.put(start.instance(), start.id());
+      var ids = start.bundle().ids();
+      require(Collections.disjoint(committed, ids), () -> ids + ": one starts after a decision 1");
+      for (var other : running.values())
+        require(Collections.disjoint(other, ids), () -> ids + ": one runs twice at a time");
+      running.put(start.instance(), ids);
     }
     if (record instanceof Decided decided) {
       var xt = running.remove(decided.instance());
-      require(decided.xt().equals(xt), () -> decided.instance() + " does not run and is decided");
-      if (decided.decision() instanceof Decision.Commit) committed.add(decided.xt());
+      require(decided.xts().equals(xt), () -> decided.instance() + " does not run and is decided");
+      if (decided.decision() instanceof Decision.Commit) committed.addAll(decided.xts());
     }
     if (record instanceof Opens opens)
       require(running.isEmpty(), () -> opens.slot() + " opens while " + running + " run");

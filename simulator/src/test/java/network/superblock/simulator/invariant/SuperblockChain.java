@@ -7,7 +7,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.BlockRef;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.Outcome.Built;
@@ -43,7 +43,7 @@ final class SuperblockChain extends Invariant {
         () -> "superblock " + built.number() + " follows " + (hashes.size() - 1));
     var blocks = new TreeMap<ChainId, BlockRef>();
     built.heads().forEach((chain, head) -> blocks.put(chain, head.ref()));
-    var xts = built.xts().values().stream().map(CommittedXt::id).toList();
+    var xts = CommittedBundle.idsOf(built.xts());
     var superblock = new Superblock(built.number(), slot, built.parentHash(), blocks, xts);
     require(
         superblock.hash().equals(built.hash()),

@@ -49,12 +49,12 @@ public final class XtQueue {
 
   private final Topics topics;
   private final XtLifecycle lifecycle = new XtLifecycle(RULES);
-  private final OfferWindow window = new OfferWindow(new OfferRules(16, 4, Duration.ofSeconds(9)));
+  private final OfferWindow window = new OfferWindow(new OfferRules(48, 24, Duration.ofSeconds(9)));
   private final Map<XtId, Queued> xts = new LinkedHashMap<>();
   private final Map<XtId, XtStatus> statuses = new LinkedHashMap<>();
   private final Map<Partition<?>, Long> places = new HashMap<>();
   private final Set<XtId> offered = new HashSet<>();
-  private final Map<InstanceId, XtId> started = new HashMap<>();
+  private final Map<InstanceId, List<XtId>> started = new HashMap<>();
   private final Map<XtId, Slot> lastRun = new HashMap<>();
   private final Map<InstanceId, List<XtEvent>> early = new HashMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
@@ -123,22 +123,26 @@ public final class XtQueue {
         open(start.slot());
       }
       case SlotRecord.StartSc start -> {
-        window.remove(start.id());
-        offered.remove(start.id());
-        apply(start.id(), new XtEvent.StartedAs(start.instance()));
-        started.put(start.instance(), start.id());
-        lastRun.put(start.id(), start.slot());
+        started.put(start.instance(), start.bundle().ids());
+        apply(start.instance(), new XtEvent.StartedAs(start.instance()));
         var known = early.remove(start.instance());
-        if (known != null) for (var event : known) apply(start.id(), event);
+        if (known != null) for (var event : known) apply(start.instance(), event);
       }
-      case SlotRecord.Decided decided ->
-          apply(decided.xt(), new XtEvent.DecidedAs(decided.instance(), decided.decision()));
+      case SlotRecord.Decided decided -> {
+        apply(decided.instance(), XtEvent.of(decided));
+        if (!decided.putsOff())
+          for (var xt : decided.xts()) {
+            window.remove(xt);
+            offered.remove(xt);
+            lastRun.put(xt, decided.slot());
+          }
+      }
       case SlotRecord.SlotClosed closed -> {
         if (closed.outcome() instanceof Outcome.Built built)
           built
               .xts()
-              .forEach((instance, xt) ->
-                  apply(xt.id(), new XtEvent.SettledBy(instance, built.number())));
+              .forEach((instance, _) ->
+                  apply(instance, new XtEvent.SettledBy(instance, built.number())));
       }
       case SlotRecord.LeaderClaim _,
           SlotRecord.VoteReleased _,
@@ -167,9 +171,9 @@ public final class XtQueue {
 
   /** Another topic may tell of an instance before the slot topic tells of its start. */
   private void apply(InstanceId instance, XtEvent event) {
-    var xt = started.get(instance);
-    if (xt == null) early.computeIfAbsent(instance, _ -> new ArrayList<>()).add(event);
-    else apply(xt, event);
+    var bundle = started.get(instance);
+    if (bundle == null) early.computeIfAbsent(instance, _ -> new ArrayList<>()).add(event);
+    else for (var xt : bundle) apply(xt, event);
   }
 
   private void open(Slot slot) {
@@ -198,7 +202,8 @@ public final class XtQueue {
     if (!(statuses.get(id) instanceof XtStatus.Queued(var attempts))) return;
     var xt = of(id);
     var offer =
-        new XtOffer(slot, attempts, xt.xt(), id, xt.rank(), xt.at(), xt.terms().expiresAt());
+        new XtOffer(
+            slot, attempts, xt.xt(), id, xt.rank(), xt.at(), xt.terms().expiresAt(), List.of());
     offered.add(id);
     topics.xts().send(running(), offer);
   }

@@ -12,7 +12,7 @@ import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
@@ -145,7 +145,7 @@ public final class SequencerProcess {
   }
 
   private void readMessage(long offset, Signed signed) {
-    if (signed.message() instanceof CircMessage circ) on(new SequencerInput.CircReceived(circ));
+    if (signed.message() instanceof CircBatch circ) on(new SequencerInput.CircReceived(circ));
   }
 
   private void readVerdict(long offset, ProtocolMessage message) {
@@ -208,7 +208,7 @@ public final class SequencerProcess {
         switch (message) {
           case Vote _, VoteWithdrawn _ -> topics.votes().of(chain);
           case L2Block _, CandidateBlock _, BlockRequest _ -> topics.blocks().of(chain);
-          case CircMessage circ -> topics.mailbox().of(circ.message().header().destination());
+          case CircBatch circ -> topics.mailbox().of(circ.destination());
           default -> throw new IllegalArgumentException("no sequencer sends " + message);
         };
     partition.send(process, new Signed(chain, term, message));

@@ -13,7 +13,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -45,7 +45,7 @@ public final class SuperblockPublisher {
    * @param after where settlement stands after it
    */
   private record Superblock(
-      SettledState after, Hash32 parent, SortedMap<InstanceId, CommittedXt> xts) {}
+      SettledState after, Hash32 parent, SortedMap<InstanceId, CommittedBundle> xts) {}
 
   private final Topics topics;
   private final L1 l1;
@@ -129,7 +129,7 @@ public final class SuperblockPublisher {
     for (var earlier : l1.finalized().rollBacks().subList((int) appliedRollBacks, finalRollBacks))
       if (earlier.compareTo(lastValid) < 0) lastValid = earlier;
     finalized.removeAll(built.tailMap(lastValid, false).keySet());
-    var xts = new TreeMap<InstanceId, CommittedXt>();
+    var xts = new TreeMap<InstanceId, CommittedBundle>();
     for (var superblock : built.tailMap(lastValid, false).values()) xts.putAll(superblock.xts());
     var state = built.get(lastValid);
     if (state == null) throw new IllegalStateException("no superblock " + lastValid);

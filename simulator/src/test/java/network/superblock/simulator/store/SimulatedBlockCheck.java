@@ -1,20 +1,15 @@
 package network.superblock.simulator.store;
 
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.block.BlockValidity;
 import network.superblock.protocol.block.ExpectedBlock;
-import network.superblock.protocol.mailbox.MailboxAccess;
-import network.superblock.protocol.mailbox.MailboxDigest;
-import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.ChainHead;
@@ -51,10 +46,10 @@ public final class SimulatedBlockCheck implements BlockCheck {
       return Optional.of(BlockFault.WRONG_TIMESTAMP);
     if (block.timestamp().isAfter(expected.latest()))
       return Optional.of(BlockFault.FROM_THE_FUTURE);
-    var asked = expected.xts().values().stream().map(XtRequest::id).toList();
+    var asked = expected.xts().stream().map(XtRequest::id).toList();
     if (!asked.containsAll(block.xts())) return Optional.of(BlockFault.NOT_DECIDED);
     if (!asked.equals(block.xts())) return Optional.of(BlockFault.MISSING_XT);
-    for (var xt : expected.xts().values())
+    for (var xt : expected.xts())
       for (var transaction : xt.transactionsOn(expected.chain()))
         if (Collections.frequency(block.transactions(), transaction) > 1)
           return Optional.of(BlockFault.STRAY_XT_TRANSACTION);
@@ -64,35 +59,16 @@ public final class SimulatedBlockCheck implements BlockCheck {
   private static BlockValidity valid(ExpectedBlock expected, ExecutedBlock block) {
     var roots = new TreeMap<ChainId, PairRoots>();
     for (var peer : expected.peers()) roots.put(peer, block.after().mailbox().towards(peer));
-    var digests = new TreeMap<InstanceId, SortedMap<ChainId, MailboxDigest>>();
+    var digests = new TreeMap<InstanceId, Digests>();
     var held = block.top().iterator();
     expected
-        .xts()
-        .forEach((instance, xt) -> {
-          var accesses = held.next().accesses();
-          var ofXt = new TreeMap<ChainId, MailboxDigest>();
-          for (var peer : xt.chains())
-            if (!peer.equals(expected.chain())) ofXt.put(peer, digest(peer, accesses));
-          digests.put(instance, ofXt);
-        });
+        .bundles()
+        .forEach((instance, bundle) ->
+            digests.put(
+                instance,
+                Digests.of(bundle.xts().stream().map(_ -> held.next().accesses()).toList())));
     var head =
         new ChainHead(block.number(), block.hash(), block.timestamp(), new MailboxRoots(roots));
     return new BlockValidity.Valid(head, digests);
-  }
-
-  private static MailboxDigest digest(ChainId peer, List<MailboxAccess> accesses) {
-    var sent = Hash32.ZERO;
-    var received = Hash32.ZERO;
-    for (var access : accesses)
-      switch (access) {
-        case MailboxAccess.Written(var message) -> {
-          if (message.header().destination().equals(peer)) sent = MailboxFold.fold(sent, message);
-        }
-        case MailboxAccess.Consumed(var message) -> {
-          if (message.header().source().equals(peer))
-            received = MailboxFold.fold(received, message);
-        }
-      }
-    return new MailboxDigest(sent, received);
   }
 }

@@ -33,8 +33,8 @@ class AbsenceTest {
                       () ->
                           assertThat(s.said(Decided.class))
                               .as("the others go on")
-                              .anyMatch(
-                                  end -> end.xt().equals(other.id()) && end.decision().isCommit()));
+                              .anyMatch(end ->
+                                  end.xts().contains(other.id()) && end.decision().isCommit()));
                 }),
         s -> {
           assertThat(s.said(SlotClosed.class)).anyMatch(closed -> closed.leftOut().contains(B));

@@ -7,6 +7,7 @@ import java.util.Set;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.simulator.invariant.Violation;
+import org.jspecify.annotations.Nullable;
 
 /** What must have come right after some slots without a fault. */
 final class FinalChecks {
@@ -21,6 +22,7 @@ final class FinalChecks {
     world.invariants().ended();
     for (var rollup : world.rollups()) requireLocals(rollup);
     var statuses = world.xts().statuses();
+    world.users().kinds().forEach((xt, kind) -> requireOwnFate(kind, statuses.get(xt)));
     for (var xt : world.users().mustSettle())
       require(
           isSettled(requireNonNull(statuses.get(xt))),
@@ -29,6 +31,17 @@ final class FinalChecks {
     statuses.forEach((xt, status) ->
         require(
             isSettled(status) || status.isEnd(), "every xT comes to an end", xt + ": " + status));
+  }
+
+  /** No neighbour can make a good xT abort, or carry a bad one into a block. */
+  private void requireOwnFate(XtKind kind, @Nullable XtStatus status) {
+    var mayCommit = kind.isGood() || kind == XtKind.TELLING_HEIGHT;
+    // A liar can abort any xT that it takes part in, in a bundle or not.
+    if (mayCommit && world.plan().liars() > 0) return;
+    require(
+        mayCommit ? !(status instanceof XtStatus.Aborted) : !(status instanceof XtStatus.Final),
+        "the decision on an xT does not depend on its bundle",
+        "an xT of the kind " + kind + " is " + status);
   }
 
   private void requireLocals(Rollup rollup) {

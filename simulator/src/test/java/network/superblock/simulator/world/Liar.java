@@ -1,6 +1,7 @@
 package network.superblock.simulator.world;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,11 +9,14 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.abi.AbiWord;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -47,7 +51,7 @@ final class Liar implements Speech {
 
   private final Lie lie;
   private final Forgery forgery;
-  private final Map<Line, Hash32> invented = new HashMap<>();
+  private final Map<Line, Map<XtId, Hash32>> invented = new HashMap<>();
 
   Liar(Lie lie, Forgery forgery) {
     this.lie = lie;
@@ -61,7 +65,9 @@ final class Liar implements Speech {
       case INVENTED_MESSAGE ->
           List.of(
               switch (honest) {
-                case CircMessage circ -> inflated(circ);
+                case CircBatch(var instance, var messages) ->
+                    new CircBatch(
+                        instance, messages.stream().map(circ -> inflated(instance, circ)).toList());
                 case Vote vote when vote.ballot() instanceof Ballot.Commit commit ->
                     with(vote, confirming(vote.instance(), commit));
                 default -> honest;
@@ -87,29 +93,35 @@ final class Liar implements Speech {
       case HIDDEN_CANDIDATE -> honest instanceof CandidateBlock ? List.of() : List.of(honest);
       case SECOND_VOTE ->
           honest instanceof Vote vote && vote.ballot() instanceof Ballot.Commit commit
-              ? List.of(vote, with(vote, new Ballot.Commit(commit.candidate(), new TreeMap<>())))
+              ? List.of(vote, with(vote, new Ballot.Commit(commit.candidate(), Digests.NONE)))
               : List.of(honest);
     };
   }
 
-  private CircMessage inflated(CircMessage circ) {
+  private CircMessage inflated(InstanceId instance, CircMessage circ) {
     var message = new MailboxMessage(circ.message().header(), INVENTION);
-    invented.merge(
-        new Line(circ.instance(), message.header().destination()),
-        MailboxFold.fold(Hash32.ZERO, message),
-        (before, _) -> MailboxFold.fold(before, message));
-    return new CircMessage(circ.instance(), circ.xt(), message);
+    invented
+        .computeIfAbsent(
+            new Line(instance, message.header().destination()), _ -> new LinkedHashMap<>())
+        .merge(
+            circ.xt(),
+            MailboxFold.fold(Hash32.ZERO, message),
+            (before, _) -> MailboxFold.fold(before, message));
+    return new CircMessage(circ.xt(), message);
   }
 
   private Ballot confirming(InstanceId instance, Ballot.Commit honest) {
-    var digests = new TreeMap<ChainId, MailboxDigest>();
-    honest
-        .digests()
-        .forEach((peer, digest) -> {
-          var sent = invented.getOrDefault(new Line(instance, peer), digest.sent());
-          digests.put(peer, new MailboxDigest(sent, digest.received()));
-        });
-    return new Ballot.Commit(honest.candidate(), digests);
+    var byPeer = new TreeMap<>(honest.digests().byPeer());
+    byPeer.replaceAll((peer, digests) -> {
+      var sent = invented.getOrDefault(new Line(instance, peer), Map.of()).values().iterator();
+      return digests.stream()
+          .map(digest ->
+              sent.hasNext() && !digest.sent().equals(Hash32.ZERO)
+                  ? new MailboxDigest(sent.next(), digest.received())
+                  : digest)
+          .toList();
+    });
+    return new Ballot.Commit(honest.candidate(), new Digests(byPeer));
   }
 
   private static Vote with(Vote vote, Ballot ballot) {

@@ -58,7 +58,7 @@ class LiarsTest {
         s -> {
           s.said(Rejected.class).forEach(rejected -> reasons.add(rejected.reason()));
           for (var decided : s.said(Decided.class))
-            if (decided.decision() instanceof Abort(CandidateRejected(var _, var _, var fault)))
+            if (decided.decision() instanceof Abort(CandidateRejected(var _, var _, var fault), _))
               reasons.add(fault);
         });
     return reasons;

@@ -45,7 +45,7 @@ class OutageTest {
             var unread = users.request(XtKind.UNREAD, List.of(A, Scene.B));
             s.after(5_400, () -> users.submit(unread, Duration.ofMinutes(5)));
             s.upon(
-                message -> message instanceof Decided end && end.xt().equals(unread.id()),
+                message -> message instanceof Decided end && end.xts().contains(unread.id()),
                 () -> s.world().stage().kafka().goAwayFor(outage));
           },
           s ->

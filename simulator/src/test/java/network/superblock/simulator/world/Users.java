@@ -2,6 +2,7 @@ package network.superblock.simulator.world;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ final class Users {
   private final Dice dice;
   private final List<XtId> mustSettle = new ArrayList<>();
   private final Map<ChainId, List<Bytes>> locals = new TreeMap<>();
+  private final Map<XtId, XtKind> kinds = new LinkedHashMap<>();
   private int number;
 
   Users(World world, Dice dice) {
@@ -35,6 +37,7 @@ final class Users {
   void beBusyUntil(int millis) {
     var plan = world.plan();
     for (int i = 0; i < plan.xts(); i++) after(dice.between(0, millis), this::submit);
+    if (plan.xts() > 0 && dice.chance(0.4)) after(dice.between(0, millis / 2), this::submitMany);
     for (var rollup : world.rollups())
       for (int i = 0; i < plan.locals(); i++)
         after(dice.between(0, millis), () -> sendLocal(rollup));
@@ -59,7 +62,25 @@ final class Users {
   }
 
   XtRequest request(XtKind kind, List<ChainId> chains) {
-    return kind.request(number++, chains, dice, world.stage().transactions());
+    var xt = kind.request(number++, chains, dice, world.stage().transactions());
+    kinds.put(xt.id(), kind);
+    return xt;
+  }
+
+  /** Returns the kind of each xT, except those whose legs were also sent alone. */
+  Map<XtId, XtKind> kinds() {
+    return kinds;
+  }
+
+  /** Fills bundles on one pair of rollups, at times with a bad xT among the good ones. */
+  private void submitMany() {
+    var pair = world.living().subList(0, 2);
+    var count = dice.pick(List.of(3, 6, 10, 20));
+    var bad = dice.between(0, 2 * count);
+    for (var i = 0; i < count; i++)
+      submit(
+          request(dice.pick(i == bad ? List.of(XtKind.values()) : GOOD), pair),
+          Duration.ofSeconds(10));
   }
 
   /** Tries until the queue takes it. */
@@ -79,6 +100,7 @@ final class Users {
   }
 
   private void sendLegAlone(XtRequest xt) {
+    kinds.remove(xt.id());
     for (var rollup : world.rollups())
       if (xt.chains().contains(rollup.chain()))
         xt.transactionsOn(rollup.chain()).forEach(rollup.client()::offer);

@@ -286,6 +286,7 @@ public final class World {
             schedule,
             Duration.ofMillis(250),
             plan.maxConcurrentInstances(),
+            16,
             Duration.ofSeconds(5),
             64,
             1_000,

@@ -31,6 +31,8 @@ public enum XtKind {
   LONG,
   /** One burns tokens, the other mints as many. */
   BRIDGE,
+  /** Sends a shared counter and waits for an answer, so two of them conflict in a bundle. */
+  HOT,
   /** One leg fails. */
   REVERTING,
   /** A write that nobody reads. */
@@ -65,7 +67,7 @@ public enum XtKind {
   /** Whether nothing but an accident can keep it from committing. */
   public boolean isGood() {
     return switch (this) {
-      case SILENT, ONE_WAY, PING_PONG, DEEP, RING, LONG, BRIDGE -> true;
+      case SILENT, ONE_WAY, PING_PONG, DEEP, RING, LONG, BRIDGE, HOT -> true;
       case REVERTING,
           UNREAD,
           OUT_OF_ORDER,
@@ -127,6 +129,10 @@ public enum XtKind {
           isFirst
               ? List.of(new Op.WriteHeight(next, label("H")), read(last, "M"))
               : List.of(read(last, "H"), write(next, "M"));
+      case HOT ->
+          isFirst
+              ? List.of(new Op.WriteCount(next, label("C")), read(last, "M"))
+              : List.of(read(last, "C"), write(next, "M"));
       case WRONG_NONCE -> isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"));
       case RING ->
           isFirst

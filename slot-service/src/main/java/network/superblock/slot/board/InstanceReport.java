@@ -8,19 +8,23 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Words;
 
 /**
- * One run of an xT.
+ * One run of a bundle.
  *
+ * @param xtId its first xT
+ * @param xtCount how many xTs it has
  * @param sequence its place in the slot
- * @param decision VOTING, COMMITTED or ABORTED
+ * @param decision VOTING, COMMITTED, ABORTED, or PUT_OFF if its xTs run again in other bundles
  * @param reason of an abort, for people
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record InstanceReport(
     XtId xtId,
+    int xtCount,
     SequenceNumber sequence,
     SortedSet<ChainId> chains,
     Instant startedAt,
@@ -30,23 +34,27 @@ public record InstanceReport(
 
   static InstanceReport started(StartSc start, Instant at) {
     return new InstanceReport(
-        start.id(),
+        start.bundle().firstId(),
+        start.bundle().size(),
         start.instance().sequence(),
-        start.xt().chains(),
+        start.bundle().chains(),
         at,
         "VOTING",
         Optional.empty(),
         Optional.empty());
   }
 
-  InstanceReport decided(Decision how, Instant at) {
-    return switch (how) {
-      case Decision.Commit _ -> decided("COMMITTED", Optional.empty(), at);
-      case Decision.Abort(var why) -> decided("ABORTED", Optional.of(Words.of(why)), at);
-    };
+  InstanceReport decided(SlotRecord.Decided end, Instant at) {
+    var why =
+        end.decision() instanceof Decision.Abort abort
+            ? Optional.of(Words.of(abort.reason()))
+            : Optional.<String>empty();
+    return new InstanceReport(
+        xtId, xtCount, sequence, chains, startedAt, decisionOf(end), why, Optional.of(at));
   }
 
-  private InstanceReport decided(String how, Optional<String> why, Instant at) {
-    return new InstanceReport(xtId, sequence, chains, startedAt, how, why, Optional.of(at));
+  static String decisionOf(SlotRecord.Decided end) {
+    if (end.putsOff()) return "PUT_OFF";
+    return end.decision().isCommit() ? "COMMITTED" : "ABORTED";
   }
 }

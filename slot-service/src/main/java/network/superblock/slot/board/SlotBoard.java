@@ -133,8 +133,7 @@ public final class SlotBoard implements SlotObserver {
           sheet(decided.slot())
               .ifPresent(s ->
                   s.instances.computeIfPresent(
-                      decided.instance(),
-                      (_, instance) -> instance.decided(decided.decision(), at)));
+                      decided.instance(), (_, instance) -> instance.decided(decided, at)));
       case RequestSeal seal -> sheet(seal.slot()).ifPresent(s -> s.state = "SEALED");
       case SlotClosed closed ->
           sheet(closed.slot())

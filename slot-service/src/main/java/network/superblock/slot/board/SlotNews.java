@@ -8,7 +8,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -29,7 +29,7 @@ import network.superblock.runtime.kafka.SlotEntry;
  * @param state the publisher's state after the record
  * @param xts the xTs that the record is about
  * @param chains that the started xT spans; empty for other records
- * @param decision COMMITTED or ABORTED; absent where none was made
+ * @param decision COMMITTED, ABORTED or PUT_OFF; absent where none was made
  * @param detail what happened, in words
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -54,11 +54,11 @@ public record SlotNews(
               slot,
               state,
               at,
-              List.of(start.id()),
-              List.copyOf(start.xt().chains()),
+              start.bundle().ids(),
+              List.copyOf(start.bundle().chains()),
               Optional.empty(),
               Optional.empty(),
-              "chains " + start.xt().chains());
+              "chains " + start.bundle().chains());
       case VoteReleased released ->
           news(slot, state, at, List.of(), "chain " + released.chain() + " may vote again");
       case Decided decided ->
@@ -66,9 +66,9 @@ public record SlotNews(
               slot,
               state,
               at,
-              List.of(decided.xt()),
+              decided.xts(),
               List.of(),
-              Optional.of(decided.decision().isCommit() ? "COMMITTED" : "ABORTED"),
+              Optional.of(InstanceReport.decisionOf(decided)),
               Optional.empty(),
               inWords(decided.decision()));
       case AdoptCandidate adopt ->
@@ -91,7 +91,7 @@ public record SlotNews(
               slot,
               state,
               at,
-              b.xts().values().stream().map(CommittedXt::id).toList(),
+              CommittedBundle.idsOf(b.xts()),
               List.of(),
               Optional.empty(),
               Optional.of(b.number()),
@@ -108,7 +108,7 @@ public record SlotNews(
   private static String inWords(Decision decision) {
     return switch (decision) {
       case Decision.Commit _ -> "committed";
-      case Decision.Abort(var reason) -> "aborted: " + Words.of(reason);
+      case Decision.Abort(var reason, _) -> "aborted: " + Words.of(reason);
     };
   }
 }

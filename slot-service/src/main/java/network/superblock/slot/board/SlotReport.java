@@ -12,7 +12,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRef;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 
 /**
@@ -58,10 +58,7 @@ public record SlotReport(
       var blocks = new TreeMap<ChainId, BlockRef>();
       built.heads().forEach((chain, head) -> blocks.put(chain, head.ref()));
       return new SuperblockReport(
-          built.number(),
-          built.hash(),
-          blocks,
-          built.xts().values().stream().map(CommittedXt::id).toList());
+          built.number(), built.hash(), blocks, CommittedBundle.idsOf(built.xts()));
     }
   }
 }

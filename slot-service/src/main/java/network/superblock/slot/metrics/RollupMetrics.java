@@ -29,11 +29,13 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.slot.SlotState;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
+import org.springframework.stereotype.Component;
 
 /**
  * How the rollups vote, and what they owe. Votes are counted where the leader is; what is owed is
  * the same on every replica. Confined to the replica's thread.
  */
+@Component
 public final class RollupMetrics implements SlotObserver {
 
   private final MeterRegistry meters;
@@ -93,7 +95,11 @@ public final class RollupMetrics implements SlotObserver {
         .forEach((chain, rollup) ->
             rows.add(
                 MultiGauge.Row.of(
-                    Tags.of("chain", chain.toString()), rollup.outstanding().size())));
+                    Tags.of("chain", chain.toString()),
+                    rollup.outstanding().keySet().stream()
+                        .map(ledger.unsettled()::get)
+                        .mapToInt(bundle -> bundle.ids().size())
+                        .sum())));
     outstanding.register(rows, true);
   }
 
@@ -101,7 +107,7 @@ public final class RollupMetrics implements SlotObserver {
     var ballot =
         switch (vote.ballot()) {
           case Vote.Ballot.Commit _ -> "commit";
-          case Vote.Ballot.Abort(var refusal) -> refusal.cause().name().toLowerCase(Locale.ROOT);
+          case Vote.Ballot.Abort(var refusal, _) -> refusal.cause().name().toLowerCase(Locale.ROOT);
         };
     meters
         .counter("superblock.scp.votes", "chain", vote.from().toString(), "ballot", ballot)

@@ -78,7 +78,7 @@ public final class SlotHealth implements SlotObserver {
                   slot,
                   rollup.outstanding().isEmpty()
                       ? ""
-                      : ", " + rollup.outstanding().size() + " xTs outstanding"));
+                      : ", " + rollup.outstanding().size() + " bundles outstanding"));
     }
     return (silent ? Health.down() : Health.up()).withDetails(details).build();
   }

@@ -27,12 +27,14 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.slot.SlotState;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
+import org.springframework.stereotype.Component;
 
 /**
  * Slots, decisions and leadership as meters, from the log. What stood there when the replica
  * started is not counted: it would look as if all of it happened now. Confined to the driver's
  * thread.
  */
+@Component
 public final class SlotMetrics implements SlotObserver {
 
   private final MeterRegistry meters;
@@ -116,6 +118,7 @@ public final class SlotMetrics implements SlotObserver {
   private void decided(Decided decided, SlotEntry read) {
     var outcome = outcome(decided.decision());
     meters.counter("superblock.scp.decisions", "outcome", outcome).increment();
+    meters.summary("superblock.scp.bundle.size", "outcome", outcome).record(decided.xts().size());
     var startedAt = started.remove(decided.instance());
     if (startedAt != null)
       meters.timer("superblock.scp.duration", "outcome", outcome).record(since(startedAt, read));
@@ -134,12 +137,12 @@ public final class SlotMetrics implements SlotObserver {
   private static String outcome(Decision decision) {
     return switch (decision) {
       case Decision.Commit _ -> "committed";
-      case Decision.Abort(AbortReason.VotedDown _) -> "voted_down";
-      case Decision.Abort(AbortReason.MailboxMismatch _) -> "mailbox_mismatch";
-      case Decision.Abort(AbortReason.TimedOut _) -> "timeout";
-      case Decision.Abort(AbortReason.CutOff _) -> "cutover";
-      case Decision.Abort(AbortReason.CandidateRejected _) -> "candidate_rejected";
-      case Decision.Abort(AbortReason.LeaderChanged _) -> "leader_changed";
+      case Decision.Abort(AbortReason.VotedDown _, _) -> "voted_down";
+      case Decision.Abort(AbortReason.MailboxMismatch _, _) -> "mailbox_mismatch";
+      case Decision.Abort(AbortReason.TimedOut _, _) -> "timeout";
+      case Decision.Abort(AbortReason.CutOff _, _) -> "cutover";
+      case Decision.Abort(AbortReason.CandidateRejected _, _) -> "candidate_rejected";
+      case Decision.Abort(AbortReason.LeaderChanged _, _) -> "leader_changed";
     };
   }
 

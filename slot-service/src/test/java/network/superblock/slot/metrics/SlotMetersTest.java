@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import network.superblock.protocol.BlockNumber;
@@ -22,6 +21,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.leadership.LeadershipState;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord;
@@ -68,17 +69,17 @@ class SlotMetersTest {
   void timesTheFirstAndTheLastVoteAndCountsEachByItsReason() {
     rollups.standing(new LeadershipState.Leading(new Term(1), clock.instant()));
     var instance = new InstanceId(SLOT, new SequenceNumber(0));
-    read(rollups, new StartSc(instance, XT, XT.id()));
+    read(rollups, new StartSc(instance, Bundle.of(XT)));
     clock.advance(Duration.ofMillis(20));
     var candidate = new CandidateRef(new BlockNumber(1), hash(7), hash(6));
-    vote(instance, A, new Vote.Ballot.Commit(candidate, Collections.emptySortedMap()));
+    vote(instance, A, new Vote.Ballot.Commit(candidate, Digests.NONE));
     rollups.received(new VoteWithdrawn(instance, A, VoteNumber.NONE.next()));
     clock.advance(Duration.ofMillis(30));
     var refusal = new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, "");
     vote(instance, B, new Vote.Ballot.Abort(refusal));
     clock.advance(Duration.ofMillis(40));
     var aborted = Decision.abort(new Decision.AbortReason.CutOff());
-    read(rollups, new Decided(instance, XT.id(), aborted));
+    read(rollups, new Decided(instance, List.of(XT.id()), aborted));
 
     assertThat(millis("superblock.scp.first.vote")).isEqualTo(20);
     assertThat(millis("superblock.scp.last.vote")).isEqualTo(50);

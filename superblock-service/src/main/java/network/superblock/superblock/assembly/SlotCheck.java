@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.BlockRef;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
@@ -46,7 +46,7 @@ public final class SlotCheck {
   static Superblock superblock(Slot slot, Outcome.Built built) {
     var blocks = new TreeMap<ChainId, BlockRef>();
     built.heads().forEach((chain, head) -> blocks.put(chain, head.ref()));
-    var xts = built.xts().values().stream().map(CommittedXt::id).toList();
+    var xts = CommittedBundle.idsOf(built.xts());
     return new Superblock(built.number(), slot, built.parentHash(), blocks, xts);
   }
 

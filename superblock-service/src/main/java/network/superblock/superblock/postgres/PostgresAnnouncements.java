@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
@@ -129,8 +129,8 @@ public final class PostgresAnnouncements implements Announcements {
   }
 
   /** A number that an earlier rollback has freed stands for the superblock that has it now. */
-  private static SortedMap<InstanceId, CommittedXt> voidXts(Readable row) {
-    var xts = new TreeMap<InstanceId, CommittedXt>();
+  private static SortedMap<InstanceId, CommittedBundle> voidXts(Readable row) {
+    var xts = new TreeMap<InstanceId, CommittedBundle>();
     for (var slot : Columns.texts(row, "void_slots"))
       if (StoredMessages.slotClosed(Bytes.fromHex(slot)).outcome() instanceof Outcome.Built built)
         xts.putAll(built.xts());

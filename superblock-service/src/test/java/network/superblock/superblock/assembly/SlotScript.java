@@ -83,7 +83,15 @@ public final class SlotScript {
     publisher.makeBlocks();
     var xt = xt("in slot " + publisher.slot());
     publisher.read(
-        new XtOffer(publisher.slot(), 0, xt, xt.id(), 0, SCHEDULE.genesis(), publisher.cutover()));
+        new XtOffer(
+            publisher.slot(),
+            0,
+            xt,
+            xt.id(),
+            0,
+            SCHEDULE.genesis(),
+            publisher.cutover(),
+            List.of()));
     publisher.voteFor(xt.id(), List.of(A, B));
     var there = hash("to " + B + " up to " + publisher.slot());
     var back = hash("to " + A + " up to " + publisher.slot());

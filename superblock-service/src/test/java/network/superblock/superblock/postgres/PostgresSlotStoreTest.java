@@ -49,7 +49,8 @@ class PostgresSlotStoreTest {
     assertThat(hashes("SELECT hash FROM superblock_block ORDER BY chain_id"))
         .isEqualTo(written.built().heads().values().stream().map(ChainHead::hash).toList());
     assertThat(hashes("SELECT xt_id AS hash FROM superblock_xt ORDER BY position"))
-        .isEqualTo(written.built().xts().values().stream().map(xt -> xt.id().hash()).toList());
+        .isEqualTo(
+            written.built().xts().values().stream().map(xt -> xt.ids().getFirst().hash()).toList());
   }
 
   @Test

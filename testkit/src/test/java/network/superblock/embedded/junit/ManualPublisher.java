@@ -22,6 +22,7 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.leadership.LeadershipRules;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
@@ -85,6 +86,7 @@ public final class ManualPublisher {
             schedule,
             Duration.ofMillis(250),
             64,
+            16,
             Duration.ofSeconds(30),
             1024,
             20_000,
@@ -142,7 +144,7 @@ public final class ManualPublisher {
   public Optional<InstanceId> running(XtId xt) {
     return state().running().values().stream()
         .map(SlotState.Instance::start)
-        .filter(start -> start.id().equals(xt))
+        .filter(start -> start.bundle().ids().contains(xt))
         .map(StartSc::instance)
         .findFirst();
   }
@@ -157,13 +159,8 @@ public final class ManualPublisher {
           new CandidateRef(parent.number().next(), hash(xt + " on " + chain), parent.hash());
       read(
           new CandidateAccepted(
-              chain,
-              instance,
-              number,
-              candidate.hash(),
-              Collections.emptySortedMap(),
-              CheckedBy.EVIDENCE));
-      var ballot = new Vote.Ballot.Commit(candidate, Collections.emptySortedMap());
+              chain, instance, number, candidate.hash(), Digests.NONE, CheckedBy.EVIDENCE));
+      var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
       read(new Vote(instance, xt, chain, number, ballot));
     }
   }

@@ -6,7 +6,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Preconfirmation;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -72,7 +72,7 @@ final class SenderClaims {
     return switch (message) {
       case Vote m -> Optional.of(m.from());
       case VoteWithdrawn m -> Optional.of(m.from());
-      case CircMessage m -> Optional.of(m.message().header().source());
+      case CircBatch m -> Optional.of(m.source());
       case L2Block m -> Optional.of(m.chain());
       case CandidateBlock m -> Optional.of(m.block().chain());
       case BlockRequest m -> Optional.of(m.chain());

@@ -26,6 +26,9 @@ public final class AdmissionBatch {
   /** Counts a signer's waiting xTs and recent aborts. */
   public record SignerLoad(Address signer, int waiting, int aborts) {}
 
+  /** The rank of the xT that uses the nonce before this one. */
+  public record EarlierRank(ChainId chain, Address signer, long nonce, long rank) {}
+
   /** The row of an xT that enters the queue. */
   public record NewXt(
       XtId id,
@@ -42,6 +45,7 @@ public final class AdmissionBatch {
   private final int waiting;
   private final Map<XtId, StatusName> known;
   private final Map<Address, SignerLoad> loads = new HashMap<>();
+  private final Map<Validation.LegNonce, Long> earlierRanks = new HashMap<>();
   private final List<NewXt> entered = new ArrayList<>();
 
   /**
@@ -55,12 +59,16 @@ public final class AdmissionBatch {
       boolean paused,
       int waiting,
       Map<XtId, StatusName> known,
-      List<SignerLoad> loads) {
+      List<SignerLoad> loads,
+      List<EarlierRank> ranks) {
     this.rules = rules;
     this.paused = paused;
     this.waiting = waiting;
     this.known = new HashMap<>(known);
     loads.forEach(load -> this.loads.put(load.signer(), load));
+    for (var each : ranks)
+      earlierRanks.put(
+          new Validation.LegNonce(each.chain(), each.signer(), each.nonce()), each.rank());
   }
 
   public Admission admit(Passed request) {
@@ -98,8 +106,19 @@ public final class AdmissionBatch {
             request.xt().chains(),
             request.signers(),
             request.nonces(),
-            QueueOrder.rank(request.receivedAt(), request.lowestTip(), aborts, rules),
+            rank(request, aborts),
             request.receivedAt(),
             request.expiresAt()));
+  }
+
+  /** A higher tip must not move an xT ahead of its wallet's earlier nonce. */
+  private long rank(Passed request, int aborts) {
+    var rank = QueueOrder.rank(request.receivedAt(), request.lowestTip(), aborts, rules);
+    for (var nonce : request.nonces())
+      rank = Math.max(rank, earlierRanks.getOrDefault(nonce, Long.MIN_VALUE) + 1);
+    for (var each : request.nonces())
+      earlierRanks.merge(
+          new Validation.LegNonce(each.chain(), each.signer(), each.nonce() + 1), rank, Math::min);
+    return rank;
   }
 }

@@ -81,9 +81,8 @@ public final class Fold {
         rollBack(start.opening().ledger().number(), at);
         open(start.opening().slot(), at);
       }
-      case StartSc start -> start(start.id(), start.instance(), at);
-      case SlotRecord.Decided decided ->
-          apply(decided.xt(), new XtEvent.DecidedAs(decided.instance(), decided.decision()), at);
+      case StartSc start -> start.bundle().ids().forEach(id -> start(id, start.instance(), at));
+      case SlotRecord.Decided decided -> decide(decided, at);
       case SlotClosed(_, Outcome.Built built, _) -> settle(built, at);
       case BlockVerdict.Accepted block -> accept(block, at);
       case SuperblockStatus status -> {
@@ -140,11 +139,19 @@ public final class Fold {
   }
 
   private void start(XtId id, InstanceId instance, Instant at) {
-    if (entries.computeIfPresent(id, (_, entry) -> entry.notOffered()) == null) return;
+    if (!entries.containsKey(id)) return;
     apply(id, new XtEvent.StartedAs(instance), at);
     xtsOf(instance).add(id);
     // Verdicts come from another topic, so they may have been read before the start.
     for (var inclusion : inclusionsOf(instance)) include(id, inclusion, at);
+  }
+
+  /** The publisher runs an xT that was put off again by itself, so its offer keeps standing. */
+  private void decide(SlotRecord.Decided decided, Instant at) {
+    for (var id : decided.xts()) {
+      if (!decided.putsOff()) entries.computeIfPresent(id, (_, entry) -> entry.notOffered());
+      apply(id, XtEvent.of(decided), at);
+    }
   }
 
   private void accept(BlockVerdict.Accepted block, Instant at) {
@@ -168,8 +175,9 @@ public final class Fold {
   }
 
   private void settle(Outcome.Built built, Instant at) {
-    for (var xt : built.xts().entrySet())
-      apply(xt.getValue().id(), new XtEvent.SettledBy(xt.getKey(), built.number()), at);
+    for (var bundle : built.xts().entrySet())
+      for (var id : bundle.getValue().ids())
+        apply(id, new XtEvent.SettledBy(bundle.getKey(), built.number()), at);
     var known = superblocks.get(built.hash());
     update(
         new SuperblockEntry(

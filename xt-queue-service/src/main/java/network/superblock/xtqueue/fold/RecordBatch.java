@@ -12,6 +12,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -47,12 +48,12 @@ public final class RecordBatch {
   public void add(ProtocolMessage message, Instant at) {
     switch (message) {
       case StartSc start -> {
-        xts.add(start.id());
+        xts.addAll(start.bundle().ids());
         instances.add(start.instance());
       }
-      case SlotRecord.Decided decided -> xts.add(decided.xt());
+      case SlotRecord.Decided decided -> xts.addAll(decided.xts());
       case SlotClosed(_, Outcome.Built built, _) when !built.xts().isEmpty() -> {
-        built.xts().values().forEach(xt -> xts.add(xt.id()));
+        xts.addAll(CommittedBundle.idsOf(built.xts()));
         superblocks.add(built.hash());
       }
       case Opens opens -> {

@@ -17,7 +17,7 @@ public interface OfferRepository extends Repository<XtRow, Long> {
 
   String OFFERS =
       """
-      SELECT id, request, rank, queued_at, expires_at, offered_slot,
+      SELECT id, request, signers, rank, queued_at, expires_at, offered_slot,
              earlier_attempts + attempts AS starts, status = 'QUEUED' AS queued
       """;
 

@@ -5,6 +5,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.xtqueue.admission.AdmissionBatch;
 import network.superblock.xtqueue.admission.AdmissionBatch.SignerLoad;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.fold.OpenSlot;
@@ -50,6 +51,16 @@ interface QueueRepository extends Repository<XtRow, Long> {
       FROM (SELECT DISTINCT jsonb_array_elements_text(:signers)::bytea AS signer) s
       """)
   Flux<SignerLoad> loads(JsonRows signers, Instant since);
+
+  /** Finds the ranks of the unsettled xTs whose nonces come right before these. */
+  @Query(
+      """
+      SELECT i.*, x.rank FROM jsonb_to_recordset(:nonces) AS i(chain bigint, signer bytea, nonce bigint), LATERAL (
+        SELECT min((SELECT rank FROM xt WHERE seq = n.xt AND ended_at IS NULL AND superblock IS NULL)) AS rank FROM xt_nonce n
+        WHERE n.chain = i.chain AND n.signer = i.signer AND n.nonce = i.nonce - 1) x
+      WHERE x.rank IS NOT NULL
+      """)
+  Flux<AdmissionBatch.EarlierRank> earlierRanks(JsonRows nonces);
 
   /** Queues new xTs. An xT that has failed enters again in its old row. */
   @Query(

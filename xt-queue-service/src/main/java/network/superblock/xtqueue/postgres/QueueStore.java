@@ -79,14 +79,20 @@ public final class QueueStore {
     var loads =
         rows.loads(signers, requests.getLast().receivedAt().minus(queue.abortMemory()))
             .collectList();
+    var nonces = new JsonRows(requests.stream().flatMap(each -> each.nonces().stream()).toList());
+    var ranks = rows.earlierRanks(nonces).collectList();
     var work =
         rows.lock()
             .flatMap(row ->
-                known.zipWith(
-                    loads,
-                    (xts, load) ->
+                Mono.zip(known, loads, ranks)
+                    .map(found ->
                         new AdmissionBatch(
-                            queue.queueRules(), row.paused(), row.waiting(), xts, load)))
+                            queue.queueRules(),
+                            row.paused(),
+                            row.waiting(),
+                            found.getT1(),
+                            found.getT2(),
+                            found.getT3())))
             .flatMap(batch -> {
               var answers = requests.stream().map(batch::admit).toList();
               return new JsonRows(batch.entered()).ifAny(rows::enter).then(Mono.just(answers));
@@ -235,7 +241,8 @@ public final class QueueStore {
       var facts = StatusFacts.of(xt.status());
       // A start and its decision may come in one batch, and the row must still count that start.
       for (var each : change.transitions())
-        if (each.xt().status() instanceof XtStatus.Started start) facts = facts.withRunOf(start);
+        if (each.xt().status() instanceof XtStatus.Started start)
+          facts = StatusFacts.of(xt.status()).withRunOf(start);
       var last = change.transitions().reversed().stream().findFirst();
       var reason = last.flatMap(XtTransition::reason);
       return new XtUpdate(
@@ -245,7 +252,8 @@ public final class QueueStore {
           last.map(XtTransition::at),
           reason.map(XtReason::toJson),
           reason
-              .filter(why -> why.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH)
+              .filter(
+                  why -> why.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH && why.blamed() == null)
               .map(why -> why.chains().getFirst()),
           (xt.isWaiting() ? 1 : 0) - (change.before().isWaiting() ? 1 : 0));
     }

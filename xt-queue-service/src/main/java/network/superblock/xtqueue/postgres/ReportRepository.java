@@ -10,6 +10,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.runtime.http.StreamEvent;
 import network.superblock.xtqueue.xt.StatusFacts;
 import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
@@ -59,6 +60,14 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
 
   @Query(COLUMNS + ", request FROM xt WHERE id = :id")
   Mono<ReportRow> find(XtId id);
+
+  @Query(
+      """
+      SELECT own.slot, own.sequence, array_agg((SELECT id FROM xt WHERE seq = other.xt) ORDER BY other.id) AS ran_with
+      FROM event own JOIN event other USING (name, slot, sequence)
+      WHERE own.xt = :xt AND other.xt <> :xt AND name = 'STARTED' GROUP BY 1, 2 ORDER BY 1, 2
+      """)
+  Flux<XtReport.SharedRun> sharedRuns(long xt);
 
   @Query(COLUMNS + "FROM xt WHERE seq < :before" + PAGE)
   Flux<ReportRow> page(@Nullable String status, long before, int limit);

@@ -3,11 +3,13 @@ package network.superblock.xtqueue.postgres;
 import static java.util.Objects.requireNonNull;
 
 import io.r2dbc.spi.Row;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -76,8 +78,17 @@ class RowConverters {
             id(row),
             get(row, "rank", Long.class),
             get(row, "queued_at", Instant.class),
-            get(row, "expires_at", Instant.class));
+            get(row, "expires_at", Instant.class),
+            Stream.of(get(row, "signers", ByteBuffer[].class))
+                .map(RowConverters::address)
+                .toList());
     return new OfferRow(offer, get(row, "queued", Boolean.class));
+  }
+
+  private static Address address(ByteBuffer stored) {
+    var bytes = new byte[stored.remaining()];
+    stored.get(bytes);
+    return Address.of(bytes);
   }
 
   private static XtId id(Row row) {

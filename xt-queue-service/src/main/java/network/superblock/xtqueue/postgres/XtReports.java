@@ -43,8 +43,9 @@ public final class XtReports {
     return reports
         .find(id)
         .flatMap(row ->
-            inclusions(List.of(row))
-                .zipWith(timeline, (blocks, events) -> report(row, blocks, events)));
+            Mono.zip(
+                    inclusions(List.of(row)), reports.sharedRuns(row.seq()).collectList(), timeline)
+                .map(found -> report(row, found.getT1(), found.getT2(), found.getT3())));
   }
 
   /** Lists the xTs that pass all given filters, newest first. */
@@ -65,7 +66,7 @@ public final class XtReports {
             (found, blocks) -> {
               var page = Page.of(found, request, row -> Cursor.of(row.seq()));
               return new Page<>(
-                  page.items().stream().map(row -> report(row, blocks, null)).toList(),
+                  page.items().stream().map(row -> report(row, blocks, null, null)).toList(),
                   page.next());
             });
   }
@@ -81,6 +82,7 @@ public final class XtReports {
   private static XtReport report(
       ReportRow row,
       Map<InstanceId, List<Inclusion>> inclusions,
+      @Nullable List<XtReport.SharedRun> bundles,
       @Nullable List<EventReport> timeline) {
     var blocks =
         row.facts().instance().map(inclusions::get).orElse(List.of()).stream()
@@ -100,6 +102,7 @@ public final class XtReports {
         XtReason.fromJson(row.reason()),
         blocks.isEmpty() ? null : blocks,
         legs,
+        bundles,
         timeline);
   }
 }

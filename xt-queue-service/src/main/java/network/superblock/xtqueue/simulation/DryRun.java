@@ -1,6 +1,7 @@
 package network.superblock.xtqueue.simulation;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -8,15 +9,12 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.mailbox.Inbox;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.Leg;
-import network.superblock.protocol.scp.ParticipantEvent;
-import network.superblock.protocol.scp.ParticipantEvent.MessageReceived;
-import network.superblock.protocol.scp.ParticipantEvent.SimulationEnded;
 import network.superblock.protocol.scp.ParticipantState;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
 import network.superblock.protocol.scp.ParticipantState.Executed;
@@ -40,7 +38,7 @@ final class DryRun {
 
   DryRun(XtRequest xt) {
     for (var chain : xt.chains())
-      participants.put(chain, ScpParticipant.start(Leg.of(NEVER, chain, xt), Inbox.EMPTY));
+      participants.put(chain, ScpParticipant.start(Leg.of(NEVER, chain, xt)));
   }
 
   /** The legs to execute next, each behind the messages that its exchange delivers. */
@@ -57,16 +55,18 @@ final class DryRun {
   void answered(SortedMap<ChainId, SimulationResult> answers) {
     if (!answers.keySet().equals(questions().keySet()))
       throw new IllegalArgumentException("answers to other questions: " + answers.keySet());
-    answers.forEach((chain, result) -> on(chain, new SimulationEnded(result)));
+    answers.forEach(this::executed);
   }
 
-  private void on(ChainId chain, ParticipantEvent event) {
-    var state = participants.get(chain);
-    if (state == null) return;
-    var step = ScpParticipant.on(state, event);
+  private void executed(ChainId chain, SimulationResult result) {
+    if (!(participants.get(chain) instanceof ParticipantState.Running leg)) return;
+    var step = ScpParticipant.executed(leg, result);
     participants.put(chain, step.state());
-    for (var sent : step.effects())
-      on(sent.message().header().destination(), new MessageReceived(sent.message()));
+    for (var sent : step.effects()) {
+      var to = sent.message().header().destination();
+      if (participants.get(to) instanceof ParticipantState.Running peer)
+        participants.put(to, ScpParticipant.receive(peer, sent.message()));
+    }
   }
 
   /**
@@ -105,7 +105,7 @@ final class DryRun {
 
   private static MailboxDigest digest(ParticipantState state, ChainId peer) {
     return state instanceof Executed executed
-        ? executed.digests().getOrDefault(peer, MailboxDigest.NONE)
+        ? Digests.of(List.of(executed.accesses())).towards(peer, 0)
         : MailboxDigest.NONE;
   }
 }

@@ -101,10 +101,16 @@ public record StatusFacts(
     return fact;
   }
 
-  /** Takes the number of attempts and the instance from another status. */
+  /** Takes the instance from another status, and the number of attempts if this has none. */
   public StatusFacts withRunOf(XtStatus other) {
     var run = of(other);
-    return new StatusFacts(status, run.attempts, run.slot, run.sequence, superblock, l1Transaction);
+    return new StatusFacts(
+        status,
+        attempts == null ? run.attempts : attempts,
+        run.slot,
+        run.sequence,
+        superblock,
+        l1Transaction);
   }
 
   /** Says whether only a settlement rollback can still change the status. */

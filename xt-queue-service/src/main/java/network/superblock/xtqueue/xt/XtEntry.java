@@ -11,7 +11,7 @@ import network.superblock.protocol.queue.XtStatus;
  * One xT as the queue keeps it, without its transactions.
  *
  * @param seq the key of its row
- * @param offeredIn the slot for which it is offered; empty once that slot has started it or is over
+ * @param offeredIn the slot for which it is offered; empty once that slot has decided it or is over
  */
 public record XtEntry(
     long seq, XtId id, XtLifecycle.Terms terms, XtStatus status, Optional<Slot> offeredIn) {

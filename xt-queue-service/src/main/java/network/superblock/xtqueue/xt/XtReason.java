@@ -16,10 +16,15 @@ import tools.jackson.databind.json.JsonMapper;
  * @param chains the rollups that it is about: those that voted against it, disagreed or were silent
  * @param cause of a vote against it
  * @param detail the voter's own words, or the rule that a candidate block breaks
+ * @param blamed only if its bundle was put off: whether this xT caused that, and so runs alone next
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record XtReason(
-    Kind kind, List<ChainId> chains, VoteRefusal.@Nullable Cause cause, @Nullable String detail) {
+    Kind kind,
+    List<ChainId> chains,
+    VoteRefusal.@Nullable Cause cause,
+    @Nullable String detail,
+    @Nullable Boolean blamed) {
 
   private static final JsonMapper JSON = JsonMapper.builder().addModule(new ProtocolJson()).build();
 
@@ -42,15 +47,19 @@ public record XtReason(
     return switch (reason) {
       case AbortReason.VotedDown v ->
           new XtReason(
-              Kind.VOTED_DOWN, List.of(v.chain()), v.refusal().cause(), v.refusal().detail());
+              Kind.VOTED_DOWN, List.of(v.chain()), v.refusal().cause(), v.refusal().detail(), null);
       case AbortReason.MailboxMismatch m ->
-          new XtReason(Kind.MAILBOX_MISMATCH, List.of(m.one(), m.other()), null, null);
+          new XtReason(Kind.MAILBOX_MISMATCH, List.of(m.one(), m.other()), null, null, null);
       case AbortReason.TimedOut t -> about(Kind.TIMEOUT, t.silent());
       case AbortReason.CutOff _ -> about(Kind.CUTOVER, List.of());
       case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, List.of());
       case AbortReason.CandidateRejected r ->
-          new XtReason(Kind.CANDIDATE_REJECTED, List.of(r.chain()), null, r.fault());
+          new XtReason(Kind.CANDIDATE_REJECTED, List.of(r.chain()), null, r.fault(), null);
     };
+  }
+
+  XtReason inBundle(boolean isBlamed) {
+    return new XtReason(kind, chains, cause, detail, isBlamed);
   }
 
   /** The superblock that held it was rolled back on L1. */
@@ -87,6 +96,6 @@ public record XtReason(
   }
 
   private static XtReason about(Kind kind, Collection<ChainId> chains) {
-    return new XtReason(kind, List.copyOf(chains), null, null);
+    return new XtReason(kind, List.copyOf(chains), null, null, null);
   }
 }

@@ -9,6 +9,8 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.xtqueue.admission.Submission;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it was aborted or queued again last
  * @param blocks the accepted blocks that hold it, as far as they are known
  * @param transactions absent until the xT is decided 1: before, anyone could submit a leg alone
+ * @param bundles the runs that it shared with other xTs; absent in lists
  * @param timeline all that happened to it; absent in lists
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -32,7 +35,11 @@ public record XtReport(
     @Nullable XtReason reason,
     @Nullable List<XtBlock> blocks,
     @Nullable List<Submission.SubmittedLeg> transactions,
+    @Nullable List<SharedRun> bundles,
     @Nullable List<EventReport> timeline) {
+
+  /** An instance and the other xTs of its bundle. */
+  public record SharedRun(Slot slot, SequenceNumber sequence, List<XtId> ranWith) {}
 
   /** A block of one of the rollups. */
   public record XtBlock(ChainId chainId, BlockNumber number, Hash32 hash) {}

@@ -11,6 +11,7 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
 
   /** Names the new status, or the way in which the xT returned to an earlier one. */
   public String name() {
+    if (event instanceof XtEvent.PutOff) return "PUT_OFF";
     if (xt.status() instanceof XtStatus.Queued) return "REQUEUED";
     if (event instanceof XtEvent.ReorgedOut) return "REORGED";
     if (event instanceof XtEvent.RolledBackTo) return "ROLLED_BACK";
@@ -18,7 +19,9 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
   }
 
   public Optional<XtReason> reason() {
-    if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason)))
+    if (event instanceof XtEvent.PutOff(_, var abort))
+      return Optional.of(XtReason.of(abort.reason()).inBundle(abort.blamed().contains(xt.id())));
+    if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason, _)))
       return Optional.of(XtReason.of(reason));
     if (event instanceof XtEvent.RolledBackTo) return Optional.of(XtReason.rolledBack());
     return Optional.empty();

@@ -27,8 +27,9 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedXt;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
@@ -139,11 +140,11 @@ class FoldTest {
   }
 
   private static SlotRecord started() {
-    return new SlotRecord.StartSc(INSTANCE, XT, XT.id());
+    return new SlotRecord.StartSc(INSTANCE, Bundle.of(XT));
   }
 
   private static SlotRecord decided() {
-    return new SlotRecord.Decided(INSTANCE, XT.id(), new Decision.Commit(new TreeMap<>()));
+    return new SlotRecord.Decided(INSTANCE, List.of(XT.id()), new Decision.Commit(new TreeMap<>()));
   }
 
   private static ProtocolMessage accepted(ChainId chain) {
@@ -155,8 +156,8 @@ class FoldTest {
   private static SlotRecord closed() {
     var heads = new TreeMap<ChainId, ChainHead>();
     heads.put(A, new ChainHead(BLOCK.number(), BLOCK.hash(), NOW, MailboxRoots.EMPTY));
-    var xts = new TreeMap<InstanceId, CommittedXt>();
-    xts.put(INSTANCE, new CommittedXt(XT.id(), XT.chains()));
+    var xts = new TreeMap<InstanceId, CommittedBundle>();
+    xts.put(INSTANCE, new CommittedBundle(List.of(XT.id()), XT.chains()));
     var built = new Outcome.Built(SUPERBLOCK, AbiWord.of(13), AbiWord.of(9), heads, xts);
     return new SlotRecord.SlotClosed(SLOT, built, new TreeSet<>());
   }

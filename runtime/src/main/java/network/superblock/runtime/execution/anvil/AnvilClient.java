@@ -16,6 +16,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.BlockHeader;
+import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.ethereum.Receipt;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.sequencer.BlockAttributes;
@@ -26,7 +27,6 @@ import network.superblock.runtime.execution.BuildResult.Cause;
 import network.superblock.runtime.execution.BuildResult.OtherHead;
 import network.superblock.runtime.execution.BuildResult.Refused;
 import network.superblock.runtime.execution.ExecutionClient;
-import network.superblock.runtime.execution.Inspection;
 import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.PayloadStatus;
 import network.superblock.runtime.execution.PayloadStatus.Invalid;
@@ -227,8 +227,8 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   @Override
-  public synchronized Inspection inspect(Payload executed, Address account, List<Hash32> slots) {
-    return at(executed, hash -> rpc.inspect(hash, account, slots));
+  public synchronized List<CallFrame> trace(Payload executed) {
+    return at(executed, rpc::trace);
   }
 
   /** Reads something of a block, which is mined again for it if it was taken back. */

@@ -13,6 +13,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.BlockHeader;
+import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.runtime.execution.AccountProof;
 import network.superblock.runtime.execution.BuildResult;
@@ -21,7 +22,6 @@ import network.superblock.runtime.execution.BuildResult.Cause;
 import network.superblock.runtime.execution.BuildResult.OtherHead;
 import network.superblock.runtime.execution.BuildResult.Refused;
 import network.superblock.runtime.execution.ExecutionClient;
-import network.superblock.runtime.execution.Inspection;
 import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.PayloadStatus;
 import network.superblock.runtime.execution.PayloadStatus.Invalid;
@@ -185,8 +185,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   @Override
-  public Inspection inspect(Payload executed, Address account, List<Hash32> slots) {
-    return rpc.inspect(executed.hash(), account, slots);
+  public List<CallFrame> trace(Payload executed) {
+    return rpc.trace(executed.hash());
   }
 
   @Override

@@ -17,7 +17,6 @@ import network.superblock.protocol.ethereum.Receipt;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.BlockEvidence.StorageProof;
 import network.superblock.runtime.execution.AccountProof;
-import network.superblock.runtime.execution.Inspection;
 import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.WrongClientException;
 import network.superblock.runtime.execution.WrongClientException.Fault;
@@ -132,33 +131,18 @@ public final class EthereumRpc {
     return BlockReader.receipts(call("eth_getBlockReceipts", block.toString()));
   }
 
-  /** Reads a block's receipts and traces, and a proof of an account (EIP-1186). */
-  public Inspection inspect(Hash32 block, Address account, List<Hash32> slots) {
-    var hash = block.toString();
-
-    var tracer = Map.of("tracer", "callTracer", "tracerConfig", Map.of("withLog", true));
-    var answers =
-        callAll(
-            List.of(
-                Call.of("eth_getBlockReceipts", hash),
-                Call.of("debug_traceBlockByHash", hash, tracer),
-                proofCall(block, account, slots)));
-    var traces = new ArrayList<CallFrame>();
-    for (var trace : answers.get(1)) traces.add(TraceReader.frame(Hex.required(trace, "result")));
-    return new Inspection(BlockReader.receipts(answers.get(0)), traces, proof(answers.get(2)));
+  public List<CallFrame> trace(Hash32 block) {
+    return call("debug_traceBlockByHash", block.toString(), Map.of("tracer", "callTracer"))
+        .valueStream()
+        .map(trace -> TraceReader.frame(Hex.required(trace, "result")))
+        .toList();
   }
 
   /** Proves an account and some of its storage slots in a block's state (EIP-1186). */
   public AccountProof prove(Hash32 block, Address account, List<Hash32> slots) {
-    return proof(callAll(List.of(proofCall(block, account, slots))).getFirst());
-  }
 
-  private static Call proofCall(Hash32 block, Address account, List<Hash32> slots) {
-    var keys = slots.stream().map(Hash32::toString).toList();
-    return Call.of("eth_getProof", account.toString(), keys, block.toString());
-  }
-
-  private static AccountProof proof(JsonNode proof) {
+    List<String> keys = slots.stream().map(Hash32::toString).toList();
+    var proof = call("eth_getProof", account.toString(), keys, block.toString());
     var proofs = new ArrayList<StorageProof>();
     for (var slot : Hex.required(proof, "storageProof"))
       proofs.add(

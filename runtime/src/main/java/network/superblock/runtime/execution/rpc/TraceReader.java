@@ -9,15 +9,13 @@ import network.superblock.protocol.ethereum.ContractLog;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
-/** Reads what {@code callTracer} answers, with logs. */
+/** Reads what {@code callTracer} answers. */
 final class TraceReader {
 
   private TraceReader() {}
 
   static CallFrame frame(JsonNode call) {
-    var logs = new ArrayList<CallFrame.Emitted>();
-    for (var log : call.path("logs"))
-      logs.add(new CallFrame.Emitted((int) Hex.quantity(Hex.required(log, "index")), log(log)));
+
     var calls = new ArrayList<CallFrame>();
     for (var inner : call.path("calls")) calls.add(frame(inner));
     return new CallFrame(
@@ -27,7 +25,6 @@ final class TraceReader {
         Hex.field(call, "input").map(Hex::bytes).orElse(Bytes.EMPTY),
         Hex.field(call, "output").map(Hex::bytes).orElse(Bytes.EMPTY),
         Hex.field(call, "error").map(JsonNode::asString),
-        logs,
         calls);
   }
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
@@ -27,26 +26,17 @@ import network.superblock.wire.envelope.SenderKeys;
 import network.superblock.wire.signature.SigningKey;
 
 /** Everyone in the network, with a key each; it stands in for the registry on L1. */
-record Cast(int pairs) {
+final class Participants {
 
   static final NetworkId NETWORK = new NetworkId("bench");
   static final Sender.Publisher PUBLISHER = new Sender.Publisher(Role.SLOT_SERVICE, "bench");
   static final Sender.Publisher QUEUE = new Sender.Publisher(Role.XT_QUEUE_SERVICE, "bench");
   static final Sender.Publisher STORE = new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "bench");
 
-  private static final long FIRST_CHAIN = 70_001;
+  static final List<ChainId> CHAINS = List.of(new ChainId(1), new ChainId(2));
   private static final Map<Sender, Set<Address>> ADDRESSES = new ConcurrentHashMap<>();
 
-  /** Two chains that no other pair has. */
-  record Pair(ChainId one, ChainId other) {}
-
-  Pair pair(int index) {
-    return new Pair(chain(2 * index), chain(2 * index + 1));
-  }
-
-  List<ChainId> chains() {
-    return IntStream.range(0, 2 * pairs).mapToObj(Cast::chain).toList();
-  }
+  private Participants() {}
 
   static SigningKey keyOf(Sender sender) {
     return SigningKey.fromHex(hash(sender.id()).toString());
@@ -72,9 +62,9 @@ record Cast(int pairs) {
     };
   }
 
-  Rollups rollups() {
+  static Rollups rollups() {
     var anchors = new TreeMap<ChainId, BlockRef>();
-    for (var chain : chains()) anchors.put(chain, block(chain, 0));
+    for (var chain : CHAINS) anchors.put(chain, block(chain, 0));
     var active = new ActiveRollups(new L1BlockRef(1, Hash32.ZERO), anchors);
     return _ -> Optional.of(active);
   }
@@ -82,10 +72,6 @@ record Cast(int pairs) {
   /** A block that is nowhere but in messages. */
   static BlockRef block(ChainId chain, long number) {
     return new BlockRef(new BlockNumber(number), hash("block %d of %s".formatted(number, chain)));
-  }
-
-  private static ChainId chain(int index) {
-    return new ChainId(FIRST_CHAIN + index);
   }
 
   private static Hash32 hash(String text) {

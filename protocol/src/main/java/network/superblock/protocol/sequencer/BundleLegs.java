@@ -1,0 +1,77 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.scp.Leg;
+import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
+import network.superblock.protocol.scp.ParticipantState.Executed;
+import network.superblock.protocol.scp.ParticipantState.Executing;
+import network.superblock.protocol.scp.ParticipantState.Running;
+import network.superblock.protocol.scp.ScpParticipant;
+
+/**
+ * A rollup's legs of the running bundle. One trial block executes them all, in order. See
+ * docs/protocol.md, "Bundles".
+ *
+ * @param deadline from when on the finished legs no longer wait for the others' messages
+ */
+public record BundleLegs(List<Running> all, Instant deadline) {
+
+  public BundleLegs {
+    all = List.copyOf(all);
+  }
+
+  static BundleLegs start(StartSc start, ChainId chain, Instant deadline) {
+    var legs = start.bundle().xts().stream().map(xt -> Leg.of(start.instance(), chain, xt));
+    return new BundleLegs(legs.<Running>map(ScpParticipant::start).toList(), deadline);
+  }
+
+  /** Hands each message to the leg of its xT. */
+  BundleLegs receiving(List<CircMessage> messages) {
+    var byXt = new LinkedHashMap<XtId, Running>();
+    for (var leg : all) byXt.put(leg.leg().xt(), leg);
+    for (var circ : messages)
+      byXt.computeIfPresent(circ.xt(), (_, leg) -> ScpParticipant.receive(leg, circ.message()));
+    return new BundleLegs(List.copyOf(byXt.values()), deadline);
+  }
+
+  /** Forgets the results, which were those of another head. */
+  BundleLegs toExecuteAgain() {
+    return new BundleLegs(all.stream().<Running>map(ScpParticipant::again).toList(), deadline);
+  }
+
+  boolean needExecution() {
+    return all.stream().anyMatch(Executing.class::isInstance);
+  }
+
+  List<TopXt> top() {
+    return all.stream().map(leg -> new TopXt(leg.leg(), leg.exchange().delivered())).toList();
+  }
+
+  /** Returns the digests to vote with; empty until every leg has succeeded. */
+  Optional<Digests> digests() {
+    var accesses = new ArrayList<List<MailboxAccess>>();
+    for (var leg : all) if (leg instanceof Executed done) accesses.add(done.accesses());
+    return accesses.size() == all.size() ? Optional.of(Digests.of(accesses)) : Optional.empty();
+  }
+
+  /** Lists the xTs that wait for a message after the deadline. If most do, a peer is just slow. */
+  List<XtId> overdue(Instant now) {
+    if (now.isBefore(deadline)
+        || 2 * all.stream().filter(Executed.class::isInstance).count() < all.size())
+      return List.of();
+    return all.stream()
+        .filter(AwaitingMessage.class::isInstance)
+        .map(leg -> leg.leg().xt())
+        .toList();
+  }
+}

@@ -1,0 +1,143 @@
+package network.superblock.protocol.slot;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import network.superblock.protocol.Address;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.RollupLedger.Membership;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.RequestLimits;
+import network.superblock.protocol.slot.SlotState.Building;
+
+/** Chooses the bundles that start now. See docs/protocol.md, P2 and "Bundles". */
+final class BundleScheduler {
+
+  /** Every StartSlot lists the unsettled xTs, and must fit into one record. */
+  private static final int LEDGER_CAPACITY = 100_000;
+
+  /** A bundle ends at this size, so that its start, votes and decision each fit into a record. */
+  private static final int FULL_BYTES = 512 * 1024;
+
+  private static final int DIGEST_BYTES = 80;
+
+  /** Bounds the work for an xT with very many signers. */
+  private static final int SIGNERS_ORDERED = 8;
+
+  private record Account(ChainId chain, Address signer) {}
+
+  private final SlotRules rules;
+  private final BundleSizes sizes;
+
+  BundleScheduler(SlotRules rules, BundleSizes sizes) {
+    this.rules = rules;
+    this.sizes = sizes;
+  }
+
+  /** Returns the bundles to start, in this order. */
+  List<Bundle> startable(Building s, Instant now) {
+    var starting = new ArrayList<Bundle>();
+    var taken = new TreeSet<>(s.busyChains());
+    var room =
+        LEDGER_CAPACITY
+            - s.ledger().unsettled().values().stream().mapToInt(BundleScheduler::weightOf).sum();
+    for (var instance : s.running().values()) room -= instance.start().bundle().size();
+    var offers = readyOffers(s.run(), now);
+    var passedOver = new HashSet<Account>();
+    for (var i = 0; i < offers.size() && room > 0; i++) {
+      if (s.running().size() + starting.size() >= rules.maxConcurrentInstances()) break;
+      var offer = offers.get(i);
+      var chains = offer.xt().chains();
+      if (Collections.disjoint(taken, chains)
+          && Collections.disjoint(passedOver, accountsOf(offer))) {
+        starting.add(fill(offers.subList(i, offers.size()), passedOver, s.run().offers()));
+        room -= starting.getLast().size();
+        taken.addAll(chains);
+      } else {
+        passedOver.addAll(accountsOf(offer));
+        if (isReserving(offer, now)) taken.addAll(chains);
+      }
+    }
+    return starting;
+  }
+
+  /** The bundle's own fields and its rollups' ids take room in the record too. */
+  private static int weightOf(CommittedBundle bundle) {
+    return bundle.ids().size() + 1 + bundle.participants().size() / 4;
+  }
+
+  private static List<Account> accountsOf(XtOffer offer) {
+    return offer.xt().chains().stream()
+        .flatMap(chain ->
+            offer.signers().stream()
+                .limit(SIGNERS_ORDERED)
+                .map(signer -> new Account(chain, signer)))
+        .toList();
+  }
+
+  /** An offer that waits for a rollup to catch up must not hold the others meanwhile. */
+  private List<XtOffer> readyOffers(SlotRun run, Instant now) {
+    var known = new HashMap<ChainId, Boolean>();
+    Predicate<ChainId> ready = chain -> known.computeIfAbsent(chain, _ -> isReady(run, chain, now));
+    return run.offers().byRank().stream()
+        .filter(offer -> now.isBefore(offer.expiresAt()))
+        .filter(offer -> offer.xt().chains().stream().allMatch(ready))
+        .toList();
+  }
+
+  /**
+   * Bundles the first offer with later ones for the same rollups, and keeps each wallet's order.
+   */
+  private Bundle fill(List<XtOffer> offers, Set<Account> earlier, WaitingOffers history) {
+    var blamed = history.blamed();
+    var first = offers.getFirst();
+    if (blamed.contains(first.id())) return Bundle.of(first.xt());
+    var chains = first.xt().chains();
+    // A retry takes no newcomer and shrinks each time, or a stream of bad xTs could spoil it for
+    // ever.
+    var putOffs = history.putOffsOf(first);
+    var limit = Math.max(1, sizes.limitOf(chains) >> Math.clamp(putOffs - 1, 0, 10));
+    var xts = new ArrayList<XtRequest>();
+    var passedOver = new HashSet<>(earlier);
+    var bytes = 0L;
+    for (var offer : offers) {
+      if (xts.size() == limit || bytes >= FULL_BYTES) break;
+      var named = offer.xt().chains();
+      if (named.equals(chains)
+          && !blamed.contains(offer.id())
+          && history.putOffsOf(offer) >= putOffs
+          && Collections.disjoint(passedOver, accountsOf(offer))) {
+        xts.add(offer.xt());
+        bytes +=
+            RequestLimits.sizeOf(offer.xt()) + (long) DIGEST_BYTES * named.size() * named.size();
+      } else passedOver.addAll(accountsOf(offer));
+    }
+    return new Bundle(xts);
+  }
+
+  /** Whether the rollup keeps up, so that xTs may start with it. */
+  boolean isReady(SlotRun run, ChainId chain, Instant now) {
+    var ledger = run.ledger();
+    var rollup = ledger.rollups().get(chain);
+    return rollup != null
+        && rollup.membership() == Membership.ACTIVE
+        && !sizes.isFull(chain, rollup)
+        && !RollupLedgers.owes(rollup, ledger.sealed())
+        && rollup.head().timestamp().plus(rules.schedule().duration()).isAfter(now)
+        && (!run.leftOut().contains(chain) || ledger.countUnsettledXts() < rules.maxUnsettled());
+  }
+
+  /** A wide xT must not starve: once old enough, it holds its chains until it can start. */
+  private boolean isReserving(XtOffer offer, Instant now) {
+    return !now.isBefore(offer.queuedAt().plus(rules.reserveAfter()));
+  }
+}

@@ -1,0 +1,87 @@
+package network.superblock.protocol.slot;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.VoteRefusal;
+
+/**
+ * Learns how many xTs each group of rollups gets through within the SCP timer. This only affects
+ * speed, so it is not in the log, and a new leader learns it again. See docs/protocol.md,
+ * "Bundles".
+ */
+final class BundleSizes {
+
+  private static final int FIRST_SIZE = 16;
+  private static final int GROUPS_KEPT = 10_000;
+
+  private final SlotRules rules;
+  private final SequencedMap<Set<ChainId>, Integer> limits = new LinkedHashMap<>();
+  private final Map<InstanceId, Instant> starts = new HashMap<>();
+
+  /** For each rollup whose draft was found full, the last bundle of that draft. */
+  private final Map<ChainId, InstanceId> fullDrafts = new HashMap<>();
+
+  BundleSizes(SlotRules rules) {
+    this.rules = rules;
+  }
+
+  int limitOf(Set<ChainId> group) {
+    return Math.min(limits.getOrDefault(group, FIRST_SIZE), rules.maxBundleSize());
+  }
+
+  /** Whether the rollup has no room for xTs until its next block. */
+  boolean isFull(ChainId chain, RollupLedger rollup) {
+    var last = fullDrafts.get(chain);
+    return last != null && rollup.outstanding().containsKey(last);
+  }
+
+  void started(InstanceId instance, Instant now) {
+    starts.put(instance, now);
+  }
+
+  void decided(StartSc start, Decision decision, LedgerState ledger, Instant now) {
+    var startedAt = starts.remove(start.instance());
+    if (startedAt == null || notesFullDraft(decision, ledger)) return;
+    var group = start.bundle().chains();
+    limits.putLast(
+        group,
+        next(limitOf(group), start.bundle().size(), decision, Duration.between(startedAt, now)));
+    if (limits.size() > GROUPS_KEPT) limits.pollFirstEntry();
+  }
+
+  private boolean notesFullDraft(Decision decision, LedgerState ledger) {
+    if (!(decision instanceof Decision.Abort(AbortReason.VotedDown(var chain, var why), _))
+        || why.cause() != VoteRefusal.Cause.BLOCK_FULL) return false;
+    var draft = requireNonNull(ledger.rollups().get(chain)).outstanding();
+    if (!draft.isEmpty()) fullDrafts.put(chain, draft.lastKey());
+    return !draft.isEmpty();
+  }
+
+  private int next(int limit, int size, Decision decision, Duration took) {
+    var timer = rules.schedule().scpTimer();
+    return switch (decision) {
+      case Decision.Commit _ when took.compareTo(timer.dividedBy(3)) < 0 ->
+          Math.max(limit, size + Math.ceilDiv(size, 2));
+      case Decision.Commit _ when took.compareTo(timer.dividedBy(2)) > 0 && size > 1 ->
+          size * 3 / 4;
+      case Decision.Abort(AbortReason.CutOff _, _) -> limit;
+      // Halving also finds an xT that spoils bundles without being blamed: in the end it runs
+      // alone.
+      case Decision.Abort abort when abort.blamed().isEmpty() && size > 1 -> size / 2;
+      case Decision.Commit _, Decision.Abort _ -> limit;
+    };
+  }
+}
