@@ -17,13 +17,12 @@ import network.superblock.protocol.message.Bundle;
 /** The messages of a block's xTs, folded as the mailbox folds them and as votes name them. */
 final class XtMessages {
 
-  private final ChainId chain;
   private final SortedMap<ChainId, PairRoots> roots = new TreeMap<>();
   private final SortedMap<InstanceId, Digests> digests = new TreeMap<>();
 
   /** None yet. */
   XtMessages(ExpectedBlock expected) {
-    chain = expected.chain();
+
     for (var peer : expected.peers()) roots.put(peer, expected.parent().mailbox().towards(peer));
   }
 
