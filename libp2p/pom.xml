@@ -16,6 +16,15 @@
 
   <dependencies>
     <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial.snappy</groupId>
+      <artifactId>snappy-java</artifactId>
+      <version>1.1.10.7</version>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>
@@ -65,6 +74,20 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <configuration>
+          <protocVersion>${protobuf-java.version}</protocVersion>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- The js-libp2p peer and the fuzzer, for the tests of whoever speaks over this transport. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -79,6 +102,7 @@
                 <include>network/superblock/libp2p/interop/JsPeer.class</include>
                 <include>network/superblock/libp2p/wire/Corpus.class</include>
                 <include>network/superblock/libp2p/wire/Mutations.class</include>
+                <include>network/superblock/libp2p/**/Test*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -1,8 +1,6 @@
 server:
   port: 8090
 superblock:
-  postgres:
-    migrations: migration/preconfirmation,classpath:migration/p2p-gateway
   http:
     # A list of 2 MiB is twice as long in hex.
     max-body: 5MB

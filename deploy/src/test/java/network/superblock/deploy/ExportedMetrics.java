@@ -103,7 +103,9 @@ final class ExportedMetrics {
     var gateway = Path.of("../p2p-gateway/src/main/java/network/superblock/gateway");
     var names = new TreeSet<String>();
     BRIDGE
-        .matcher(text(gateway.resolve("kafka/BridgeMetrics.java")))
+        .matcher(
+            text(gateway.resolve("kafka/KafkaToGossip.java"))
+                + text(gateway.resolve("kafka/GossipToKafka.java")))
         .results()
         .forEach(meter -> names.add(meter.group(1) + "_total"));
     for (var field : SdkMetrics.class.getFields())

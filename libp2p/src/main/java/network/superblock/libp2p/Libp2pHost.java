@@ -1,11 +1,13 @@
 package network.superblock.libp2p;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import network.superblock.libp2p.clock.Ticker;
 import network.superblock.libp2p.gossip.Gossip;
 import network.superblock.libp2p.identify.Identify;
 import network.superblock.libp2p.peer.Identity;
@@ -13,12 +15,12 @@ import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.ping.Ping;
 import network.superblock.libp2p.reqresp.Answer;
+import network.superblock.libp2p.reqresp.OutboundExchange;
 import network.superblock.libp2p.reqresp.RequestProtocol;
-import network.superblock.libp2p.reqresp.RequestResponse;
+import network.superblock.libp2p.reqresp.RequestServer;
 import network.superblock.libp2p.reqresp.Responder;
 import network.superblock.libp2p.swarm.Connection;
 import network.superblock.libp2p.swarm.Swarm;
-import network.superblock.libp2p.wire.Bytes;
 
 /**
  * A libp2p peer: TCP, Noise, yamux, identify, ping, gossipsub and request/response. Everything is
@@ -26,11 +28,11 @@ import network.superblock.libp2p.wire.Bytes;
  *
  * <pre>{@code
  * var identity = IdentityFile.loadOrCreate(Path.of("identity.key"));
- * try (var host = Libp2pHost.start(HostConfig.listeningOn("/ip4/0.0.0.0/tcp/9000"), identity)) {
- *   host.serve(RequestProtocol.of("/greet/1", 64, 64), (peer, name) -> Optional.of(name));
+ * var config = HostConfig.listeningOn("/ip4/0.0.0.0/tcp/9000");
+ * try (var host = Libp2pHost.start(config, identity, clock)) {
  *   host.gossip().subscribe("news", message -> completedFuture(Verdict.ACCEPT));
  *   host.keepConnected(Multiaddr.parse("/dns4/peer.example/tcp/9000/p2p/12D3KooW…"));
- *   host.gossip().publish("news", Bytes.utf8("hello"));
+ *   host.gossip().publish("news", ByteString.copyFromUtf8("hello"));
  * }
  * }</pre>
  */
@@ -40,18 +42,17 @@ public final class Libp2pHost implements AutoCloseable {
   private final Swarm swarm;
   private final Ping ping;
   private final Identify identify;
-  private final RequestResponse requests;
   private final Gossip gossip;
   private final ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
   private volatile List<Multiaddr> listening = List.of();
 
-  private Libp2pHost(HostConfig config, Identity identity, Ticker ticker) {
+  private Libp2pHost(HostConfig config, Identity identity, InstantSource clock) {
     this.config = config;
-    this.swarm = new Swarm(config.swarm(), identity, ticker);
-    this.ping = new Ping(swarm, ticker);
-    this.identify = new Identify(swarm, config.protocolVersion(), config.agent(), this::advertised);
-    this.requests = new RequestResponse(swarm, handlers, ticker);
-    this.gossip = new Gossip(swarm, config.gossip(), ticker, handlers);
+    this.swarm = new Swarm(config.swarm(), identity);
+    this.ping = new Ping(swarm);
+    this.identify = new Identify(swarm, this::advertised);
+
+    this.gossip = new Gossip(swarm, config.gossip(), clock, handlers);
   }
 
   /**
@@ -59,17 +60,11 @@ public final class Libp2pHost implements AutoCloseable {
    *
    * @throws java.util.concurrent.CompletionException when an address cannot be bound
    */
-  public static Libp2pHost start(HostConfig config, Identity identity) {
-    return start(config, identity, Ticker.system());
-  }
+  public static Libp2pHost start(HostConfig config, Identity identity, InstantSource clock) {
 
-  static Libp2pHost start(HostConfig config, Identity identity, Ticker ticker) {
-    var host = new Libp2pHost(config, identity, ticker);
+    var host = new Libp2pHost(config, identity, clock);
     try {
-      host.listening =
-          config.listen().stream()
-              .map(address -> host.swarm.listen(address).toCompletableFuture().join())
-              .toList();
+      host.listening = config.listen().stream().map(host.swarm::listen).toList();
     } catch (RuntimeException e) {
       host.close();
       throw e;
@@ -82,7 +77,7 @@ public final class Libp2pHost implements AutoCloseable {
     return swarm.identity().peerId();
   }
 
-  /** Where this host can be dialled, its peer id included. */
+  /** Returns the addresses that peers can dial, each with the peer id. */
   public List<Multiaddr> addresses() {
     return advertised().stream().map(address -> address.withPeerId(peerId())).toList();
   }
@@ -126,19 +121,26 @@ public final class Libp2pHost implements AutoCloseable {
 
   /** Answers requests from now on, and tells the connected peers so. */
   public void serve(RequestProtocol protocol, Responder responder) {
-    requests.serve(protocol, responder);
+    swarm.handle(protocol.name(), new RequestServer(protocol, responder, handlers));
     identify.push();
   }
 
   /** Answers no more requests, and tells the connected peers so. */
   public void unserve(RequestProtocol protocol) {
-    requests.unserve(protocol);
+    swarm.unhandle(protocol.name());
     identify.push();
   }
 
   /** Asks a connected peer. Never completes exceptionally: failures are answers. */
-  public CompletionStage<Answer> request(PeerId peer, RequestProtocol protocol, Bytes request) {
-    return requests.request(peer, protocol, request);
+  public CompletionStage<Answer> request(
+      PeerId peer, RequestProtocol protocol, ByteString request) {
+    if (request.size() > protocol.maxRequest())
+      throw new IllegalArgumentException("request of " + request.size() + " bytes");
+    var notConnected = new Answer.Failed(Answer.Reason.NOT_CONNECTED, "not connected");
+    return swarm
+        .connection(peer)
+        .map(connection -> new OutboundExchange(connection, protocol, request).start())
+        .orElse(CompletableFuture.completedFuture(notConnected));
   }
 
   public Gossip gossip() {
@@ -158,8 +160,7 @@ public final class Libp2pHost implements AutoCloseable {
     return new ConnectedPeer(
         peer,
         connections.stream().map(Connection::remoteAddress).toList(),
-        identify.description(peer),
-        ping.latest(peer));
+        identify.description(peer));
   }
 
   private List<Multiaddr> advertised() {

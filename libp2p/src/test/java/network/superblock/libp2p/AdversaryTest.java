@@ -3,29 +3,29 @@ package network.superblock.libp2p;
 import static network.superblock.libp2p.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import network.superblock.libp2p.clock.Ticker;
 import network.superblock.libp2p.gossip.GossipConfig;
 import network.superblock.libp2p.gossip.Verdict;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.ping.Ping;
+import network.superblock.libp2p.proto.GossipMessage;
+import network.superblock.libp2p.proto.Rpc;
 import network.superblock.libp2p.reqresp.Answer;
-import network.superblock.libp2p.reqresp.RequestProtocol;
 import network.superblock.libp2p.swarm.Connection;
 import network.superblock.libp2p.swarm.StreamOpener;
 import network.superblock.libp2p.swarm.Swarm;
 import network.superblock.libp2p.swarm.SwarmConfig;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.FrameAssembler;
-import network.superblock.libp2p.wire.ProtoWriter;
-import network.superblock.libp2p.wire.Varint;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,12 +38,11 @@ class AdversaryTest {
   private static final String TOPIC = "t";
   private static final String GOSSIP = "/meshsub/1.1.0";
 
-  private final List<Bytes> heard = new CopyOnWriteArrayList<>();
+  private final List<ByteString> heard = new CopyOnWriteArrayList<>();
   private final Libp2pHost host = start(smallBudgets());
-  private final Libp2pHost honest = start(GossipConfig.defaults());
-  private final Swarm adversary =
-      new Swarm(SwarmConfig.defaults(), Identity.generate(), Ticker.system());
-  private final Ping ping = new Ping(adversary, Ticker.system());
+  private final Libp2pHost honest = start(GossipConfig.DEFAULT);
+  private final Swarm adversary = new Swarm(SwarmConfig.DEFAULT, Identity.generate());
+  private final Ping ping = new Ping(adversary);
 
   @BeforeEach
   void connectTheHonestPeer() {
@@ -69,13 +68,13 @@ class AdversaryTest {
 
   @Test
   void aMalformedRpcEndsTheConnection() {
-    gossip(stream -> stream.write(FrameAssembler.frame(Bytes.fromHex("0affffff"))));
+    gossip(stream -> stream.write(FrameAssembler.frame(ByteString.fromHex("0affffff"))));
     assertThrownOut();
   }
 
   @Test
   void anAnnouncedFrameAboveTheLimitEndsTheConnection() {
-    gossip(stream -> stream.write(Unpooled.wrappedBuffer(Varint.encode(100 << 20))));
+    gossip(stream -> stream.write(Unpooled.wrappedBuffer(TestBytes.varint(100 << 20))));
     assertThrownOut();
   }
 
@@ -90,7 +89,7 @@ class AdversaryTest {
     var hoard = gossip(stream -> writeUnfinished(stream, 3 << 20));
     eventually("sent", hoard.sent()::isDone);
     awaitArrival(hoard);
-    var large = Bytes.wrap(new byte[2 << 20]);
+    var large = ByteString.copyFrom(new byte[2 << 20]);
     honest.gossip().publish(TOPIC, large).toCompletableFuture().join();
     eventually("the message that tipped the budget", () -> heard.contains(large));
     assertThrownOut();
@@ -115,17 +114,17 @@ class AdversaryTest {
 
   @Test
   void streamsOnWhichNothingIsAskedTakeNobodysPlace() {
-    var echo = RequestProtocol.of("/echo/1", 100, 100);
+    var echo = TestHosts.protocol("/echo/1", 100, 100, 8);
     host.serve(echo, (_, request) -> Optional.of(request));
     var connection = connect();
-    for (var i = 0; i < echo.maxConcurrent(); i++) {
+    for (var i = 0; i < 100; i++) {
       var silent = new Deed(_ -> {});
       connection.open(List.of(echo.name()), silent);
       eventually("opened", silent.opened()::isDone);
     }
-    var answer = honest.request(host.peerId(), echo, Bytes.utf8("hello"));
+    var answer = honest.request(host.peerId(), echo, ByteString.copyFromUtf8("hello"));
     assertThat(answer.toCompletableFuture().join())
-        .isEqualTo(new Answer.Received(Bytes.utf8("hello")));
+        .isEqualTo(new Answer.Received(ByteString.copyFromUtf8("hello")));
   }
 
   @Test
@@ -134,8 +133,12 @@ class AdversaryTest {
     adversary.handle(GOSSIP, (_, stream, _) -> new BlackHole(stream));
     gossip(stream -> {
       for (var i = 0; i < 2000; i++) {
-        var forged = new ProtoWriter().bytes(2, Bytes.utf8("forged " + i)).string(4, TOPIC);
-        stream.write(FrameAssembler.frame(new ProtoWriter().message(2, forged).toBytes()));
+        var forged =
+            GossipMessage.newBuilder()
+                .setData(ByteString.copyFromUtf8("forged " + i))
+                .setTopic(TOPIC);
+        stream.write(
+            FrameAssembler.frame(Rpc.newBuilder().addPublish(forged).build().toByteString()));
       }
     });
     var bad = adversary.identity().peerId();
@@ -143,7 +146,7 @@ class AdversaryTest {
         "graylisted",
         () ->
             host.gossip().stats().toCompletableFuture().join().scores().getOrDefault(bad, 0.0)
-                < GossipConfig.defaults().scoring().graylistThreshold());
+                < -5);
     // Two are enough; each time that the score has decayed to the threshold one more is looked at.
     assertThat(host.gossip().stats().toCompletableFuture().join().invalid()).isBetween(2L, 20L);
     assertHonestTrafficContinues();
@@ -153,15 +156,17 @@ class AdversaryTest {
   void aPeerThatNeverReadsDelaysNobody() {
     adversary.handle(GOSSIP, (_, stream, _) -> new BlackHole(stream));
     gossip(stream -> {
-      var subscription = new ProtoWriter().varint(1, 1).string(2, TOPIC);
-      stream.write(FrameAssembler.frame(new ProtoWriter().message(1, subscription).toBytes()));
+      var subscription = Rpc.Subscription.newBuilder().setSubscribe(true).setTopic(TOPIC);
+      stream.write(
+          FrameAssembler.frame(
+              Rpc.newBuilder().addSubscriptions(subscription).build().toByteString()));
     });
     var bad = adversary.identity().peerId();
     eventually("meshed", () -> isMeshed(host, bad));
     var large = new byte[1 << 20];
     for (var i = 0; i < 30; i++) {
       large[0] = (byte) i;
-      var data = Bytes.copyOf(large);
+      var data = ByteString.copyFrom(large);
       eventually("room for the honest peer", () -> reachesTheHonestPeer(data));
     }
     eventually(
@@ -170,7 +175,7 @@ class AdversaryTest {
     assertHonestTrafficContinues();
   }
 
-  private boolean reachesTheHonestPeer(Bytes data) {
+  private boolean reachesTheHonestPeer(ByteString data) {
     var published = host.gossip().publish(TOPIC, data).toCompletableFuture().join();
     return published.recipients().contains(honest.peerId());
   }
@@ -181,7 +186,7 @@ class AdversaryTest {
   }
 
   private void assertHonestTrafficContinues() {
-    var data = Bytes.utf8("honest");
+    var data = ByteString.copyFromUtf8("honest");
     honest.gossip().publish(TOPIC, data).toCompletableFuture().join();
     eventually("the honest message", () -> heard.contains(data));
   }
@@ -203,7 +208,7 @@ class AdversaryTest {
 
   /** Sends so much of a frame that has one byte more. */
   private static void writeUnfinished(YamuxStream stream, int size) {
-    stream.write(Unpooled.wrappedBuffer(Varint.encode(size + 1)));
+    stream.write(Unpooled.wrappedBuffer(TestBytes.varint(size + 1)));
     stream.write(Unpooled.wrappedBuffer(new byte[size]));
   }
 
@@ -219,25 +224,12 @@ class AdversaryTest {
   }
 
   private static GossipConfig smallBudgets() {
-    var config = GossipConfig.defaults();
-    var limits = config.limits();
-    return config.withLimits(
-        new GossipConfig.Limits(
-            limits.maxRpc(),
-            4 << 20,
-            4 << 20,
-            limits.pendingMessages(),
-            limits.pendingBytes(),
-            limits.idsPerHeartbeat(),
-            limits.iHavesPerHeartbeat(),
-            limits.retransmissions(),
-            limits.followUp(),
-            limits.iDontWantFrom()));
+    return TestHosts.budgets(4 << 20, 4 << 20);
   }
 
   private static Libp2pHost start(GossipConfig gossip) {
-    var config = HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0").withGossip(gossip);
-    return Libp2pHost.start(config, Identity.generate(), Ticker.system());
+    var config = TestHosts.with(HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0"), gossip);
+    return Libp2pHost.start(config, Identity.generate(), InstantSource.system());
   }
 
   /** What the adversary does with a stream; {@code sent} when more than a window is through. */

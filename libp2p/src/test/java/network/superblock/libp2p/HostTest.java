@@ -4,11 +4,13 @@ import static network.superblock.libp2p.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,15 +27,13 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.reqresp.Answer;
 import network.superblock.libp2p.reqresp.RequestProtocol;
 import network.superblock.libp2p.swarm.SwarmConfig;
-import network.superblock.libp2p.wire.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Hosts of this module among themselves, over loopback. */
 class HostTest {
 
-  private static final RequestProtocol ECHO =
-      RequestProtocol.of("/echo/1", 1024, 3 << 20).withRate(1000, Duration.ofSeconds(10));
+  private static final RequestProtocol ECHO = TestHosts.protocol("/echo/1", 1024, 3 << 20, 1000);
 
   private final List<Libp2pHost> hosts = new ArrayList<>();
 
@@ -49,11 +49,13 @@ class HostTest {
     server.serve(ECHO, (_, request) -> Optional.of(request));
     var answers =
         IntStream.range(0, 500)
-            .mapToObj(i -> client.request(server.peerId(), ECHO, Bytes.utf8("request " + i)))
+            .mapToObj(
+                i -> client.request(server.peerId(), ECHO, ByteString.copyFromUtf8("request " + i)))
             .map(stage -> stage.toCompletableFuture().join())
             .toList();
     for (var i = 0; i < 500; i++) {
-      assertThat(answers.get(i)).isEqualTo(new Answer.Received(Bytes.utf8("request " + i)));
+      assertThat(answers.get(i))
+          .isEqualTo(new Answer.Received(ByteString.copyFromUtf8("request " + i)));
     }
   }
 
@@ -61,10 +63,11 @@ class HostTest {
   void dropsRequestsOverTheRateWithoutAWord() {
     var server = start();
     var client = connected(server);
-    var limited = ECHO.withRate(8, Duration.ofSeconds(10));
+    var limited = TestHosts.protocol("/echo/1", 1024, 3 << 20, 8);
     server.serve(limited, (_, request) -> Optional.of(request));
     var reasons = new ArrayList<Answer>();
-    for (var i = 0; i < 10; i++) reasons.add(ask(client, server, limited, Bytes.utf8("x")));
+    for (var i = 0; i < 10; i++)
+      reasons.add(ask(client, server, limited, ByteString.copyFromUtf8("x")));
     assertThat(reasons.subList(0, 8)).allMatch(Answer.Received.class::isInstance);
     assertThat(reasons.subList(8, 10)).allMatch(a -> isFailure(a, Answer.Reason.DROPPED));
   }
@@ -73,9 +76,9 @@ class HostTest {
   void refusesAnswersAboveTheCap() {
     var server = start();
     var client = connected(server);
-    server.serve(ECHO, (_, _) -> Optional.of(Bytes.wrap(new byte[100_000])));
-    var narrow = RequestProtocol.of("/echo/1", 1024, 1000);
-    assertThat(ask(client, server, narrow, Bytes.EMPTY))
+    server.serve(ECHO, (_, _) -> Optional.of(ByteString.copyFrom(new byte[100_000])));
+    var narrow = TestHosts.protocol("/echo/1", 1024, 1000, 8);
+    assertThat(ask(client, server, narrow, ByteString.EMPTY))
         .matches(answer -> isFailure(answer, Answer.Reason.INVALID));
   }
 
@@ -84,10 +87,10 @@ class HostTest {
     var server = start();
     var client = connected(server);
     server.serve(ECHO, (_, request) -> Optional.of(request));
-    var wide = RequestProtocol.of("/echo/1", 1 << 20, 1 << 20);
-    assertThat(ask(client, server, wide, Bytes.wrap(new byte[2000])))
+    var wide = TestHosts.protocol("/echo/1", 1 << 20, 1 << 20, 8);
+    assertThat(ask(client, server, wide, ByteString.copyFrom(new byte[2000])))
         .matches(answer -> isFailure(answer, Answer.Reason.DROPPED));
-    assertThatThrownBy(() -> ask(client, server, ECHO, Bytes.wrap(new byte[2000])))
+    assertThatThrownBy(() -> ask(client, server, ECHO, ByteString.copyFrom(new byte[2000])))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -102,8 +105,9 @@ class HostTest {
           awaitUninterruptibly(release);
           return Optional.of(request);
         });
-    var impatient = ECHO.withTimeout(Duration.ofMillis(50));
-    assertThat(ask(client, server, impatient, Bytes.EMPTY))
+    var impatient =
+        new RequestProtocol(ECHO.name(), 1024, 1024, Duration.ofMillis(50), 8, ECHO.window());
+    assertThat(ask(client, server, impatient, ByteString.EMPTY))
         .matches(answer -> isFailure(answer, Answer.Reason.TIMEOUT));
     release.countDown();
   }
@@ -121,18 +125,20 @@ class HostTest {
           awaitUninterruptibly(never);
           return Optional.of(request);
         });
-    var answer = client.request(server.peerId(), ECHO, Bytes.EMPTY).toCompletableFuture();
+    var answer = client.request(server.peerId(), ECHO, ByteString.EMPTY).toCompletableFuture();
     awaitUninterruptibly(asked);
     server.close();
     assertThat(answer.join()).matches(a -> isFailure(a, Answer.Reason.DROPPED));
-    assertThat(ask(client, server, ECHO, Bytes.EMPTY)).isInstanceOf(Answer.Failed.class);
+    assertThat(ask(client, server, ECHO, ByteString.EMPTY)).isInstanceOf(Answer.Failed.class);
     never.countDown();
   }
 
   @Test
   void keepsAStaticPeerConnected() {
     var server = start();
-    var client = start(swarm -> swarm.withRedial(Duration.ofMillis(50), Duration.ofSeconds(1)));
+    var client =
+        start(
+            swarm -> new SwarmConfig(swarm.perDirection(), swarm.perPeer(), Duration.ofMillis(50)));
     client.keepConnected(server.addresses().getFirst());
     eventually("connected", () -> isConnected(client, server.peerId()));
     server.disconnect(client.peerId());
@@ -143,7 +149,9 @@ class HostTest {
   @Test
   void keepsOneConnectionToAStaticPeerWhoseIdIsNotGiven() {
     var server = start();
-    var client = start(swarm -> swarm.withRedial(Duration.ofMillis(20), Duration.ofSeconds(1)));
+    var client =
+        start(
+            swarm -> new SwarmConfig(swarm.perDirection(), swarm.perPeer(), Duration.ofMillis(20)));
     var parts = server.addresses().getFirst().parts().subList(0, 2);
     client.keepConnected(new Multiaddr(parts));
     eventually("connected", () -> isConnected(server, client.peerId()));
@@ -176,7 +184,7 @@ class HostTest {
 
   @Test
   void admitsNoMoreConnectionsThanItMay() {
-    var server = start(swarm -> swarm.withConnections(3, 3, 1));
+    var server = start(swarm -> new SwarmConfig(3, 1, swarm.redial()));
     var clients = IntStream.range(0, 5).mapToObj(_ -> start()).toList();
     for (var client : clients) {
       var _ =
@@ -202,7 +210,7 @@ class HostTest {
             two.dial(one.addresses().getFirst()).toCompletableFuture());
     dials.forEach(CompletableFuture::join);
     one.gossip().subscribe("t", _ -> CompletableFuture.completedFuture(Verdict.ACCEPT));
-    var heard = new CompletableFuture<Bytes>();
+    var heard = new CompletableFuture<ByteString>();
     two.gossip()
         .subscribe(
             "t",
@@ -211,8 +219,8 @@ class HostTest {
               return CompletableFuture.completedFuture(Verdict.ACCEPT);
             });
     eventually("meshed", () -> isMeshed(one, two) && isMeshed(two, one));
-    one.gossip().publish("t", Bytes.utf8("hello"));
-    assertThat(heard.join()).isEqualTo(Bytes.utf8("hello"));
+    one.gossip().publish("t", ByteString.copyFromUtf8("hello"));
+    assertThat(heard.join()).isEqualTo(ByteString.copyFromUtf8("hello"));
   }
 
   @Test
@@ -240,8 +248,8 @@ class HostTest {
         socket.getOutputStream().write(garbage);
       }
     }
-    assertThat(ask(client, server, ECHO, Bytes.utf8("fine")))
-        .isEqualTo(new Answer.Received(Bytes.utf8("fine")));
+    assertThat(ask(client, server, ECHO, ByteString.copyFromUtf8("fine")))
+        .isEqualTo(new Answer.Received(ByteString.copyFromUtf8("fine")));
     assertThat(server.peers()).hasSize(1);
   }
 
@@ -252,7 +260,15 @@ class HostTest {
   private Libp2pHost start(UnaryOperator<SwarmConfig> change) {
     var config = HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0");
     var host =
-        Libp2pHost.start(config.withSwarm(change.apply(config.swarm())), Identity.generate());
+        Libp2pHost.start(
+            new HostConfig(
+                config.listen(),
+                List.of(),
+                List.of(),
+                change.apply(config.swarm()),
+                config.gossip()),
+            Identity.generate(),
+            InstantSource.system());
     hosts.add(host);
     return host;
   }
@@ -265,7 +281,7 @@ class HostTest {
   }
 
   private static Answer ask(
-      Libp2pHost client, Libp2pHost server, RequestProtocol protocol, Bytes request) {
+      Libp2pHost client, Libp2pHost server, RequestProtocol protocol, ByteString request) {
     return client.request(server.peerId(), protocol, request).toCompletableFuture().join();
   }
 

@@ -7,8 +7,10 @@ import network.superblock.preconfirmation.HeadSyncStatus;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.stereotype.Component;
 
-/** Whether the gateway listens, has peers, and missed nothing that they could show. */
+/** Reports whether the gateway listens, has peers and has caught up. */
+@Component("preconfirmationHealthIndicator")
 final class GatewayHealth implements HealthIndicator {
 
   private final GatewayNode gateway;
@@ -44,7 +46,7 @@ final class GatewayHealth implements HealthIndicator {
         .build();
   }
 
-  /** A peer that has not yet said what it speaks may speak it. */
+  /** Counts a peer that has not yet listed its protocols. */
   private static boolean mayCarry(ConnectedPeer peer, PreconfirmationSdk chain) {
     var name = chain.config().protocols().head().name();
     return peer.description().map(said -> said.protocols().contains(name)).orElse(true);

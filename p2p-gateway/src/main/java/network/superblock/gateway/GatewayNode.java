@@ -1,6 +1,7 @@
 package network.superblock.gateway;
 
-import io.r2dbc.spi.ConnectionFactory;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import network.superblock.gateway.postgres.PostgresStorage;
 import network.superblock.libp2p.peer.IdentityFile;
 import network.superblock.preconfirmation.P2pNode;
 import network.superblock.preconfirmation.PreconfirmationSdk;
@@ -18,7 +20,6 @@ import network.superblock.preconfirmation.SdkEvent;
 import network.superblock.preconfirmation.SdkMetrics;
 import network.superblock.preconfirmation.lookahead.FollowedLookahead;
 import network.superblock.preconfirmation.lookahead.Lookahead;
-import network.superblock.preconfirmation.postgres.PostgresStorage;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
@@ -26,13 +27,17 @@ import network.superblock.preconfirmation.validation.LinkRule;
 import network.superblock.protocol.ChainId;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.ServiceStop;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
 
 /** The libp2p host and a node for each chain: they run while the service works. */
+@Component
+@Order(0)
 public final class GatewayNode implements Activity {
 
   private final GatewayProperties properties;
-  private final ObjectProvider<ConnectionFactory> postgres;
+  private final BeanFactory repositories;
   private final InstantSource clock;
   private final SdkMetrics metrics;
   private final ServiceStop serviceStop;
@@ -43,14 +48,15 @@ public final class GatewayNode implements Activity {
 
   GatewayNode(
       GatewayProperties properties,
-      ObjectProvider<ConnectionFactory> postgres,
+      BeanFactory repositories,
       InstantSource clock,
-      SdkMetrics metrics,
+      MeterRegistry meters,
+      ObservationRegistry observations,
       ServiceStop serviceStop) {
     this.properties = properties;
-    this.postgres = postgres;
+    this.repositories = repositories;
     this.clock = clock;
-    this.metrics = metrics;
+    this.metrics = new SdkMetrics(meters, observations);
     this.serviceStop = serviceStop;
   }
 
@@ -66,6 +72,10 @@ public final class GatewayNode implements Activity {
   /** The chains that are carried; none before the start. */
   public SortedMap<ChainId, PreconfirmationSdk> chains() {
     return chains;
+  }
+
+  public boolean publishes(ChainId chain) {
+    return properties.chains().stream().anyMatch(it -> it.id() == chain.value() && it.publish());
   }
 
   int leastPeers() {
@@ -96,15 +106,10 @@ public final class GatewayNode implements Activity {
   }
 
   private PreconfirmationSdk join(P2pNode started, GatewayProperties.Chain chain) {
+    var config = chain.config();
     var sdk =
-        PreconfirmationSdk.start(
-            started,
-            chain.config(),
-            storage(chain.config()),
-            lookahead(chain),
-            LinkRule.DEFAULT,
-            clock,
-            metrics);
+        new PreconfirmationSdk(
+            started, config, storage(config), lookahead(chain), LinkRule.DEFAULT, clock, metrics);
     var _ =
         sdk.broken()
             .thenAccept(why -> serviceStop.because("Chain " + chain.id() + " cannot go on", why));
@@ -128,7 +133,7 @@ public final class GatewayNode implements Activity {
   private PreconfirmationStorage storage(SdkConfig config) {
     return switch (config.storage()) {
       case MEMORY -> new MemoryStorage(config.caches());
-      case POSTGRES -> new PostgresStorage(postgres.getObject(), config.chain(), config.caches());
+      case POSTGRES -> new PostgresStorage(repositories, config.chain(), config.caches());
     };
   }
 

@@ -4,10 +4,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import network.superblock.libp2p.HostConfig;
+import network.superblock.libp2p.gossip.GossipConfig;
 import network.superblock.libp2p.peer.Multiaddr;
+import network.superblock.libp2p.swarm.SwarmConfig;
 import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.lookahead.FixedLookahead;
 import network.superblock.preconfirmation.lookahead.FollowedLookahead;
@@ -21,7 +21,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What an operator decides about the gateway.
+ * The gateway's settings.
  *
  * @param listen TCP addresses to listen on
  * @param announce what peers are told instead, as behind a load balancer
@@ -42,7 +42,7 @@ public record GatewayProperties(
     List<Chain> chains) {
 
   /**
-   * One chain. Whose turn it is stands in {@code signers} or is read from {@code schedule}.
+   * The settings of one chain. It needs either {@code signers} or a {@code schedule}.
    *
    * @param slasher the slashing contract that its commitments name
    * @param domain what signatures cover before the commitment, 32 characters
@@ -90,9 +90,10 @@ public record GatewayProperties(
     }
 
     SdkConfig config() {
-      return SdkConfig.forChain(new ChainId(id), Address.fromHex(slasher))
-          .withDomain(SigningDomain.ofText(domain))
-          .withStorage(storage);
+      var settings = new SdkConfig.Builder();
+      settings.domain = SigningDomain.ofText(domain);
+      settings.storage = storage;
+      return settings.build(new ChainId(id), Address.fromHex(slasher));
     }
   }
 
@@ -109,22 +110,12 @@ public record GatewayProperties(
     return readyPeers == null ? Math.min(peers.size(), 1) : readyPeers;
   }
 
-  Set<ChainId> published() {
-    return chains.stream()
-        .filter(Chain::publish)
-        .map(chain -> new ChainId(chain.id()))
-        .collect(Collectors.toUnmodifiableSet());
-  }
-
   HostConfig host() {
-    var host = HostConfig.listeningOn(listen.toArray(String[]::new));
     return new HostConfig(
-        host.listen(),
+        listen.stream().map(Multiaddr::parse).toList(),
         announce.stream().map(Multiaddr::parse).toList(),
         peers.stream().map(Multiaddr::parse).toList(),
-        host.protocolVersion(),
-        host.agent(),
-        host.swarm(),
-        host.gossip());
+        SwarmConfig.DEFAULT,
+        GossipConfig.DEFAULT);
   }
 }

@@ -169,7 +169,7 @@ final class BridgeScene implements AutoCloseable {
     open.add(node::close);
     var config = SdkConfig.forChain(chain, SLASHER);
     var sdk =
-        PreconfirmationSdk.start(
+        new PreconfirmationSdk(
             node,
             config,
             new MemoryStorage(config.caches()),

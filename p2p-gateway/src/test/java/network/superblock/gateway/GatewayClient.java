@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.protocol.Hash32;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,8 +27,8 @@ record GatewayClient(int port) {
   HttpResponse<String> publish(SignedCommitment signed, int list) {
     var body =
         JSON.createObjectNode()
-            .put("commitment", "0x" + signed.encode().toHex())
-            .put("txList", "0x" + Promises.body(list).toHex());
+            .put("commitment", "0x" + TestBytes.hex(signed.encode()))
+            .put("txList", "0x" + TestBytes.hex(Promises.body(list)));
     return send(
         HttpRequest.newBuilder(uri(CHAIN + "/preconfirmations"))
             .header("Content-Type", "application/json")

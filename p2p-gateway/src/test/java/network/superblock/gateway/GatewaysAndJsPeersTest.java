@@ -3,6 +3,7 @@ package network.superblock.gateway;
 import static network.superblock.gateway.BridgeScene.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import network.superblock.libp2p.interop.JsPeer;
 import network.superblock.libp2p.peer.IdentityFile;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.peer.Sha256;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.ChainProtocols;
 import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.ssz.PreconfHead;
@@ -91,10 +92,10 @@ class GatewaysAndJsPeersTest {
     publish(left, PROTOCOLS.commitmentTopic(), block(7).encode());
     until("block 7", () -> steadyClient.head() == 7);
     var list = Promises.list(6);
-    var ask = new TxListRequest(list.hash()).encode().toHex();
-    answers(middle, PROTOCOLS.txList().name(), Map.of(ask, list.encode().toHex()));
+    var ask = TestBytes.hex(new TxListRequest(list.hash()).encode());
+    answers(middle, PROTOCOLS.txList().name(), Map.of(ask, TestBytes.hex(list.encode())));
     var head = PreconfHead.of(block(7).preconfirmation());
-    answers(middle, PROTOCOLS.head().name(), head.encode().toHex());
+    answers(middle, PROTOCOLS.head().name(), TestBytes.hex(head.encode()));
 
     var restarted = open(KillableGateway.start(settings, log));
     until("block 7 at the restarted one", () -> restarted.client().head() == 7);
@@ -149,8 +150,8 @@ class GatewaysAndJsPeersTest {
     publish(peer, PROTOCOLS.commitmentTopic(), block(number).encode());
   }
 
-  private static void publish(JsPeer peer, String topic, Bytes data) {
-    peer.run("publish", Map.of("topic", topic, "hex", data.toHex()));
+  private static void publish(JsPeer peer, String topic, ByteString data) {
+    peer.run("publish", Map.of("topic", topic, "hex", TestBytes.hex(data)));
   }
 
   private static void answers(JsPeer peer, String protocol, Object with) {
@@ -159,14 +160,14 @@ class GatewaysAndJsPeersTest {
 
   private static void heardBy(JsPeer peer, int number) {
     for (var data : List.of(Promises.list(number - 1).encode(), block(number).encode())) {
-      var digest = Sha256.of(data).toHex();
+      var digest = TestBytes.hex(Sha256.of(data));
       peer.await("message", event -> event.get("digest").asString().equals(digest));
     }
   }
 
   private static List<String> encoded(int blocks) {
     return IntStream.rangeClosed(1, blocks)
-        .mapToObj(number -> "0x" + block(number).encode().toHex())
+        .mapToObj(number -> "0x" + TestBytes.hex(block(number).encode()))
         .toList();
   }
 

@@ -6,18 +6,23 @@ import static network.superblock.gateway.BridgeScene.sdk;
 import static network.superblock.gateway.BridgeScene.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.embedded.junit.SpoiledTopics;
 import network.superblock.gateway.BridgeScene.Written;
-import network.superblock.gateway.postgres.PostgresTopicLedger;
+import network.superblock.gateway.postgres.KafkaRecordRepository;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkEvent;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
@@ -33,6 +38,7 @@ import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.runtime.failpoint.HeldPoint;
+import network.superblock.runtime.postgres.JsonRows;
 import network.superblock.wire.Role;
 import network.superblock.wire.Topic;
 import org.junit.jupiter.api.AfterAll;
@@ -43,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.r2dbc.core.DatabaseClient;
 
@@ -79,7 +86,8 @@ class KafkaBridgeTest {
 
   @Test
   @Order(1)
-  void whatASequencerWritesIsPublishedAndDoesNotComeBack() {
+  void publishesWhatASequencerWritesAndWarnsOnceOfAnOutage() {
+    var lines = logOfPublishing();
     var blocks = Promises.chain(3);
     order(OURS, 0, blocks.getFirst());
     var term = new Term(1);
@@ -95,6 +103,9 @@ class KafkaBridgeTest {
         Topic.PRECONF_TXLIST,
         new Preconfirmation.TxList(OURS, Promises.list(7).hash(), Bytes.of(new byte[] {1})));
     scene.sequencerWrites(Topic.PRECONF_COMMITMENT, commitment(OURS, Promises.forged()));
+    // One outage spans three refused blocks, and the lists between them do not end it.
+    order(OURS, 5, Promises.chain(6).getLast());
+    order(OURS, 6, Promises.chain(7).getLast());
     order(OURS, 1, blocks.get(1));
 
     var there = sdk(second, OURS);
@@ -102,7 +113,13 @@ class KafkaBridgeTest {
     for (var index : List.of(0, 1))
       until("their lists", () -> there.storage().txList(Promises.list(index).hash()).isPresent());
     until("both pieces of garbage", () -> BridgeScene.read(first, "malformed") == 2);
-    assertThat(BridgeScene.read(first, "refused")).isEqualTo(1);
+    assertThat(BridgeScene.read(first, "refused")).isGreaterThanOrEqualTo(3);
+    until("the all-clear", () -> lines.stream().anyMatch(line -> line.contains("published again")));
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("[WARN] cannot") || line.contains("again"))
+        .containsExactly(
+            "[WARN] cannot publish block 1 of chain 77777: wrong_slot_signer",
+            "[INFO] chain 77777 is published again");
     spoiled.awaitPutAside();
 
     // What the second gateway takes over REST is new to Kafka: behind it all others were looked at.
@@ -148,13 +165,18 @@ class KafkaBridgeTest {
   @Order(3)
   void whatIsReadIsDurableBeforeItIsPassed() throws InterruptedException {
     var next = Promises.chain(4).get(3);
-    var ledger = new PostgresTopicLedger(first.getBean(DatabaseClient.class));
-    var place = ledger.place();
+    var records = first.getBean(KafkaRecordRepository.class);
+    var place = position();
     try (var noted = HeldPoint.at("p2p-gateway.records-noted");
         var published = HeldPoint.at("p2p-gateway.records-published")) {
       order(OURS, 3, next);
       assertThat(noted.isReachedWithin(LONG)).isTrue();
-      var known = ledger.standing(OURS, idsOf(next, 3));
+      var known =
+          records
+              .among(OURS, new JsonRows(idsOf(next, 3)))
+              .toStream()
+              .map(row -> row.id())
+              .toList();
       assertThat(known).isNotEmpty();
       assertThat(headOf(sdk(first, OURS))).isEqualTo(3);
 
@@ -164,9 +186,9 @@ class KafkaBridgeTest {
         if (id.equals(Promises.list(3).hash()))
           assertThat(sdk(first, OURS).storage().txList(id)).isPresent();
         else assertThat(headOf(sdk(first, OURS))).isEqualTo(4);
-      assertThat(ledger.place()).isEqualTo(place);
+      assertThat(position()).isEqualTo(place);
     }
-    until("the records are passed", () -> !ledger.place().equals(place));
+    until("the records are passed", () -> !position().equals(place));
     until("the block", () -> headOf(sdk(first, OURS)) == 4);
   }
 
@@ -193,12 +215,12 @@ class KafkaBridgeTest {
     scene.sequencerWrites(
         Topic.PRECONF_TXLIST,
         new Preconfirmation.TxList(
-            chain, Promises.list(list).hash(), Bytes.of(Promises.body(list).toArray())));
+            chain, Promises.list(list).hash(), Bytes.of(Promises.body(list).toByteArray())));
     scene.sequencerWrites(Topic.PRECONF_COMMITMENT, commitment(chain, signed));
   }
 
   private static Preconfirmation.Commitment commitment(ChainId chain, SignedCommitment signed) {
-    return new Preconfirmation.Commitment(chain, Bytes.of(signed.encode().toArray()));
+    return new Preconfirmation.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
   }
 
   private static RunningService service(ConfigurableApplicationContext gateway) {
@@ -214,6 +236,33 @@ class KafkaBridgeTest {
   }
 
   private static Set<Hash32> idsOf(SignedCommitment signed, int list) {
-    return Set.of(Hash32.of(Keccak256.hash(signed.encode().toArray())), Promises.list(list).hash());
+    return Set.of(
+        Hash32.of(Keccak256.hash(signed.encode().toByteArray())), Promises.list(list).hash());
+  }
+
+  private static String position() {
+    return first
+        .getBean(DatabaseClient.class)
+        .sql("SELECT position::text FROM topic_position WHERE reader = 'preconfirmations'")
+        .mapValue(String.class)
+        .one()
+        .blockOptional()
+        .orElseThrow();
+  }
+
+  private static List<String> logOfPublishing() {
+    var lines = new CopyOnWriteArrayList<String>();
+    var appender =
+        new AppenderBase<ILoggingEvent>() {
+          @Override
+          protected void append(ILoggingEvent line) {
+            lines.add(line.toString());
+          }
+        };
+    appender.start();
+    var logger = (Logger) LoggerFactory.getLogger("network.superblock.gateway.kafka");
+    logger.setLevel(Level.INFO);
+    logger.addAppender(appender);
+    return lines;
   }
 }

@@ -1,9 +1,9 @@
 package network.superblock.gateway;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
@@ -42,8 +42,8 @@ final class Promises {
     return signed(block(1, Hash32.of(filled(1))), SigningKey.fromHex("2b".repeat(32)));
   }
 
-  static Bytes body(int index) {
-    return Bytes.utf8("list " + index);
+  static ByteString body(int index) {
+    return ByteString.copyFromUtf8("list " + index);
   }
 
   static RawTxList list(int index) {

@@ -3,6 +3,7 @@ package network.superblock.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import network.superblock.embedded.junit.SharedPostgres;
 import network.superblock.embedded.postgres.PostgresDatabase;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkMetrics;
 import network.superblock.preconfirmation.ssz.RawTxList;
@@ -72,7 +73,7 @@ class TwoGatewaysTest {
     assertThat(client(b).hearsOf("CommitmentAccepted", 3)).isTrue();
     var hash = blocks.getFirst().preconfirmation().hash();
     assertThat(get(b, "/api/v1/chains/" + CHAIN + "/commitments/" + hash).body())
-        .contains(blocks.getFirst().encode().toHex());
+        .contains(TestBytes.hex(blocks.getFirst().encode()));
     eventually("ready", () -> get(b, "/actuator/health/readiness").statusCode() == 200);
     assertThat(get(b, "/actuator/health/readiness").body())
         .contains("\"listening\":true", "\"synced\":true", "\"peers\":1");
@@ -86,7 +87,7 @@ class TwoGatewaysTest {
     assertThat(bean(again).node().orElseThrow().host().peerId()).isEqualTo(identity);
     eventually("six at b", () -> head(again) == 6);
     var listed = get(again, "/api/v1/chains/" + CHAIN + "/commitments?limit=10").body();
-    for (var block : blocks) assertThat(listed).contains(block.encode().toHex());
+    for (var block : blocks) assertThat(listed).contains(TestBytes.hex(block.encode()));
     var list = Promises.list(5);
     eventually(
         "the last list",
@@ -98,8 +99,8 @@ class TwoGatewaysTest {
   /** Preconfirmation section 9, on a running gateway and under the names that Prometheus sees. */
   private static void measuresEverything(
       ConfigurableApplicationContext a, ConfigurableApplicationContext b) {
-    var garbage = Bytes.utf8("garbage");
-    var known = RawTxList.of(Bytes.utf8("known"));
+    var garbage = ByteString.copyFromUtf8("garbage");
+    var known = RawTxList.of(ByteString.copyFromUtf8("known"));
     sdk(b).storage().storeTxList(known, Instant.EPOCH);
     sdk(a).publish(known).join();
     var topic = sdk(a).config().protocols().txListTopic();

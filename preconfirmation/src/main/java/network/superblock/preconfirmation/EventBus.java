@@ -8,15 +8,15 @@ import java.util.function.Consumer;
 final class EventBus {
 
   private final int capacity;
-  private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+  private final List<EventSubscription> subscriptions = new CopyOnWriteArrayList<>();
   private final List<Consumer<SdkEvent>> listeners = new CopyOnWriteArrayList<>();
 
   EventBus(int capacity) {
     this.capacity = capacity;
   }
 
-  Subscription subscribe() {
-    var subscription = new Subscription(capacity, this);
+  EventSubscription subscribe() {
+    var subscription = new EventSubscription(capacity, this);
     subscriptions.add(subscription);
     return subscription;
   }
@@ -31,11 +31,11 @@ final class EventBus {
     subscriptions.forEach(subscription -> subscription.offer(event));
   }
 
-  void remove(Subscription subscription) {
+  void remove(EventSubscription subscription) {
     subscriptions.remove(subscription);
   }
 
   void close() {
-    subscriptions.forEach(Subscription::end);
+    subscriptions.forEach(EventSubscription::close);
   }
 }

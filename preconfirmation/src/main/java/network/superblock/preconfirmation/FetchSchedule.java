@@ -13,21 +13,20 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import network.superblock.protocol.Hash32;
 
-/** When each missing list is asked for again: never given up, but less and less often. */
+/** Decides when to ask for each missing list. It backs off, but never gives up. */
 final class FetchSchedule {
 
-  /** How many missing lists are looked at; the others have their turn when these are found. */
+  /** It tracks this many lists. The others follow when these are found. */
   static final int MOST = 4096;
 
-  /** The least tried first: what nobody has must not hide what somebody has. */
+  /** Lists that no peer has must not starve the others. */
   private static final Comparator<Attempt> BY_TRIES =
       Comparator.comparingInt(Attempt::count).thenComparingLong(Attempt::number);
 
   private static final Comparator<Attempt> BY_TIME =
       Comparator.comparing(Attempt::next).thenComparingLong(Attempt::number);
 
-  private final Duration first;
-  private final Duration longest;
+  private final SdkConfig.Timeouts timeouts;
   private final Map<Hash32, Attempt> attempts = new LinkedHashMap<>();
   private final NavigableSet<Attempt> waiting = new TreeSet<>(BY_TIME);
   private final NavigableSet<Attempt> ready = new TreeSet<>(BY_TRIES);
@@ -36,7 +35,7 @@ final class FetchSchedule {
   private boolean wasFull;
 
   /**
-   * How often it was asked for, and when it may be again.
+   * Counts the requests for a list and holds the time of the next one.
    *
    * @param number of the list, in the order in which they were missed
    */
@@ -45,13 +44,12 @@ final class FetchSchedule {
   /** One question: {@code attempt} counts from 0, for the choice of a peer. */
   record Due(Hash32 hash, int attempt) {}
 
-  FetchSchedule(Duration first, Duration longest) {
-    this.first = first;
-    this.longest = longest;
+  FetchSchedule(SdkConfig.Timeouts timeouts) {
+    this.timeouts = timeouts;
   }
 
   /**
-   * Takes note of what is missing now.
+   * Replaces the set of missing lists.
    *
    * @param patience before a list is asked for the first time: gossip may be about to bring it
    */
@@ -60,14 +58,14 @@ final class FetchSchedule {
     List.copyOf(attempts.keySet()).stream()
         .filter(hash -> !current.contains(hash))
         .forEach(this::found);
-    // What did not fit into a full look was missing even then: gossip will not bring it.
+    // Lists that did not fit last time are old, so gossip will not bring them.
     var next = wasFull ? now : now.plus(patience);
     for (var hash : missing)
       if (!attempts.containsKey(hash)) put(new Attempt(hash, numbered++, 0, next, false));
     wasFull = missing.size() >= MOST;
   }
 
-  /** What to ask for now, so that {@code most} questions at a time are open. */
+  /** Returns the lists to ask for now, with at most {@code most} requests open. */
   synchronized List<Due> due(Instant now, int most) {
     while (!waiting.isEmpty() && !now.isBefore(waiting.first().next()))
       ready.add(waiting.removeFirst());
@@ -80,14 +78,12 @@ final class FetchSchedule {
     return due;
   }
 
-  /** It was not to be had. */
   synchronized void failed(Hash32 hash, Instant now) {
     var attempt = attempts.get(hash);
     if (attempt == null) return;
     found(hash);
-    put(
-        new Attempt(
-            hash, attempt.number(), attempt.count(), now.plus(backOff(attempt.count())), false));
+    var next = now.plus(timeouts.backOff(Math.max(attempt.count() - 1, 0)));
+    put(new Attempt(hash, attempt.number(), attempt.count(), next, false));
   }
 
   synchronized void found(Hash32 hash) {
@@ -104,8 +100,7 @@ final class FetchSchedule {
     else waiting.add(attempt);
   }
 
-  private Duration backOff(int count) {
-    var doubled = first.multipliedBy(1L << Math.clamp(count - 1, 0, 20));
-    return doubled.compareTo(longest) < 0 ? doubled : longest;
+  synchronized boolean isEmpty() {
+    return attempts.isEmpty();
   }
 }

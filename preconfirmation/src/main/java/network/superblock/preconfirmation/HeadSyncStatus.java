@@ -2,7 +2,7 @@ package network.superblock.preconfirmation;
 
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** How far the node is with what it missed. */
+/** The progress of a node's catch-up. */
 public sealed interface HeadSyncStatus {
 
   /** It waits until the execution node is in sync with its chain. */

@@ -1,11 +1,10 @@
 package network.superblock.preconfirmation;
 
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -20,37 +19,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One libp2p host for any number of chains, and what is thought of its peers. The chains' nodes are
- * started on it and are to be closed before it.
+ * A libp2p host that scores and bans peers for any number of chains. Close it after them.
  */
 public final class P2pNode implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(P2pNode.class);
-  private static final Duration LOOK = Duration.ofMillis(200);
+  private static final Duration LOOK = Duration.ofMillis(500);
 
   private final Libp2pHost host;
-  private final PeerConduct conduct = new PeerConduct();
+  private final PeerReputation conduct = new PeerReputation();
   private final InstantSource clock;
   private final SdkMetrics metrics;
   private final Duration banned;
-  private final List<PeerWatch> watches = new CopyOnWriteArrayList<>();
+  final List<CatchUpDriver> chains = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("p2p-node").daemon().factory());
-  private Set<PeerId> scored = Set.of();
-
-  /** Looks at the connected peers several times a second; must not block. */
-  interface PeerWatch {
-    void look(List<ConnectedPeer> connected);
-
-    void banned(PeerId peer);
-  }
+  private final MultiGauge scoreGauge;
+  private List<ConnectedPeer> connected = List.of();
 
   private P2pNode(Libp2pHost host, InstantSource clock, SdkMetrics metrics, Duration banned) {
     this.host = host;
     this.clock = clock;
     this.metrics = metrics;
     this.banned = banned;
+    this.scoreGauge = MultiGauge.builder(SdkMetrics.PEER_SCORE).register(metrics.meters());
   }
 
   /**
@@ -66,10 +59,10 @@ public final class P2pNode implements AutoCloseable {
       SdkMetrics metrics,
       Duration banned) {
     try {
-      var node = new P2pNode(Libp2pHost.start(config, identity), clock, metrics, banned);
+      var node = new P2pNode(Libp2pHost.start(config, identity, clock), clock, metrics, banned);
       metrics.watch(SdkMetrics.PEERS, () -> node.host.peers().size());
-      // It is there before the first, so that the first shows as an increase.
-      metrics.add(SdkMetrics.BANS, 0);
+      // The counter starts at zero, so that the first ban shows as an increase.
+      metrics.meters().counter(SdkMetrics.BANS);
       var _ =
           node.timer.scheduleWithFixedDelay(node::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
       return node;
@@ -97,14 +90,6 @@ public final class P2pNode implements AutoCloseable {
         .toList();
   }
 
-  void watch(PeerWatch watch) {
-    watches.add(watch);
-  }
-
-  void unwatch(PeerWatch watch) {
-    watches.remove(watch);
-  }
-
   void failed(PeerId peer) {
     conduct.failed(peer, clock.instant());
   }
@@ -125,32 +110,29 @@ public final class P2pNode implements AutoCloseable {
 
   private void look() {
     try {
-      var connected = host.peers();
-      watches.forEach(watch -> watch.look(connected));
-      score(connected);
+      var before = connected;
+      connected = host.peers();
+      if (!connected.equals(before))
+        scoreGauge.register(connected.stream().map(this::scoreRow).toList());
+      chains.forEach(chain -> chain.look(connected));
+      for (var peer : connected)
+        host.gossip().score(peer.id(), conduct.scoreOf(peer.id(), clock.instant()));
       for (var peer : conduct.toBan(clock.instant())) ban(peer);
     } catch (RuntimeException e) {
-      // The next look may see better.
+      // An exception would end the timer.
       log.warn("cannot look at the peers", e);
     }
   }
 
-  private void score(List<ConnectedPeer> connected) {
-    var now = clock.instant();
-    var scores = new TreeMap<PeerId, Double>();
-    for (var peer : connected) scores.put(peer.id(), conduct.scoreOf(peer.id(), now));
-    scores.forEach((peer, score) -> host.gossip().score(peer, score));
-    scores.forEach((peer, score) -> metrics.set(SdkMetrics.PEER_SCORE, score, "peer", "" + peer));
-    var gone = new HashSet<>(scored);
-    gone.removeAll(scores.keySet());
-    gone.forEach(peer -> metrics.set(SdkMetrics.PEER_SCORE, Double.NaN, "peer", "" + peer));
-    scored = Set.copyOf(scores.keySet());
+  private MultiGauge.Row<?> scoreRow(ConnectedPeer peer) {
+    return MultiGauge.Row.of(
+        Tags.of("peer", peer.id().toString()), () -> conduct.scoreOf(peer.id(), clock.instant()));
   }
 
   private void ban(PeerId peer) {
     log.atWarn().addKeyValue("peer", peer).log("banned for {}", banned);
     metrics.count(SdkMetrics.BANS);
     host.ban(peer, banned);
-    watches.forEach(watch -> watch.banned(peer));
+    chains.forEach(chain -> chain.banned(peer));
   }
 }

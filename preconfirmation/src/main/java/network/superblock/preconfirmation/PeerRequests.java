@@ -1,16 +1,15 @@
 package network.superblock.preconfirmation;
 
-import java.time.Duration;
-import java.util.Locale;
+import static network.superblock.preconfirmation.SdkMetrics.label;
+
+import com.google.protobuf.ByteString;
+import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import network.superblock.libp2p.Libp2pHost;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.reqresp.Answer;
 import network.superblock.libp2p.reqresp.RequestProtocol;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.CommitmentsRequest;
 import network.superblock.preconfirmation.ssz.HeadRequest;
@@ -26,18 +25,14 @@ import network.superblock.protocol.Hash32;
  */
 final class PeerRequests {
 
-  private static final Executor THREADS =
-      task -> Thread.ofVirtual().name("preconfirmation-request").start(task);
-
   private final P2pNode node;
-  private final Libp2pHost host;
   private final ChainProtocols protocols;
   private final RequestPacer pacer;
   private final SdkMetrics metrics;
 
   PeerRequests(P2pNode node, SdkConfig config, SdkMetrics metrics) {
     this.node = node;
-    this.host = node.host();
+
     this.protocols = config.protocols();
     this.pacer = new RequestPacer(config.pace());
     this.metrics = metrics;
@@ -48,23 +43,18 @@ final class PeerRequests {
   }
 
   CompletableFuture<CommitmentsPage> commitments(PeerId peer, CommitmentsRequest request) {
-    return ask(
-        peer,
-        protocols.commitments(),
-        request.encode(),
-        bytes -> belonging(request, CommitmentsPage.decode(bytes)));
+    var body = request.encode();
+    return ask(peer, protocols.commitments(), body, page -> checked(request, page));
   }
 
   /** Fails with MissingData when the peer does not have the list. */
   CompletableFuture<RawTxList> txList(PeerId peer, Hash32 hash) {
-    return ask(
-        peer,
-        protocols.txList(),
-        new TxListRequest(hash).encode(),
-        bytes -> belonging(hash, RawTxList.decode(bytes)));
+    var body = new TxListRequest(hash).encode();
+    return ask(peer, protocols.txList(), body, list -> checked(hash, list));
   }
 
-  private static CommitmentsPage belonging(CommitmentsRequest request, CommitmentsPage page) {
+  private static CommitmentsPage checked(CommitmentsRequest request, ByteString answer) {
+    var page = CommitmentsPage.decode(answer);
     if (page.commitments().size() > request.maxCount())
       throw new MalformedSszException("more commitments than asked for");
     var least = request.start();
@@ -77,7 +67,8 @@ final class PeerRequests {
     return page;
   }
 
-  private static RawTxList belonging(Hash32 hash, RawTxList list) {
+  private static RawTxList checked(Hash32 hash, ByteString answer) {
+    var list = RawTxList.decode(answer);
     if (!list.hash().equals(hash)) throw new MalformedSszException("another list's name");
     if (list.txList().isEmpty()) throw new SdkException.MissingData("no list " + hash);
     if (list.txList().size() > RawTxList.MAX_TXLIST || !list.matches())
@@ -86,36 +77,26 @@ final class PeerRequests {
   }
 
   private <T> CompletableFuture<T> ask(
-      PeerId peer, RequestProtocol protocol, Bytes request, Function<Bytes, T> read) {
-    var wait = pacer.book(peer, protocol.name(), System.nanoTime());
-    return CompletableFuture.supplyAsync(System::nanoTime, after(wait))
-        .thenCompose(start ->
-            host.request(peer, protocol, request)
-                // Off the event loop, which has more to do than to hash megabytes.
-                .thenApplyAsync(
-                    answer -> {
-                      measure(protocol, answer, Duration.ofNanos(System.nanoTime() - start));
-                      return read(peer, answer, read);
-                    },
-                    THREADS));
+      PeerId peer, RequestProtocol protocol, ByteString request, Function<ByteString, T> read) {
+    var wait = pacer.book(peer, protocol.name(), System.nanoTime()).toNanos();
+    var paced =
+        CompletableFuture.delayedExecutor(wait, TimeUnit.NANOSECONDS, Thread::startVirtualThread);
+    return CompletableFuture.supplyAsync(() -> exchange(peer, protocol, request, read), paced);
   }
 
-  private static Executor after(Duration wait) {
-    return wait.isZero()
-        ? Runnable::run
-        : CompletableFuture.delayedExecutor(wait.toNanos(), TimeUnit.NANOSECONDS, THREADS);
-  }
-
-  private <T> T read(PeerId peer, Answer answer, Function<Bytes, T> read) {
-    return switch (answer) {
-      case Answer.Received(var body) -> decode(peer, body, read);
-      case Answer.Failed(var reason, var detail) -> throw failure(peer, reason, detail);
-    };
-  }
-
-  private <T> T decode(PeerId peer, Bytes body, Function<Bytes, T> read) {
+  private <T> T exchange(
+      PeerId peer, RequestProtocol protocol, ByteString request, Function<ByteString, T> read) {
+    var name = label(protocol.name());
+    var latency = Timer.start();
+    var answer = node.host().request(peer, protocol, request).toCompletableFuture().join();
+    latency.stop(metrics.meters().timer(SdkMetrics.REQUEST_LATENCY, "protocol", name));
+    var outcome = answer instanceof Answer.Failed failed ? label(failed.reason()) : "received";
+    metrics.count(SdkMetrics.REQUESTS, "protocol", name, "outcome", outcome);
     try {
-      return read.apply(body);
+      return switch (answer) {
+        case Answer.Received(var body) -> read.apply(body);
+        case Answer.Failed(var reason, var detail) -> throw failure(peer, reason, detail);
+      };
     } catch (MalformedSszException e) {
       node.failed(peer);
       throw new SdkException.Decode(String.valueOf(e.getMessage()), e);
@@ -132,16 +113,5 @@ final class PeerRequests {
         yield new SdkException.Decode(detail, null);
       }
     };
-  }
-
-  private void measure(RequestProtocol protocol, Answer answer, Duration latency) {
-    var outcome =
-        switch (answer) {
-          case Answer.Received _ -> "received";
-          case Answer.Failed(var reason, var _) -> reason.name().toLowerCase(Locale.ROOT);
-        };
-    var name = protocol.name().substring(protocol.name().lastIndexOf('/') + 1);
-    metrics.count(SdkMetrics.REQUESTS, "protocol", name, "outcome", outcome);
-    metrics.record(SdkMetrics.REQUEST_LATENCY, latency, "protocol", name);
   }
 }

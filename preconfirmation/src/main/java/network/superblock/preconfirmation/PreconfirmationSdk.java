@@ -2,12 +2,15 @@ package network.superblock.preconfirmation;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.lookahead.Lookahead;
@@ -21,26 +24,15 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.LinkRule;
-import network.superblock.preconfirmation.validation.Reason;
+import network.superblock.preconfirmation.validation.ValidationOutcome;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import network.superblock.protocol.Hash32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node of one chain's preconfirmation network: publishes, hears, checks, keeps, answers, and
- * catches up. Safe for any thread; nothing blocks but {@link #close}. What fails, fails with an
- * {@link SdkException}.
- *
- * <pre>{@code
- * var node = P2pNode.start(hostConfig, identity, clock, metrics, Duration.ofMinutes(5));
- * var sdk =
- *     PreconfirmationSdk.start(
- *         node, config, storage, lookahead, LinkRule.DEFAULT, clock, metrics);
- * var events = sdk.subscribe();
- * sdk.updateHead(ConfirmedTip.at(1000));
- * sdk.startCatchUp(); // once the execution node is in sync
- * sdk.publish(commitment, txList).thenAccept(receipt -> ...);
- * }</pre>
+ * A node of one chain's preconfirmation network. It is safe for any thread and fails with an {@link
+ * SdkException}. The module's README has an example.
  */
 public final class PreconfirmationSdk implements AutoCloseable {
 
@@ -48,64 +40,63 @@ public final class PreconfirmationSdk implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(250);
   private static final int QUIET_TICKS = 8;
 
-  private final SdkParts parts;
-  private final GossipValidator validator;
+  private final P2pNode node;
+  private final SdkConfig config;
+  private final PreconfirmationStorage storage;
+  private final EventBus events;
+  private final CommitmentImporter importer;
+  private final WriterThread writer;
   private final PeerRequests requests;
-  private final PeerAnswers answers;
-  private final Publisher publisher;
+  private final RequestResponder answers;
+  private final GossipPublisher publisher;
   private final CatchUpDriver catchUp;
   private final TxListFetcher txLists;
   private final AtomicLong quietTicks = new AtomicLong();
   private final ScheduledExecutorService ticker =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("preconfirmation-tick").daemon().factory());
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().name("catch-up").daemon().factory(), new DiscardPolicy());
 
-  private PreconfirmationSdk(SdkParts parts) {
-    this.parts = parts;
-    this.validator = new GossipValidator(parts);
-    this.requests = new PeerRequests(parts.node(), parts.config(), parts.metrics());
-    this.answers = new PeerAnswers(parts);
-    this.publisher = new Publisher(parts, validator);
-    this.catchUp = new CatchUpDriver(parts, validator, requests, this::fetchTxLists);
-    this.txLists = new TxListFetcher(parts, requests, catchUp::helpers);
-  }
-
-  /**
-   * Joins a chain's network. The storage is closed with the node, the {@link P2pNode} is not.
-   *
-   * @param links what the rollup demands of a block and its parent
-   */
-  public static PreconfirmationSdk start(
+  /** Joins the chain's network. {@code links} says what the rollup demands of a block's parent. */
+  public PreconfirmationSdk(
       P2pNode node,
       SdkConfig config,
       PreconfirmationStorage storage,
       Lookahead lookahead,
       LinkRule links,
       InstantSource clock,
-      SdkMetrics metrics) {
-    var measured = config.metrics() ? metrics : SdkMetrics.NONE;
+      SdkMetrics monitoring) {
+    var metrics = config.metrics() ? monitoring : SdkMetrics.NONE;
     var rules = new CommitmentRules(config, lookahead, links, clock);
-    var events = new EventBus(config.channels().events());
-    var intake = new Intake(rules, storage, events, clock, config.caches().pendingTtl());
-    var worker = new Worker("preconfirmation-" + config.chain(), config.channels().commands());
-    var parts = new SdkParts(config, node, rules, storage, intake, worker, events, clock, measured);
-    var sdk = new PreconfirmationSdk(parts);
-    sdk.begin();
-    return sdk;
-  }
+    var gossip = node.host().gossip();
+    this.node = node;
+    this.config = config;
+    this.storage = storage;
+    this.events = new EventBus(config.channels().events());
+    this.importer =
+        new CommitmentImporter(rules, storage, events, clock, config.caches().pendingTtl());
+    this.writer =
+        new WriterThread("preconfirmation-" + config.chain(), config.channels().commands());
+    this.requests = new PeerRequests(node, config, metrics);
+    this.answers = new RequestResponder(config, node, storage, events, metrics);
+    var validator =
+        new GossipValidator(config, node, rules, storage, importer, writer, events, clock, metrics);
+    this.publisher = new GossipPublisher(config, gossip, validator, importer, writer, metrics);
+    this.catchUp =
+        new CatchUpDriver(config, storage, events, validator, requests, ticker, this::fetchTxLists);
+    var schedule = new FetchSchedule(config.timeouts());
+    this.txLists =
+        new TxListFetcher(config, schedule, storage, requests, this::sources, this::store, clock);
 
-  private void begin() {
-    parts.events().listen(this::follow);
-    var gossip = parts.node().host().gossip();
-    var protocols = parts.config().protocols();
-    gossip.subscribe(protocols.commitmentTopic(), validator::commitment);
-    gossip.subscribe(protocols.txListTopic(), validator::txList);
+    events.listen(this::follow);
+    gossip.subscribe(config.protocols().commitmentTopic(), validator::commitment);
+    gossip.subscribe(config.protocols().txListTopic(), validator::txList);
     answers.serve();
-    parts.node().watch(catchUp);
-    watch();
-    var _ =
-        ticker.scheduleWithFixedDelay(
-            this::tick, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
+    node.chains.add(catchUp);
+    var chain = config.chain().toString();
+    metrics.watch(SdkMetrics.PENDING, () -> storage.size().pending(), "chain", chain);
+    metrics.watch(SdkMetrics.HEAD, () -> head().blockNumber().value(), "chain", chain);
+    metrics.watch(SdkMetrics.SYNC_STATUS, () -> ordinal(status()), "chain", chain);
+    var _ = ticker.scheduleWithFixedDelay(this::tick, 0, TICK.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Does what a command says; the typed methods below are short for it. */
@@ -113,16 +104,19 @@ public final class PreconfirmationSdk implements AutoCloseable {
   public <R> CompletableFuture<R> execute(SdkCommand<R> command) {
     return (CompletableFuture<R>)
         switch (command) {
-          case SdkCommand.PublishCommitment(var commitment) -> publisher.commitment(commitment);
-          case SdkCommand.PublishTxList(var txList) -> publisher.txList(txList);
+          case SdkCommand.PublishCommitment(var commitment) ->
+              publisher.publish(Optional.of(commitment), Optional.empty());
+          case SdkCommand.PublishTxList(var txList) ->
+              publisher.publish(Optional.empty(), Optional.of(txList));
           case SdkCommand.PublishBlock(var commitment, var txList) ->
-              publisher.both(commitment, txList);
+              publisher.publish(Optional.of(commitment), Optional.of(txList));
           case SdkCommand.RequestHead(var peer) -> from(peer, requests::head);
           case SdkCommand.RequestCommitments(var peer, var request) ->
               from(peer, helper -> requests.commitments(helper, request));
           case SdkCommand.RequestTxList(var peer, var hash) ->
               from(peer, helper -> requests.txList(helper, hash));
-          case SdkCommand.UpdateHead(var tip) -> confirm(tip);
+          case SdkCommand.UpdateHead(var tip) ->
+              writer.execute(() -> importer.confirm(tip)).thenApply(_ -> tip);
           case SdkCommand.StartCatchUp _ -> beginCatchUp();
           case SdkCommand.NoticeReorg(var first) -> reorganise(first);
         };
@@ -154,7 +148,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     return execute(new SdkCommand.RequestTxList(Optional.of(peer), hash));
   }
 
-  /** Tells what L1 has decided: nothing at or below it is news any more. */
+  /** Sets the last block that L1 has confirmed. The node ignores blocks up to it. */
   public CompletableFuture<ConfirmedTip> updateHead(ConfirmedTip tip) {
     return execute(new SdkCommand.UpdateHead(tip));
   }
@@ -169,69 +163,58 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   public PreconfHead head() {
-    return parts.storage().head();
+    return storage.head();
   }
 
   public PreconfirmationStorage storage() {
-    return parts.storage();
+    return storage;
   }
 
   public SdkConfig config() {
-    return parts.config();
+    return config;
   }
 
-  /** Events from now on, read with {@link Subscription#nextEvent}. */
-  public Subscription subscribe() {
-    return parts.events().subscribe();
+  /** Events from now on, read with {@link EventSubscription#nextEvent}. */
+  public EventSubscription subscribe() {
+    return events.subscribe();
   }
 
   /** Hands events to a listener until the node is closed, on the calling thread. */
-  public void runWithHandler(SdkListener listener) throws InterruptedException {
-    try (var events = subscribe()) {
-      while (true) events.nextEvent(Duration.ofHours(1)).ifPresent(listener::on);
+  public void runWithHandler(Consumer<SdkEvent> listener) throws InterruptedException {
+    try (var subscription = subscribe()) {
+      while (true) subscription.nextEvent(Duration.ofHours(1)).ifPresent(listener);
     } catch (SdkException.Shutdown _) {
       // The node is closed, and every event was handed over.
     }
   }
 
   /**
-   * Completes when a worker of this node ended abnormally, and never otherwise: from then on what
-   * is asked of it fails with this, and its user is to close it and to start another.
+   * Completes only if an error ends the writer thread. Close the node then and start another.
    */
   public CompletableFuture<SdkException.Join> broken() {
-    return parts.worker().broken();
+    return writer.broken();
   }
 
   @Override
   public void close() {
-    var gossip = parts.node().host().gossip();
-    var protocols = parts.config().protocols();
+    var gossip = node.host().gossip();
+    var protocols = config.protocols();
     gossip.unsubscribe(protocols.commitmentTopic());
     gossip.unsubscribe(protocols.txListTopic());
     answers.close();
-    parts.node().unwatch(catchUp);
+    node.chains.remove(catchUp);
     ticker.shutdownNow();
-    catchUp.close();
-    parts.worker().close();
-    parts.events().close();
-    parts.storage().close();
+
+    writer.close();
+    events.close();
   }
 
   private <R> CompletableFuture<R> from(
       Optional<PeerId> peer, Function<PeerId, CompletableFuture<R>> question) {
-    return peer.or(() -> catchUp.helpers().stream().findFirst())
+    return peer.or(() -> sources().stream().findFirst())
         .map(question)
         .orElseGet(
             () -> CompletableFuture.failedFuture(new SdkException.MissingPeer("nobody to ask")));
-  }
-
-  private CompletableFuture<ConfirmedTip> confirm(ConfirmedTip tip) {
-    return parts
-        .worker()
-        .submit(() -> {
-          parts.intake().confirm(tip);
-          return tip;
-        });
   }
 
   private CompletableFuture<HeadSyncStatus> beginCatchUp() {
@@ -240,11 +223,10 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   private CompletableFuture<UInt256> reorganise(UInt256 first) {
-    return parts
-        .worker()
-        .submit(() -> parts.intake().reorganise(first))
+    return writer
+        .submit(() -> importer.reorganise(first))
         .thenApply(head -> {
-          parts.events().publish(new SdkEvent.ReorgNoticed(first));
+          events.publish(new SdkEvent.ReorgNoticed(first));
           catchUp.reorganised(head.blockNumber());
           return first;
         });
@@ -252,27 +234,21 @@ public final class PreconfirmationSdk implements AutoCloseable {
 
   /** A node that has nothing waiting and no list missing asks its storage at few ticks only. */
   private void tick() {
-    var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && !txLists.missesAny();
+    var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && txLists.schedule().isEmpty();
     if (quietTicks.incrementAndGet() % QUIET_TICKS > 0 && isQuiet) return;
-    try {
-      var _ =
-          parts
-              .worker()
-              .submit(() -> {
-                parts.intake().housekeep();
-                return true;
-              });
-      if (!(catchUp.status() instanceof HeadSyncStatus.Idle)) fetchTxLists();
-    } catch (RuntimeException e) {
-      log.warn("housekeeping of chain {} failed", parts.config().chain(), e);
-    }
+    var _ = writer.execute(importer::housekeep);
+    if (!(status() instanceof HeadSyncStatus.Idle)) fetchTxLists();
+  }
+
+  private CompletableFuture<ValidationOutcome> store(RawTxList fetched) {
+    return writer.submit(() -> importer.txList(fetched, SdkEvent.Origin.REQUEST));
   }
 
   private void fetchTxLists() {
     try {
       txLists.fetch(catchUp.status() instanceof HeadSyncStatus.Syncing);
-    } catch (SdkException.Storage e) {
-      log.warn("no list can be fetched: {}, {}", e.getMessage(), String.valueOf(e.getCause()));
+    } catch (RuntimeException e) {
+      log.debug("cannot fetch lists now", e);
     }
   }
 
@@ -280,16 +256,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     if (event instanceof SdkEvent.CommitmentPending) quietTicks.set(-QUIET_TICKS);
     if (event instanceof SdkEvent.HeadChanged) catchUp.headMoved();
     if (event instanceof SdkEvent.CommitmentPending(var _, var reason)
-        && reason == Reason.MISSING_PARENT) catchUp.parentMissing();
-  }
-
-  private void watch() {
-    var chain = parts.config().chain().toString();
-    var metrics = parts.metrics();
-    metrics.watch(SdkMetrics.PENDING, () -> parts.storage().size().pending(), "chain", chain);
-    metrics.watch(
-        SdkMetrics.HEAD, () -> head().blockNumber().value().doubleValue(), "chain", chain);
-    metrics.watch(SdkMetrics.SYNC_STATUS, () -> ordinal(status()), "chain", chain);
+        && reason == ValidationReason.MISSING_PARENT) catchUp.parentMissing();
   }
 
   private static int ordinal(HeadSyncStatus status) {
@@ -299,5 +266,12 @@ public final class PreconfirmationSdk implements AutoCloseable {
       case HeadSyncStatus.Syncing _ -> 2;
       case HeadSyncStatus.Live _ -> 3;
     };
+  }
+
+  /** Avoids badly behaved peers unless there are no others. */
+  private List<PeerId> sources() {
+    var all = catchUp.peers();
+    var good = all.stream().filter(peer -> !node.isAvoided(peer)).toList();
+    return good.isEmpty() ? all : good;
   }
 }

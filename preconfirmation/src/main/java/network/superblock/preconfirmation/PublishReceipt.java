@@ -3,7 +3,7 @@ package network.superblock.preconfirmation;
 import java.util.Optional;
 
 /**
- * What was published.
+ * The ids of the published messages.
  *
  * @param peers it was sent to; of two messages the lower number
  */

@@ -3,9 +3,9 @@ package network.superblock.preconfirmation;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.wire.LruMap;
 
 /** Spreads requests so that no peer is asked more often than it allows. */
 final class RequestPacer {
@@ -19,15 +19,9 @@ final class RequestPacer {
   private static final int LATER = 10;
 
   private final SdkConfig.Pace pace;
-  private final Map<Lane, Deque<Long>> starts =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Lane, Deque<Long>> eldest) {
-          return size() > MOST;
-        }
-      };
+  private final Map<PeerProtocol, Deque<Long>> starts = new LruMap<>(MOST);
 
-  private record Lane(PeerId peer, String protocol) {}
+  private record PeerProtocol(PeerId peer, String protocol) {}
 
   RequestPacer(SdkConfig.Pace pace) {
     this.pace = pace;
@@ -35,7 +29,7 @@ final class RequestPacer {
 
   /** Books the next free moment; returns how long it is until then. */
   synchronized Duration book(PeerId peer, String protocol, long nowNanos) {
-    var booked = starts.computeIfAbsent(new Lane(peer, protocol), _ -> new ArrayDeque<>());
+    var booked = starts.computeIfAbsent(new PeerProtocol(peer, protocol), _ -> new ArrayDeque<>());
     var start = nowNanos;
     if (booked.size() >= pace.asked()) {
       var window = pace.window().toNanos();

@@ -15,13 +15,11 @@ import network.superblock.preconfirmation.storage.PendingCommitment.Missing;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.storage.Rewind;
 import network.superblock.preconfirmation.validation.CommitmentRules;
-import network.superblock.preconfirmation.validation.Reason;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import network.superblock.protocol.Hash32;
 
 /**
- * Judges everything from a block on again, after L1 changed below it. It only looks: what follows
- * is one write, so that nothing is lost between taking out and putting back. See preconfirmation
- * section 7.
+ * Validates stored commitments again after a reorg. It only reads, and returns one write.
  */
 final class Reverification {
 
@@ -38,7 +36,7 @@ final class Reverification {
     this.tip = storage.confirmedTip();
   }
 
-  /** What L1 has decided is not judged again. */
+  /** Skips the blocks that L1 has confirmed. */
   Rewind from(UInt256 first, Instant now) {
     var lowest =
         tip.map(decided -> decided.blockNumber().next())
@@ -58,13 +56,13 @@ final class Reverification {
   }
 
   private Optional<KnownCommitment> parentOf(KnownCommitment known) {
-    var parent = known.preconfirmation().parentPreconfirmationHash();
+    var parent = known.parent();
     if (gone.contains(parent) || waiting.containsKey(parent)) return Optional.empty();
     return Optional.ofNullable(standing.get(parent)).or(() -> storage.commitment(parent));
   }
 
-  static Missing missing(Reason reason) {
-    return reason == Reason.MISSING_PARENT ? Missing.PARENT : Missing.SCHEDULE;
+  static Missing missing(ValidationReason reason) {
+    return reason == ValidationReason.MISSING_PARENT ? Missing.PARENT : Missing.SCHEDULE;
   }
 
   private PreconfHead headBelow(UInt256 lowest) {

@@ -12,7 +12,7 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.protocol.Hash32;
 
 /**
- * What a node can be asked to do.
+ * A request to a node.
  *
  * @param <R> what comes back
  */
@@ -22,7 +22,7 @@ public sealed interface SdkCommand<R> {
 
   record PublishTxList(RawTxList txList) implements SdkCommand<PublishReceipt> {}
 
-  /** Both, the list first, and neither when one of them is wrong. */
+  /** Publishes the list and then the commitment, or neither if one is invalid. */
   record PublishBlock(SignedCommitment commitment, RawTxList txList)
       implements SdkCommand<PublishReceipt> {}
 
@@ -34,16 +34,14 @@ public sealed interface SdkCommand<R> {
 
   record RequestTxList(Optional<PeerId> peer, Hash32 hash) implements SdkCommand<RawTxList> {}
 
-  /** Tells what L1 has decided. */
+  /** Sets the last block that L1 has confirmed. */
   record UpdateHead(ConfirmedTip tip) implements SdkCommand<ConfirmedTip> {}
 
   /** The execution node is in sync with its chain: catch up from now on. */
   record StartCatchUp() implements SdkCommand<HeadSyncStatus> {}
 
   /**
-   * L1 reorganised: everything from this block on is judged again, and what is missing then is
-   * fetched. What is at or below the confirmed tip is not: where L1 took that back too, {@link
-   * UpdateHead} comes first.
+   * Validates again from this block on. Send {@link UpdateHead} first if the tip went back.
    */
   record NoticeReorg(UInt256 from) implements SdkCommand<UInt256> {}
 }

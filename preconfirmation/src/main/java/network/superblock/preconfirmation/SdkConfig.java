@@ -1,6 +1,7 @@
 package network.superblock.preconfirmation;
 
 import java.time.Duration;
+import network.superblock.libp2p.reqresp.RequestProtocol;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.RawTxList;
@@ -8,20 +9,10 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
 
 /**
- * How a node behaves on one chain. Built by {@link #forChain} and its {@code with} methods; every
- * record checks itself.
+ * The settings of a node on one chain. See {@link Builder}.
  *
- * @param chain whose topics and protocols are spoken
  * @param slasher the only slashing contract that commitments may name
- * @param domain what signatures cover before the commitment
- * @param channels how much may wait
- * @param caches how much is kept
- * @param timeouts how long others may take
- * @param rules what is valid
- * @param pace how often peers may be asked and may ask
- * @param maxCommitmentsPerPage of a page asked for and of one answered, 1 to 256
- * @param metrics whether anything is measured
- * @param storage where the node's facts are kept, for whoever opens the storage
+ * @param maxCommitmentsPerPage in requests and in answers, 1 to 256
  */
 public record SdkConfig(
     ChainId chain,
@@ -36,7 +27,6 @@ public record SdkConfig(
     boolean metrics,
     StorageKind storage) {
 
-  /** Where the node's facts are kept. */
   public enum StorageKind {
     MEMORY,
     POSTGRES
@@ -45,7 +35,7 @@ public record SdkConfig(
   /**
    * Bounded queues. A full one is reported, never overrun.
    *
-   * @param commands that wait for the node's one worker, gossip included
+   * @param commands that wait for the node's one writer, gossip included
    * @param events that wait for one subscriber
    */
   public record Channels(int commands, int events) {
@@ -56,7 +46,7 @@ public record SdkConfig(
   }
 
   /**
-   * What may be kept.
+   * The limits of the storage.
    *
    * @param commitments above the confirmed tip
    * @param txListBytes of all transaction lists together, each counted with {@link #LIST_OVERHEAD}
@@ -73,7 +63,7 @@ public record SdkConfig(
       Duration pendingTtl,
       Duration seenTtl) {
 
-    /** What keeping a list takes beside its bytes: without it, tiny lists would have no bound. */
+    /** Each list counts this many extra bytes, so that tiny lists are limited too. */
     public static final int LIST_OVERHEAD = 1024;
 
     public Caches {
@@ -87,7 +77,7 @@ public record SdkConfig(
   }
 
   /**
-   * How long others may take.
+   * The node's timeouts and pauses.
    *
    * @param request for one exchange
    * @param bootstrap until catch-up has heard of peers' heads
@@ -107,10 +97,15 @@ public record SdkConfig(
       require(firstBackOff.compareTo(longestBackOff) <= 0, "back-off must not shrink");
       require(publishRetry.isPositive() && publishAttempts > 0, "publish at least once");
     }
+
+    public Duration backOff(int doublings) {
+      var doubled = firstBackOff.multipliedBy(1L << Math.min(doublings, 20));
+      return doubled.compareTo(longestBackOff) < 0 ? doubled : longestBackOff;
+    }
   }
 
   /**
-   * What is valid.
+   * The options of validation.
    *
    * @param gossipsubValidationSoftFail whether schedule errors wait instead of being wrong
    * @param executorSlotGrace by which a slot's end may differ and the commitment still count here
@@ -142,156 +137,67 @@ public record SdkConfig(
         "a page has 1 to 256 commitments");
   }
 
-  /** The network's defaults. */
-  public static SdkConfig forChain(ChainId chain, Address slasher) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        SigningDomain.DEFAULT,
-        new Channels(1024, 4096),
-        new Caches(100_000, 512L << 20, 4096, 512, Duration.ofMinutes(10), Duration.ofSeconds(120)),
+  /** Holds the network's defaults. Set the fields that should differ. */
+  public static final class Builder {
+    public SigningDomain domain = SigningDomain.DEFAULT;
+    public Channels channels = new Channels(/* commands= */ 1024, /* events= */ 4096);
+    public Caches caches =
+        new Caches(
+            /* commitments= */ 100_000,
+            /* txListBytes= */ 512L << 20,
+            /* pending= */ 4096,
+            /* pendingPerPeer= */ 512,
+            /* pendingTtl= */ Duration.ofMinutes(10),
+            /* seenTtl= */ Duration.ofSeconds(120));
+    public Timeouts timeouts =
         new Timeouts(
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(30),
-            Duration.ofMillis(500),
-            Duration.ofSeconds(30),
-            Duration.ofMillis(500),
-            3),
-        new Rules(false, Duration.ofSeconds(1), false),
-        new Pace(6, 8, Duration.ofSeconds(10)),
-        CommitmentsPage.MAX_COMMITMENTS,
-        true,
-        StorageKind.MEMORY);
+            /* request= */ Duration.ofSeconds(10),
+            /* bootstrap= */ Duration.ofSeconds(30),
+            /* firstBackOff= */ Duration.ofMillis(500),
+            /* longestBackOff= */ Duration.ofSeconds(30),
+            /* publishRetry= */ Duration.ofMillis(500),
+            /* publishAttempts= */ 3);
+    public Rules rules = new Rules(false, /* executorSlotGrace= */ Duration.ofSeconds(1), false);
+    public Pace pace = new Pace(/* asked= */ 6, /* served= */ 8, Duration.ofSeconds(10));
+    public int maxCommitmentsPerPage = CommitmentsPage.MAX_COMMITMENTS;
+    public boolean metrics = true;
+    public StorageKind storage = StorageKind.MEMORY;
+
+    public SdkConfig build(ChainId chain, Address slasher) {
+      return new SdkConfig(
+          chain,
+          slasher,
+          domain,
+          channels,
+          caches,
+          timeouts,
+          rules,
+          pace,
+          maxCommitmentsPerPage,
+          metrics,
+          storage);
+    }
   }
 
-  /** Topics and protocol ids, which follow from the chain id. */
+  public static SdkConfig forChain(ChainId chain, Address slasher) {
+    return new Builder().build(chain, slasher);
+  }
+
+  /** The topics and protocols of the chain. See preconfirmation section 3. */
   public ChainProtocols protocols() {
-    return ChainProtocols.of(chain, timeouts.request(), pace);
+    var topics = "/taiko/" + chain + "/0/";
+    return new ChainProtocols(
+        topics + "preconfirmationCommitments",
+        topics + "rawTxLists",
+        protocol("get_head", 128, 64 << 10),
+        protocol("get_commitments_by_number", 512, 1 << 20),
+        protocol("get_raw_txlist", 256, RawTxList.MAX_TXLIST + 4096));
   }
 
-  public SdkConfig withDomain(SigningDomain other) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        other,
-        channels,
-        caches,
-        timeouts,
-        rules,
-        pace,
-        maxCommitmentsPerPage,
-        metrics,
-        storage);
-  }
-
-  public SdkConfig withChannels(Channels other) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        domain,
-        other,
-        caches,
-        timeouts,
-        rules,
-        pace,
-        maxCommitmentsPerPage,
-        metrics,
-        storage);
-  }
-
-  public SdkConfig withCaches(Caches other) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        domain,
-        channels,
-        other,
-        timeouts,
-        rules,
-        pace,
-        maxCommitmentsPerPage,
-        metrics,
-        storage);
-  }
-
-  public SdkConfig withTimeouts(Timeouts other) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        domain,
-        channels,
-        caches,
-        other,
-        rules,
-        pace,
-        maxCommitmentsPerPage,
-        metrics,
-        storage);
-  }
-
-  public SdkConfig withRules(Rules other) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        domain,
-        channels,
-        caches,
-        timeouts,
-        other,
-        pace,
-        maxCommitmentsPerPage,
-        metrics,
-        storage);
-  }
-
-  public SdkConfig withPace(Pace other) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        domain,
-        channels,
-        caches,
-        timeouts,
-        rules,
-        other,
-        maxCommitmentsPerPage,
-        metrics,
-        storage);
-  }
-
-  public SdkConfig withMaxCommitmentsPerPage(int most) {
-    return new SdkConfig(
-        chain, slasher, domain, channels, caches, timeouts, rules, pace, most, metrics, storage);
-  }
-
-  public SdkConfig withMetrics(boolean enabled) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        domain,
-        channels,
-        caches,
-        timeouts,
-        rules,
-        pace,
-        maxCommitmentsPerPage,
-        enabled,
-        storage);
-  }
-
-  public SdkConfig withStorage(StorageKind kind) {
-    return new SdkConfig(
-        chain,
-        slasher,
-        domain,
-        channels,
-        caches,
-        timeouts,
-        rules,
-        pace,
-        maxCommitmentsPerPage,
-        metrics,
-        kind);
+  private RequestProtocol protocol(String name, int maxRequest, int maxResponse) {
+    var id = "/taiko/" + chain + "/preconf/1/" + name;
+    return new RequestProtocol(
+        id, maxRequest, maxResponse, timeouts.request(), pace.served(), pace.window());
   }
 
   private static void require(boolean holds, String complaint) {

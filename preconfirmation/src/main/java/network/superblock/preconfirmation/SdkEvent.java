@@ -5,16 +5,14 @@ import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.Equivocation;
 import network.superblock.preconfirmation.storage.KnownCommitment;
-import network.superblock.preconfirmation.validation.Reason;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import network.superblock.protocol.Hash32;
 
-/** What a node tells its user. */
+/** A node's notice to its subscribers. */
 public sealed interface SdkEvent {
 
   /**
-   * A commitment is valid and kept; children come after their parents, each once, and once more
-   * when a reorganisation took it out and it came back. Where the storage kept it and failed to say
-   * so, nothing is told: the storage has it.
+   * A commitment is valid and stored. Parents come first. A reorg can repeat the event, and a storage failure can lose it.
    */
   record CommitmentAccepted(KnownCommitment commitment, Origin origin) implements SdkEvent {}
 
@@ -22,10 +20,11 @@ public sealed interface SdkEvent {
   record TxListAccepted(Hash32 hash, int size, Origin origin) implements SdkEvent {}
 
   /** A commitment waits for its parent or the schedule. */
-  record CommitmentPending(KnownCommitment commitment, Reason reason) implements SdkEvent {}
+  record CommitmentPending(KnownCommitment commitment, ValidationReason reason)
+      implements SdkEvent {}
 
   /** A peer brought something invalid. */
-  record Refused(PeerId peer, Reason reason) implements SdkEvent {}
+  record Refused(PeerId peer, ValidationReason reason) implements SdkEvent {}
 
   /** A signer promised two blocks of one number in one slot. */
   record EquivocationFound(Equivocation equivocation) implements SdkEvent {}
@@ -37,8 +36,7 @@ public sealed interface SdkEvent {
   record SyncChanged(HeadSyncStatus status) implements SdkEvent {}
 
   /**
-   * Peers speak of blocks up to {@code remote}, but none shows what follows {@code local}: there is
-   * a gap. Catch-up tries again later.
+   * Peers claim blocks up to {@code remote}, but none serves the one after {@code local}.
    */
   record GapFound(UInt256 local, UInt256 remote) implements SdkEvent {}
 
@@ -46,8 +44,7 @@ public sealed interface SdkEvent {
   record ReorgNoticed(UInt256 from) implements SdkEvent {}
 
   /** A peer asked this node; {@code protocol} is the last part of the protocol's name. */
-  record RequestServed(PeerId peer, String protocol, RequestSpans.Outcome outcome)
-      implements SdkEvent {}
+  record RequestServed(PeerId peer, String protocol, RequestOutcome outcome) implements SdkEvent {}
 
   /** A peer is banned until its ban expires. */
   record PeerBanned(PeerId peer) implements SdkEvent {}
@@ -55,10 +52,17 @@ public sealed interface SdkEvent {
   /** The subscriber was too slow and missed this many events; the storage has what they told. */
   record EventsMissed(long count) implements SdkEvent {}
 
-  /** How something came to this node. */
+  /** The way by which a message reached this node. */
   enum Origin {
     GOSSIP,
     REQUEST,
     LOCAL
+  }
+
+  /** A request is dropped if it is malformed, or if the storage failed. */
+  enum RequestOutcome {
+    SERVED,
+    MALFORMED,
+    FAILED
   }
 }

@@ -9,7 +9,7 @@ public abstract sealed class SdkException extends RuntimeException {
     super(message, cause);
   }
 
-  /** What was to be published is not valid, or must not be said. */
+  /** The node refuses to publish the message. */
   public static final class Validation extends SdkException {
     private final String reason;
 
@@ -31,10 +31,15 @@ public abstract sealed class SdkException extends RuntimeException {
     }
   }
 
-  /** The store failed; nothing is known of what was to be kept. */
+  /** The storage failed. The write may or may not have happened. */
   public static final class Storage extends SdkException {
     public Storage(String message, @Nullable Throwable cause) {
       super(message, cause);
+    }
+
+    /** Names the cause too, because the log gets no stack trace for an outage. */
+    public String describe() {
+      return getMessage() + ": " + getCause();
     }
   }
 
@@ -66,7 +71,7 @@ public abstract sealed class SdkException extends RuntimeException {
     }
   }
 
-  /** Nobody is there to hear or to answer. */
+  /** No suitable peer is connected. */
   public static final class MissingPeer extends SdkException {
     public MissingPeer(String message) {
       super(message, null);

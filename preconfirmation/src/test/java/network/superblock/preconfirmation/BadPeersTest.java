@@ -10,10 +10,12 @@ import static network.superblock.preconfirmation.Samples.txList;
 import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,13 +30,12 @@ import network.superblock.libp2p.gossip.Verdict;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.reqresp.Answer;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.TxListRequest;
 import network.superblock.preconfirmation.ssz.UInt256;
-import network.superblock.preconfirmation.validation.Reason;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,8 +63,8 @@ class BadPeersTest {
     var node =
         open(
             TestNode.start(
-                TestNode.config()
-                    .withCaches(
+                TestNode.config(it ->
+                    it.caches =
                         new SdkConfig.Caches(
                             1000,
                             caches.txListBytes(),
@@ -90,8 +91,8 @@ class BadPeersTest {
     var node =
         open(
             TestNode.start(
-                TestNode.config()
-                    .withCaches(
+                TestNode.config(it ->
+                    it.caches =
                         new SdkConfig.Caches(
                             1000, budget, 200, 100, caches.pendingTtl(), caches.seenTtl()))));
     join(node);
@@ -100,7 +101,7 @@ class BadPeersTest {
     for (var i = 0; i < 32; i++) {
       var list = new byte[RawTxList.MAX_TXLIST / 8];
       random.nextBytes(list);
-      say(PROTOCOLS.txListTopic(), RawTxList.of(Bytes.wrap(list)).encode());
+      say(PROTOCOLS.txListTopic(), RawTxList.of(ByteString.copyFrom(list)).encode());
       assertThat(node.sdk().storage().size().txListBytes()).isLessThanOrEqualTo(budget);
     }
     eventually("they fill it", () -> node.sdk().storage().size().txListBytes() == budget);
@@ -130,7 +131,7 @@ class BadPeersTest {
     say(PROTOCOLS.txListTopic(), chain(1).getFirst().encode());
     eventually("the refusal", () -> !node.events(SdkEvent.Refused.class).isEmpty());
     assertThat(node.events(SdkEvent.Refused.class).getFirst())
-        .isEqualTo(new SdkEvent.Refused(bad.peerId(), Reason.DECODE));
+        .isEqualTo(new SdkEvent.Refused(bad.peerId(), ValidationReason.DECODE));
     goesOn(honest, node);
   }
 
@@ -149,9 +150,9 @@ class BadPeersTest {
     assertThat(behind.headNumber()).isZero();
     honest.sdk().publish(block).join();
     eventually("the genuine one goes through", () -> behind.headNumber() == 1);
-    assertThat(behind.metrics().traced())
-        .extracting(span -> span.hash())
-        .containsExactly(MessageId.of(PROTOCOLS.commitmentTopic(), block.encode()));
+    assertThat(behind.metrics().spans("p2p.message"))
+        .extracting(span -> span.get("hash"))
+        .containsExactly(MessageId.of(PROTOCOLS.commitmentTopic(), block.encode()).toString());
   }
 
   @Test
@@ -192,7 +193,8 @@ class BadPeersTest {
     var honest = open(TestNode.start()).connect(node);
     for (var round = 0; round < 3; round++) {
       for (var i = 0; i < 5; i++)
-        assertThat(bad.request(node.id(), PROTOCOLS.head(), Bytes.utf8("garbage " + i)))
+        assertThat(
+                bad.request(node.id(), PROTOCOLS.head(), ByteString.copyFromUtf8("garbage " + i)))
             .succeedsWithin(Duration.ofSeconds(30))
             .isInstanceOf(Answer.Failed.class);
       now.updateAndGet(time -> time.plusSeconds(10));
@@ -232,7 +234,7 @@ class BadPeersTest {
         });
   }
 
-  private void say(String topic, Bytes data) {
+  private void say(String topic, ByteString data) {
     eventually(
         "room to send",
         () ->
@@ -257,23 +259,23 @@ class BadPeersTest {
     return node.node().host().peers().stream().anyMatch(known -> known.id().equals(peer));
   }
 
-  private static Bytes headAt(long number) {
+  private static ByteString headAt(long number) {
     return new PreconfHead(UInt256.of(number), UInt256.of(Samples.WINDOW_END)).encode();
   }
 
-  private static Bytes bomb(int unfolded) {
+  private static ByteString bomb(int unfolded) {
     var out = new ByteArrayOutputStream();
     try (var zlib = new DeflaterOutputStream(out, new Deflater(Deflater.BEST_COMPRESSION))) {
       zlib.write(new byte[unfolded]);
     } catch (IOException e) {
       throw new AssertionError(e);
     }
-    return Bytes.wrap(out.toByteArray());
+    return ByteString.copyFrom(out.toByteArray());
   }
 
   private Libp2pHost host() {
     var config = HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0");
-    return open(Libp2pHost.start(config, Identity.generate()));
+    return open(Libp2pHost.start(config, Identity.generate(), InstantSource.system()));
   }
 
   private <T extends AutoCloseable> T open(T part) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class FetchScheduleTest {
 
   private static final Duration FIRST = Duration.ofMillis(500);
-  private final FetchSchedule schedule = new FetchSchedule(FIRST, Duration.ofSeconds(30));
+  private final FetchSchedule schedule = new FetchSchedule(new SdkConfig.Builder().timeouts);
   private Instant now = Instant.EPOCH;
 
   @Test

@@ -14,7 +14,7 @@ import network.superblock.preconfirmation.lookahead.ScheduleSource;
 import network.superblock.preconfirmation.lookahead.Turn;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.MemoryStorage;
-import network.superblock.preconfirmation.validation.Reason;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import network.superblock.protocol.Address;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ class FollowedScheduleTest {
       a.sdk().publish(block, Samples.txList(1)).join();
       eventually("it waits", () -> !b.events(SdkEvent.CommitmentPending.class).isEmpty());
       assertThat(b.events(SdkEvent.CommitmentPending.class).getFirst().reason())
-          .isEqualTo(Reason.MISSING_SCHEDULE);
+          .isEqualTo(ValidationReason.MISSING_SCHEDULE);
       server.send(event(turn(0, Samples.WINDOW_END, FIRST)));
       eventually("it is kept", () -> b.headNumber() == 1);
       assertThat(b.events(SdkEvent.Refused.class)).as("nobody is blamed").isEmpty();

@@ -20,9 +20,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.SdkEvent.Origin;
 import network.superblock.preconfirmation.lookahead.Turn;
-import network.superblock.preconfirmation.signature.Recovery;
+import network.superblock.preconfirmation.signature.SignerRecovery;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
@@ -34,16 +35,16 @@ import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.storage.StorageSize;
 import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.LinkRule;
-import network.superblock.preconfirmation.validation.Reason;
 import network.superblock.preconfirmation.validation.ValidationOutcome;
 import network.superblock.preconfirmation.validation.ValidationOutcome.Status;
+import network.superblock.preconfirmation.validation.ValidationReason;
 
 /**
  * What happens to a node, always the same: it publishes, hears gossip, catches up, follows a
  * reorganisation and its end, and prunes, on a storage that may fail. Whoever gets no answer asks
  * again: a user at once, peers when the node catches up.
  */
-final class History {
+public final class History {
 
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
   private static final SdkConfig CONFIG = SdkConfig.forChain(Samples.CHAIN, Samples.SLASHER);
@@ -57,7 +58,7 @@ final class History {
   private static final UInt256 IMPOSSIBLE = UInt256.of(1_000_006);
 
   /** What a storage holds in the end, as far as anybody can ask. */
-  record Contents(
+  public record Contents(
       List<KnownCommitment> commitments,
       PreconfHead head,
       Optional<ConfirmedTip> tip,
@@ -68,7 +69,7 @@ final class History {
       StorageSize size) {}
 
   /** What a node does when its storage failed. */
-  enum After {
+  public enum After {
     /** It goes on. */
     GOES_ON,
     /** It ends there, and another process begins with what is durable. */
@@ -79,9 +80,9 @@ final class History {
   private final PreconfirmationStorage failing;
   private final After after;
   private final EventBus events = new EventBus(4096);
-  private final Subscription told = events.subscribe();
+  private final EventSubscription told = events.subscribe();
   private final Set<Preconfirmation> taken = new HashSet<>();
-  private Intake intake;
+  private CommitmentImporter importer;
   private UInt256 lowestUnknown = UInt256.of(Long.MAX_VALUE);
   private boolean isSixImpossible;
 
@@ -89,15 +90,16 @@ final class History {
    * @param real the storage as it is, opened anew
    * @param failing the same, failing now and then
    */
-  History(Supplier<PreconfirmationStorage> real, PreconfirmationStorage failing, After after) {
+  public History(
+      Supplier<PreconfirmationStorage> real, PreconfirmationStorage failing, After after) {
     this.real = real;
     this.failing = failing;
     this.after = after;
-    this.intake = begin();
+    this.importer = begin();
   }
 
   /** Plays it, and checks on the way that what is refused leaves nothing behind. */
-  Contents play(boolean isAnswerLost) {
+  public Contents play(boolean isAnswerLost) {
     insist(() -> confirm(0));
     insist(() -> publish(1));
     hear(block(3));
@@ -105,14 +107,14 @@ final class History {
     hear(block(2));
     for (var number = 4; number <= 6; number++) hear(block(number));
     for (var number = 4; number <= 5; number++) hearList(number);
-    refuses(ORPHAN, 7, Reason.MISSING_PARENT, isAnswerLost);
+    refuses(ORPHAN, 7, ValidationReason.MISSING_PARENT, isAnswerLost);
     // Of two rivals the one that comes first binds: these come second.
-    if (isKept(4)) refuses(LATER_RIVAL, 4, Reason.EQUIVOCATION, isAnswerLost);
+    if (isKept(4)) refuses(LATER_RIVAL, 4, ValidationReason.EQUIVOCATION, isAnswerLost);
     if (isKept(3)) hear(RIVAL);
     lowestUnknown = UInt256.of(1_000_007);
     hear(block(7));
     lowestUnknown = UInt256.of(Long.MAX_VALUE);
-    intake.housekeep();
+    importer.housekeep();
     nothingIsLost();
     isSixImpossible = true;
     insist(() -> reorganise(5));
@@ -122,24 +124,24 @@ final class History {
     catchUp();
     insist(() -> publish(8));
     insist(() -> confirm(4));
-    intake.housekeep();
-    intake.housekeep();
+    importer.housekeep();
+    importer.housekeep();
     checkEvents();
     return contents();
   }
 
   private boolean confirm(long number) {
-    intake.confirm(ConfirmedTip.at(number));
+    importer.confirm(ConfirmedTip.at(number));
     return true;
   }
 
   private boolean reorganise(long first) {
-    intake.reorganise(UInt256.of(first));
+    importer.reorganise(UInt256.of(first));
     return true;
   }
 
   private boolean publish(int number) {
-    return isIn(intake.publish(recovered(block(number)), Optional.of(txList(number))));
+    return isIn(importer.publish(recovered(block(number)), Optional.of(txList(number))));
   }
 
   /** Every peer sends what it has; rivals and lists too. */
@@ -149,20 +151,20 @@ final class History {
       hear(RIVAL);
       hear(LATER_RIVAL);
       for (var number : new int[] {2, 4, 5}) hearList(number);
-      intake.housekeep();
+      importer.housekeep();
     }
   }
 
   private void hear(SignedCommitment signed) {
-    attempt(() -> intake.commitment(recovered(signed), Optional.of(PEER), Origin.GOSSIP))
+    attempt(() -> importer.commitment(recovered(signed), Optional.of(PEER), Origin.GOSSIP))
         .filter(outcome -> isIn(outcome) || outcome.status() == Status.PENDING)
         .ifPresent(_ -> taken.add(signed.preconfirmation()));
   }
 
   /** What was taken is kept, or waits for what is not there; but what L1 made impossible. */
   private void nothingIsLost() {
-    intake.housekeep();
-    intake.housekeep();
+    importer.housekeep();
+    importer.housekeep();
     var now = real.get();
     assertThat(now.pendingReady(100)).isEmpty();
     for (var promised : taken) {
@@ -175,12 +177,13 @@ final class History {
   }
 
   private void hearList(long number) {
-    attempt(() -> isIn(intake.txList(txList(number), Origin.GOSSIP)));
+    attempt(() -> isIn(importer.txList(txList(number), Origin.GOSSIP)));
   }
 
-  private void refuses(SignedCommitment signed, long list, Reason reason, boolean isAnswerLost) {
+  private void refuses(
+      SignedCommitment signed, long list, ValidationReason reason, boolean isAnswerLost) {
     var before = promisedNow();
-    var outcome = attempt(() -> intake.publish(recovered(signed), Optional.of(txList(list))));
+    var outcome = attempt(() -> importer.publish(recovered(signed), Optional.of(txList(list))));
     outcome.ifPresent(refused -> assertThat(refused.reason()).isEqualTo(reason));
     if (outcome.isPresent() || !isAnswerLost)
       assertThat(promisedNow()).as("what was refused").isEqualTo(before);
@@ -196,7 +199,7 @@ final class History {
   }
 
   private static boolean isIn(ValidationOutcome outcome) {
-    return outcome.isValid() || outcome.reason() == Reason.DUPLICATE;
+    return outcome.isValid() || outcome.reason() == ValidationReason.DUPLICATE;
   }
 
   private void insist(Supplier<Boolean> work) {
@@ -210,14 +213,14 @@ final class History {
     try {
       return Optional.of(work.get());
     } catch (SdkException.Storage _) {
-      if (after == After.IS_RESTARTED) intake = begin();
+      if (after == After.IS_RESTARTED) importer = begin();
       return Optional.empty();
     }
   }
 
-  private Intake begin() {
+  private CommitmentImporter begin() {
     var rules = new CommitmentRules(CONFIG, this::turnOf, LinkRule.DEFAULT, () -> NOW);
-    return new Intake(rules, failing, events, () -> NOW, Duration.ofMinutes(10));
+    return new CommitmentImporter(rules, failing, events, () -> NOW, Duration.ofMinutes(10));
   }
 
   private Turn turnOf(UInt256 time, UInt256 end) {
@@ -255,7 +258,8 @@ final class History {
   private static Set<String> evidence(PreconfirmationStorage now) {
     return new TreeSet<>(
         now.evidence(100).stream()
-            .map(proof -> proof.first().encode().toHex() + proof.second().encode().toHex())
+            .map(proof ->
+                TestBytes.hex(proof.first().encode()) + TestBytes.hex(proof.second().encode()))
             .toList());
   }
 
@@ -284,7 +288,7 @@ final class History {
     return BLOCKS.get(number - 1);
   }
 
-  private static Recovery.Signed recovered(SignedCommitment signed) {
-    return (Recovery.Signed) Samples.SIGNATURES.recover(signed);
+  private static SignerRecovery.Signed recovered(SignedCommitment signed) {
+    return (SignerRecovery.Signed) Samples.SIGNATURES.recover(signed);
   }
 }

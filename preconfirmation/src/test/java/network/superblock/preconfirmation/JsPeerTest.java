@@ -1,17 +1,19 @@
 package network.superblock.preconfirmation;
 
+import java.util.HexFormat;
 import static network.superblock.preconfirmation.Samples.chain;
 import static network.superblock.preconfirmation.Samples.txList;
 import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import network.superblock.libp2p.interop.JsPeer;
 import network.superblock.libp2p.peer.Sha256;
 import network.superblock.libp2p.reqresp.RequestProtocol;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.SdkEvent.Origin;
 import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.CommitmentsRequest;
@@ -55,11 +57,11 @@ class JsPeerTest {
                 "answers",
                 Map.of(
                     PROTOCOLS.head().name(),
-                    headAt(1).encode().toHex(),
+                    TestBytes.hex(headAt(1).encode()),
                     PROTOCOLS.commitments().name(),
-                    pageOf(1).encode().toHex(),
+                    TestBytes.hex(pageOf(1).encode()),
                     PROTOCOLS.txList().name(),
-                    txList(1).encode().toHex())));
+                    TestBytes.hex(txList(1).encode()))));
   }
 
   @AfterAll
@@ -123,7 +125,7 @@ class JsPeerTest {
     node.sdk().publish(block(1), txList(1)).join();
     assertThat(answer(PROTOCOLS.head(), new HeadRequest().encode()))
         .isEqualTo(digest(headAt(1).encode()));
-    assertThat(answer(PROTOCOLS.head(), Bytes.EMPTY)).isEqualTo(digest(headAt(1).encode()));
+    assertThat(answer(PROTOCOLS.head(), ByteString.EMPTY)).isEqualTo(digest(headAt(1).encode()));
     assertThat(answer(PROTOCOLS.commitments(), new CommitmentsRequest(UInt256.of(1), 5).encode()))
         .isEqualTo(digest(pageOf(1).encode()));
     assertThat(answer(PROTOCOLS.txList(), new TxListRequest(txList(1).hash()).encode()))
@@ -140,27 +142,32 @@ class JsPeerTest {
     eventually("the list", () -> node.sdk().storage().txList(txList(1).hash()).isPresent());
   }
 
-  private void publish(String topic, Bytes data) {
-    js.run("publish", Map.of("topic", topic, "hex", data.toHex()));
+  private void publish(String topic, ByteString data) {
+    js.run("publish", Map.of("topic", topic, "hex", TestBytes.hex(data)));
   }
 
   private String digestOf(String topic, int size) {
     return js.awaitMessage(topic, size).get("digest").asString();
   }
 
-  private String answer(RequestProtocol protocol, Bytes request) {
+  private String answer(RequestProtocol protocol, ByteString request) {
     var arguments =
         Map.<String, Object>of(
-            "peer", node.id().toString(), "protocol", protocol.name(), "hex", request.toHex());
+            "peer",
+            node.id().toString(),
+            "protocol",
+            protocol.name(),
+            "hex",
+            TestBytes.hex(request));
     return js.run("request", arguments).get("digest").asString();
   }
 
-  private boolean asked(RequestProtocol protocol, Bytes request) {
+  private boolean asked(RequestProtocol protocol, ByteString request) {
     return js.await(
             "asked",
             event ->
                 event.get("protocol").asString().equals(protocol.name())
-                    && event.get("hex").asString().equals(request.toHex()))
+                    && event.get("hex").asString().equals(TestBytes.hex(request)))
         .has("hex");
   }
 
@@ -176,13 +183,13 @@ class JsPeerTest {
     return new CommitmentsPage(List.of(block(number)));
   }
 
-  private static String digest(Bytes data) {
-    return Sha256.of(data).toHex();
+  private static String digest(ByteString data) {
+    return HexFormat.of().formatHex(Sha256.of(data.toByteArray()));
   }
 
-  private static Bytes filled(int with) {
+  private static ByteString filled(int with) {
     var bytes = new byte[RawTxList.MAX_TXLIST];
     Arrays.fill(bytes, (byte) with);
-    return Bytes.wrap(bytes);
+    return ByteString.copyFrom(bytes);
   }
 }

@@ -58,7 +58,7 @@ class ReadmeTest {
                 SdkMetrics.NONE,
                 Duration.ofMinutes(5));
         var sdk =
-            PreconfirmationSdk.start(
+            new PreconfirmationSdk(
                 node,
                 config,
                 new MemoryStorage(config.caches()),

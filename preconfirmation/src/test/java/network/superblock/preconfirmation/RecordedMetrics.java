@@ -1,81 +1,46 @@
 package network.superblock.preconfirmation;
 
-import java.time.Duration;
+import io.micrometer.common.KeyValue;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationHandler;
+import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.DoubleSupplier;
-import network.superblock.libp2p.peer.PeerId;
-import network.superblock.preconfirmation.validation.ValidationOutcome;
+import java.util.stream.Collectors;
 
-/** Remembers what was measured, under the name and its labels. */
-final class RecordedMetrics implements SdkMetrics {
+/** Remembers a node's meters and spans. */
+final class RecordedMetrics implements ObservationHandler<Observation.Context> {
 
-  private final Map<String, Double> values = new ConcurrentHashMap<>();
-  private final Map<String, DoubleSupplier> watched = new ConcurrentHashMap<>();
-  private final List<Traced> spans = new CopyOnWriteArrayList<>();
-  private final List<Served> requests = new CopyOnWriteArrayList<>();
+  final SdkMetrics sdk = new SdkMetrics(new SimpleMeterRegistry(), ObservationRegistry.create());
+  final List<Observation.Context> ended = new CopyOnWriteArrayList<>();
 
-  /** A span that has ended. */
-  record Traced(
-      PeerId peer,
-      String topic,
-      MessageId hash,
-      MessageSpans.Deduplication deduplication,
-      ValidationOutcome outcome) {}
-
-  /** A request that was answered, or not. */
-  record Served(PeerId peer, String protocol, RequestSpans.Outcome outcome, int bytes) {}
-
-  List<Traced> traced() {
-    return spans;
+  RecordedMetrics() {
+    sdk.observations().observationConfig().observationHandler(this);
   }
 
-  List<Served> served() {
-    return requests;
-  }
-
-  @Override
-  public RequestSpans requestSpans() {
-    return (peer, protocol) ->
-        (outcome, bytes) -> requests.add(new Served(peer, protocol, outcome, bytes));
-  }
-
-  @Override
-  public MessageSpans spans() {
-    return (peer, topic, hash) ->
-        (deduplication, outcome) ->
-            spans.add(new Traced(peer, topic, hash, deduplication, outcome));
+  List<Map<String, String>> spans(String name) {
+    return ended.stream()
+        .filter(span -> name.equals(span.getName()))
+        .map(span ->
+            span.getAllKeyValues().stream()
+                .collect(Collectors.toMap(KeyValue::getKey, KeyValue::getValue)))
+        .toList();
   }
 
   double value(String name, String... labels) {
-    var key = key(name, labels);
-    var supplier = watched.get(key);
-    return supplier == null ? values.getOrDefault(key, 0.0) : supplier.getAsDouble();
+    var meter = sdk.meters().find(name).tags(labels).meter();
+    return meter == null ? 0 : meter.measure().iterator().next().getValue();
   }
 
   @Override
-  public void add(String name, double amount, String... labels) {
-    values.merge(key(name, labels), amount, Double::sum);
+  public void onStop(Observation.Context context) {
+    ended.add(context);
   }
 
   @Override
-  public void record(String name, Duration time, String... labels) {
-    values.merge(key(name, labels), 1.0, Double::sum);
-  }
-
-  @Override
-  public void set(String name, double value, String... labels) {
-    values.put(key(name, labels), value);
-  }
-
-  @Override
-  public void watch(String name, DoubleSupplier value, String... labels) {
-    watched.put(key(name, labels), value);
-  }
-
-  private static String key(String name, String... labels) {
-    return name + String.join(",", labels);
+  public boolean supportsContext(Observation.Context context) {
+    return true;
   }
 }

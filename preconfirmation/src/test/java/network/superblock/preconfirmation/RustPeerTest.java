@@ -5,7 +5,9 @@ import static network.superblock.preconfirmation.Samples.txList;
 import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +19,7 @@ import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.Libp2pHost;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.reqresp.RequestProtocol;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.CommitmentsRequest;
 import network.superblock.preconfirmation.ssz.PreconfHead;
@@ -42,19 +44,23 @@ class RustPeerTest {
   private static final int PAGE = 5;
 
   private final List<SignedCommitment> blocks = chain(BLOCKS);
-  private final Map<Bytes, Bytes> lists =
+  private final Map<ByteString, ByteString> lists =
       IntStream.rangeClosed(1, BLOCKS)
           .mapToObj(number -> txList(number))
           .collect(
               Collectors.toMap(list -> new TxListRequest(list.hash()).encode(), RawTxList::encode));
   private final AtomicInteger strange = new AtomicInteger();
   private final Libp2pHost rust =
-      Libp2pHost.start(HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0"), Identity.generate());
+      Libp2pHost.start(
+          HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0"),
+          Identity.generate(),
+          InstantSource.system());
   private final TestNode node =
       TestNode.start(
-          TestNode.config()
-              .withMaxCommitmentsPerPage(PAGE)
-              .withPace(new SdkConfig.Pace(1000, 8, WINDOW)));
+          TestNode.config(it -> {
+            it.maxCommitmentsPerPage = PAGE;
+            it.pace = new SdkConfig.Pace(1000, 8, WINDOW);
+          }));
 
   @AfterEach
   void stop() {
@@ -84,21 +90,29 @@ class RustPeerTest {
   }
 
   private void serve(
-      RequestProtocol protocol, Function<String, Boolean> isStrict, Function<Bytes, Bytes> answer) {
+      RequestProtocol protocol,
+      Function<String, Boolean> isStrict,
+      Function<ByteString, ByteString> answer) {
     rust.serve(
-        protocol.withRate(8, WINDOW),
+        new RequestProtocol(
+            protocol.name(),
+            protocol.maxRequest(),
+            protocol.maxResponse(),
+            protocol.timeout(),
+            8,
+            WINDOW),
         (_, request) -> {
-          if (isStrict.apply(request.toHex())) return Optional.of(answer.apply(request));
+          if (isStrict.apply(TestBytes.hex(request))) return Optional.of(answer.apply(request));
           strange.incrementAndGet();
           return Optional.empty();
         });
   }
 
-  private Bytes head() {
+  private ByteString head() {
     return PreconfHead.of(blocks.getLast().preconfirmation()).encode();
   }
 
-  private Bytes page(Bytes request) {
+  private ByteString page(ByteString request) {
     var asked = CommitmentsRequest.decode(request);
     var from = Math.toIntExact(asked.start().saturated()) - 1;
     var to = Math.min(from + (int) asked.maxCount(), BLOCKS);

@@ -1,10 +1,10 @@
 package network.superblock.preconfirmation;
 
+import com.google.protobuf.ByteString;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
@@ -67,7 +67,7 @@ public final class Samples {
   }
 
   public static RawTxList txList(long number) {
-    return RawTxList.of(Bytes.utf8("the transactions of block " + number));
+    return RawTxList.of(ByteString.copyFromUtf8("the transactions of block " + number));
   }
 
   public static Preconfirmation preconfirmation(long number, Hash32 parent) {
@@ -95,14 +95,14 @@ public final class Samples {
 
   /** The other form that anyone can make of a signature: with s above half the order. */
   public static SignedCommitment malleated(SignedCommitment signed) {
-    var signature = signed.signature().toArray();
+    var signature = signed.signature().toByteArray();
     var s = new BigInteger(1, Arrays.copyOfRange(signature, 32, 64));
     var other = ORDER.subtract(s).toByteArray();
     Arrays.fill(signature, 32, 64, (byte) 0);
     var size = Math.min(other.length, 32);
     System.arraycopy(other, other.length - size, signature, 64 - size, size);
     signature[64] ^= 1;
-    return new SignedCommitment(signed.commitment(), Bytes.wrap(signature));
+    return new SignedCommitment(signed.commitment(), ByteString.copyFrom(signature));
   }
 
   /** Blocks 1 to {@code length}, each the child of the one before. */

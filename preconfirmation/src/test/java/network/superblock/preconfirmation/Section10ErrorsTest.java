@@ -5,6 +5,7 @@ import static network.superblock.preconfirmation.Samples.txList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.net.BindException;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +14,6 @@ import java.util.concurrent.CompletionException;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.Faults;
@@ -71,7 +71,7 @@ class Section10ErrorsTest {
           .hasCauseInstanceOf(SdkException.Network.class);
 
       var protocol = b.sdk().config().protocols().head();
-      b.node().host().serve(protocol, (_, _) -> Optional.of(Bytes.utf8("no head")));
+      b.node().host().serve(protocol, (_, _) -> Optional.of(ByteString.copyFromUtf8("no head")));
       assertThatThrownBy(() -> a.sdk().requestHead(b.id()).join())
           .cause()
           .isInstanceOf(SdkException.Decode.class)
@@ -84,8 +84,8 @@ class Section10ErrorsTest {
   void ofAPeerThatNeverAnswers() {
     var instant = Duration.ofMillis(100);
     var timeouts = new SdkConfig.Timeouts(instant, instant, instant, instant, instant, 1);
-    var never = new CompletableFuture<Optional<Bytes>>();
-    try (var b = TestNode.start(TestNode.config().withTimeouts(timeouts)).connect(a)) {
+    var never = new CompletableFuture<Optional<ByteString>>();
+    try (var b = TestNode.start(TestNode.config(it -> it.timeouts = timeouts)).connect(a)) {
       var protocol = a.sdk().config().protocols().head();
       a.node().host().unserve(protocol);
       a.node().host().serve(protocol, (_, _) -> never.join());
@@ -113,16 +113,16 @@ class Section10ErrorsTest {
   @Test
   void ofAQueueThatIsFull() {
     var gate = new CompletableFuture<Boolean>();
-    try (var worker = new Worker("test", 1)) {
+    try (var writer = new WriterThread("test", 1)) {
       var running = new CompletableFuture<Boolean>();
       var first =
-          worker.submit(() -> {
+          writer.submit(() -> {
             running.complete(true);
             return gate.join();
           });
       running.join();
-      var second = worker.submit(() -> true);
-      assertThatThrownBy(() -> worker.submit(() -> true).join())
+      var second = writer.submit(() -> true);
+      assertThatThrownBy(() -> writer.submit(() -> true).join())
           .hasCauseInstanceOf(SdkException.Backpressure.class);
       gate.complete(true);
       assertThat(first.join() && second.join()).as("what was taken is done").isTrue();
@@ -144,13 +144,13 @@ class Section10ErrorsTest {
   @Test
   void ofWhatWaitedBehindAnError() {
     var gate = new CompletableFuture<Boolean>();
-    try (var worker = new Worker("test", 10)) {
+    try (var writer = new WriterThread("test", 10)) {
       var fatal =
-          worker.submit(() -> {
+          writer.submit(() -> {
             gate.join();
             throw bug;
           });
-      var waiting = worker.submit(() -> 1);
+      var waiting = writer.submit(() -> 1);
       gate.complete(true);
       assertThatThrownBy(fatal::join).satisfies(this::isJoin);
       assertThatThrownBy(waiting::join).satisfies(this::isJoin);

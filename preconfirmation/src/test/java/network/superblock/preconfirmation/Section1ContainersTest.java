@@ -6,13 +6,14 @@ import static network.superblock.preconfirmation.Samples.vectorOne;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.Mutations;
 import network.superblock.libp2p.wire.ProtocolViolation;
+import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.CommitmentsRequest;
 import network.superblock.preconfirmation.ssz.HeadRequest;
@@ -36,19 +37,19 @@ class Section1ContainersTest {
   void putsEveryFieldWhereTheSpecificationSays() {
     var bytes = vectorOne().encode();
     assertThat(bytes.size()).isEqualTo(297);
-    assertThat(bytes.get(0)).isZero();
-    assertThat(bytes.get(1)).isEqualTo((byte) 1);
-    assertThat(bytes.get(33)).isEqualTo((byte) 2);
-    assertThat(bytes.get(65)).isEqualTo((byte) 3);
-    assertThat(bytes.get(117)).isEqualTo((byte) 4);
-    assertThat(bytes.slice(149, 181).toHex()).isEqualTo("01".repeat(32));
-    assertThat(bytes.slice(181, 213).toHex()).isEqualTo("02".repeat(32));
-    assertThat(bytes.get(213)).isEqualTo((byte) 5);
-    assertThat(bytes.slice(245, 265).toHex()).isEqualTo("03".repeat(20));
-    assertThat(bytes.get(265)).isEqualTo((byte) 6);
+    assertThat(bytes.byteAt(0)).isZero();
+    assertThat(bytes.byteAt(1)).isEqualTo((byte) 1);
+    assertThat(bytes.byteAt(33)).isEqualTo((byte) 2);
+    assertThat(bytes.byteAt(65)).isEqualTo((byte) 3);
+    assertThat(bytes.byteAt(117)).isEqualTo((byte) 4);
+    assertThat(TestBytes.hex(bytes.substring(149, 181))).isEqualTo("01".repeat(32));
+    assertThat(TestBytes.hex(bytes.substring(181, 213))).isEqualTo("02".repeat(32));
+    assertThat(bytes.byteAt(213)).isEqualTo((byte) 5);
+    assertThat(TestBytes.hex(bytes.substring(245, 265))).isEqualTo("03".repeat(20));
+    assertThat(bytes.byteAt(265)).isEqualTo((byte) 6);
     var signed = signed(vectorOne(), Samples.KEY).encode();
     assertThat(signed.size()).isEqualTo(382);
-    assertThat(signed.slice(297, 317).toHex()).isEqualTo("09".repeat(20));
+    assertThat(TestBytes.hex(signed.substring(297, 317))).isEqualTo("09".repeat(20));
   }
 
   @Test
@@ -64,39 +65,39 @@ class Section1ContainersTest {
 
   @Test
   void writesTheGoldenBytesOfRequestsAndAnswers() {
-    assertThat(new HeadRequest().encode().toHex()).isEqualTo("04000000");
-    assertThat(HeadRequest.decode(Bytes.EMPTY)).isEqualTo(new HeadRequest());
-    assertThat(new CommitmentsRequest(UInt256.of(1), 5).encode().toHex())
+    assertThat(TestBytes.hex(new HeadRequest().encode())).isEqualTo("04000000");
+    assertThat(HeadRequest.decode(ByteString.EMPTY)).isEqualTo(new HeadRequest());
+    assertThat(TestBytes.hex(new CommitmentsRequest(UInt256.of(1), 5).encode()))
         .isEqualTo("01" + "00".repeat(31) + "05000000");
-    assertThat(new CommitmentsPage(List.of()).encode().toHex()).isEqualTo("04000000");
+    assertThat(TestBytes.hex(new CommitmentsPage(List.of()).encode())).isEqualTo("04000000");
     assertThat(new CommitmentsPage(chain(1)).encode().size()).isEqualTo(386);
     var list = new byte[100];
     Arrays.fill(list, (byte) 0xab);
-    var raw = RawTxList.of(Bytes.wrap(list));
+    var raw = RawTxList.of(ByteString.copyFrom(list));
     assertThat(raw.hash().bytes().toHex()).isEqualTo(V4);
-    assertThat(raw.encode().slice(32, 36).toHex()).isEqualTo("24000000");
+    assertThat(TestBytes.hex(raw.encode().substring(32, 36))).isEqualTo("24000000");
     assertThat(raw.matches()).isTrue();
-    assertThat(RawTxList.notFound(raw.hash()).encode().toHex()).isEqualTo(V4 + "24000000");
-    assertThat(new TxListRequest(Hash32.fromHex(V4)).encode().toHex()).isEqualTo(V4);
+    assertThat(TestBytes.hex(RawTxList.notFound(raw.hash()).encode())).isEqualTo(V4 + "24000000");
+    assertThat(TestBytes.hex(new TxListRequest(Hash32.fromHex(V4)).encode())).isEqualTo(V4);
   }
 
   @Test
   void refusesTrailingAndMissingBytesWrongOffsetsAndOtherBools() {
     var signed = signed(vectorOne(), Samples.KEY).encode();
-    refuses(SignedCommitment::decode, Bytes.concat(signed, Bytes.wrap(new byte[1])));
-    refuses(SignedCommitment::decode, signed.slice(0, 381));
-    var bool = signed.toArray();
+    refuses(SignedCommitment::decode, signed.concat(ByteString.copyFrom(new byte[1])));
+    refuses(SignedCommitment::decode, signed.substring(0, 381));
+    var bool = signed.toByteArray();
     bool[0] = 2;
-    refuses(SignedCommitment::decode, Bytes.wrap(bool));
-    refuses(RawTxList::decode, Bytes.fromHex(V4 + "25000000" + "00"));
-    refuses(RawTxList::decode, Bytes.fromHex(V4 + "240000"));
-    refuses(CommitmentsPage::decode, Bytes.fromHex("05000000" + "00"));
-    refuses(CommitmentsPage::decode, Bytes.concat(Bytes.fromHex("04000000"), signed.slice(0, 9)));
-    refuses(HeadRequest::decode, Bytes.fromHex("05000000"));
-    refuses(PreconfHead::decode, Bytes.wrap(new byte[65]));
-    refuses(CommitmentsRequest::decode, Bytes.wrap(new byte[35]));
-    refuses(TxListRequest::decode, Bytes.wrap(new byte[33]));
-    refuses(CommitmentsPage::decode, Bytes.concat(Bytes.fromHex("04000000"), many(257)));
+    refuses(SignedCommitment::decode, ByteString.copyFrom(bool));
+    refuses(RawTxList::decode, ByteString.fromHex(V4 + "25000000" + "00"));
+    refuses(RawTxList::decode, ByteString.fromHex(V4 + "240000"));
+    refuses(CommitmentsPage::decode, ByteString.fromHex("05000000" + "00"));
+    refuses(CommitmentsPage::decode, ByteString.fromHex("04000000").concat(signed.substring(0, 9)));
+    refuses(HeadRequest::decode, ByteString.fromHex("05000000"));
+    refuses(PreconfHead::decode, ByteString.copyFrom(new byte[65]));
+    refuses(CommitmentsRequest::decode, ByteString.copyFrom(new byte[35]));
+    refuses(TxListRequest::decode, ByteString.copyFrom(new byte[33]));
+    refuses(CommitmentsPage::decode, ByteString.fromHex("04000000").concat(many(257)));
   }
 
   @Test
@@ -109,38 +110,40 @@ class Section1ContainersTest {
     fuzz(CommitmentsPage::decode, CommitmentsPage::encode, new CommitmentsPage(chain(2)).encode());
     fuzz(RawTxList::decode, RawTxList::encode, Samples.txList(1).encode());
     fuzz(PreconfHead::decode, PreconfHead::encode, PreconfHead.of(vectorOne()).encode());
-    fuzz(CommitmentsRequest::decode, CommitmentsRequest::encode, Bytes.wrap(new byte[36]));
-    fuzz(TxListRequest::decode, TxListRequest::encode, Bytes.wrap(new byte[32]));
+    fuzz(CommitmentsRequest::decode, CommitmentsRequest::encode, ByteString.copyFrom(new byte[36]));
+    fuzz(TxListRequest::decode, TxListRequest::encode, ByteString.copyFrom(new byte[32]));
     // No bytes at all are a head request too, which is always written with four.
     fuzz(
-        bytes -> bytes.isEmpty() ? Bytes.EMPTY : HeadRequest.decode(bytes).encode(),
+        bytes -> bytes.isEmpty() ? ByteString.EMPTY : HeadRequest.decode(bytes).encode(),
         Function.identity(),
         new HeadRequest().encode());
   }
 
-  private static <T> void fuzz(Function<Bytes, T> decode, Function<T, Bytes> encode, Bytes seed) {
+  private static <T> void fuzz(
+      Function<ByteString, T> decode, Function<T, ByteString> encode, ByteString seed) {
     var read = new AtomicInteger();
     Mutations.fuzz(
         input -> {
           try {
-            assertThat(encode.apply(decode.apply(Bytes.wrap(input)))).isEqualTo(Bytes.wrap(input));
+            assertThat(encode.apply(decode.apply(ByteString.copyFrom(input))))
+                .isEqualTo(ByteString.copyFrom(input));
             read.incrementAndGet();
           } catch (MalformedSszException e) {
             throw new ProtocolViolation(String.valueOf(e.getMessage()));
           }
         },
-        seed.toArray());
+        seed.toByteArray());
     assertThat(read).hasPositiveValue();
   }
 
-  private static Bytes many(int count) {
+  private static ByteString many(int count) {
     var one = signed(vectorOne(), Samples.KEY).encode();
-    var all = new Bytes[count];
+    var all = new ByteString[count];
     Arrays.fill(all, one);
-    return Bytes.concat(all);
+    return ByteString.copyFrom(List.of(all));
   }
 
-  private static void refuses(Function<Bytes, ?> decode, Bytes bytes) {
+  private static void refuses(Function<ByteString, ?> decode, ByteString bytes) {
     assertThatThrownBy(() -> decode.apply(bytes)).isInstanceOf(MalformedSszException.class);
   }
 }

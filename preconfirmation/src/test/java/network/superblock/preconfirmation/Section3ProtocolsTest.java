@@ -3,8 +3,8 @@ package network.superblock.preconfirmation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.protocol.ChainId;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class Section3ProtocolsTest {
     assertThat(protocols.commitments().maxResponse()).isEqualTo(1 << 20);
     assertThat(protocols.txList().maxResponse()).isEqualTo((2 << 20) + 4096);
     assertThat(protocols.head().timeout()).isEqualTo(Duration.ofSeconds(10));
-    assertThat(protocols.head().rate().requests()).isEqualTo(8);
+    assertThat(protocols.head().rate()).isEqualTo(8);
   }
 
   @Test
@@ -41,7 +41,7 @@ class Section3ProtocolsTest {
 
   @Test
   void wrongSettingsAreRefused() {
-    assertThatThrownBy(() -> CONFIG.withMaxCommitmentsPerPage(257))
+    assertThatThrownBy(() -> TestNode.config(it -> it.maxCommitmentsPerPage = 257))
         .isInstanceOf(SdkException.Config.class);
     assertThatThrownBy(() -> new SdkConfig.Channels(0, 1)).isInstanceOf(SdkException.Config.class);
     assertThatThrownBy(
@@ -53,8 +53,9 @@ class Section3ProtocolsTest {
 
   @Test
   void ourMessageIdsAreBoundToTheirTopic() {
-    var data = Bytes.utf8("data");
-    assertThat(MessageId.of("a", data)).isEqualTo(MessageId.of("a", Bytes.utf8("data")));
+    var data = ByteString.copyFromUtf8("data");
+    assertThat(MessageId.of("a", data))
+        .isEqualTo(MessageId.of("a", ByteString.copyFromUtf8("data")));
     assertThat(MessageId.of("a", data)).isNotEqualTo(MessageId.of("b", data));
   }
 }

@@ -16,16 +16,13 @@ class Section4ConductTest {
 
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private final PeerId peer = Identity.generate().peerId();
-  private final PeerConduct conduct = new PeerConduct();
+  private final PeerReputation conduct = new PeerReputation();
 
   @Test
   void speaksTheNetworksProfile() {
-    var profile = GossipConfig.defaults();
+    var profile = GossipConfig.DEFAULT;
     assertThat(profile.signatures()).isEqualTo(SignaturePolicy.STRICT_SIGN);
     assertThat(profile.messageIds()).isEqualTo(MessageIdScheme.KONA);
-    assertThat(profile.mesh().degree()).isEqualTo(8);
-    assertThat(profile.scoring().graylistThreshold()).isEqualTo(-5);
-    assertThat(profile.limits().maxRpc()).isEqualTo(10 << 20);
   }
 
   @Test

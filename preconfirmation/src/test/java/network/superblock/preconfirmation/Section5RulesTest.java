@@ -9,12 +9,12 @@ import static network.superblock.preconfirmation.Samples.preconfirmation;
 import static network.superblock.preconfirmation.Samples.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.libp2p.gossip.Verdict;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.lookahead.FixedLookahead;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
@@ -28,9 +28,9 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.LinkRule;
-import network.superblock.preconfirmation.validation.Reason;
 import network.superblock.preconfirmation.validation.TxListRules;
 import network.superblock.preconfirmation.validation.ValidationOutcome;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import network.superblock.protocol.Hash32;
 import org.junit.jupiter.api.Test;
 
@@ -49,11 +49,11 @@ class Section5RulesTest {
   void form() {
     var empty = changed(preconfirmation(1, GENESIS), 1, 1_000_001, 100, Hash32.ZERO, GENESIS);
     var rules = rules(CONFIG, ANYTIME);
-    is(rules.judgeForm(signed(empty, KEY)), Reason.PRECONF_BASIC, Verdict.REJECT, true);
+    is(rules.judgeForm(signed(empty, KEY)), ValidationReason.PRECONF_BASIC, Verdict.REJECT, true);
     var other = new PreconfCommitment(preconfirmation(1, GENESIS), address(1));
     is(
         rules.judgeForm(Samples.SIGNATURES.sign(other, KEY)),
-        Reason.SLASHER_MISMATCH,
+        ValidationReason.SLASHER_MISMATCH,
         Verdict.REJECT,
         true);
     assertThat(rules.judgeForm(signed(preconfirmation(1, GENESIS), KEY)).isValid()).isTrue();
@@ -65,19 +65,24 @@ class Section5RulesTest {
     var time = child.preconfirmation().timestamp();
     var end = child.preconfirmation().submissionWindowEnd();
     var wrong = new NoopLookahead(OTHER_KEY.address());
-    is(judge(wrong, child), Reason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
+    is(judge(wrong, child), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
     is(
         judge((_, _) -> new Turn.Impossible(), child),
-        Reason.WRONG_SLOT_SIGNER,
+        ValidationReason.WRONG_SLOT_SIGNER,
         Verdict.REJECT,
         true);
-    is(judge((_, _) -> new Turn.Unknown(), child), Reason.MISSING_SCHEDULE, Verdict.IGNORE, false);
-    is(judge(ending(end.plus(1)), child), Reason.SLOT_GRACE, Verdict.IGNORE, false);
-    assertThat(judge(ending(end.plus(1)), child).isValid()).as("valid for us").isTrue();
-    is(judge(ending(end.plus(2)), child), Reason.SLOT_DRIFT, Verdict.REJECT, true);
-    is(judge(ending(end), child), Reason.NONE, Verdict.ACCEPT, false);
+    is(
+        judge((_, _) -> new Turn.Unknown(), child),
+        ValidationReason.MISSING_SCHEDULE,
+        Verdict.IGNORE,
+        false);
+    is(judge(ending(end.next()), child), ValidationReason.SLOT_GRACE, Verdict.IGNORE, false);
+    assertThat(judge(ending(end.next()), child).isValid()).as("valid for us").isTrue();
+    is(judge(ending(end.next().next()), child), ValidationReason.SLOT_DRIFT, Verdict.REJECT, true);
+    is(judge(ending(end), child), ValidationReason.NONE, Verdict.ACCEPT, false);
     assertThat(time).isNotNull();
-    var soft = CONFIG.withRules(new SdkConfig.Rules(true, Duration.ofSeconds(1), false));
+    var soft =
+        TestNode.config(it -> it.rules = new SdkConfig.Rules(true, Duration.ofSeconds(1), false));
     var outcome = rules(soft, wrong).judge(child, Optional.empty(), TIP);
     assertThat(outcome.status()).isEqualTo(ValidationOutcome.Status.PENDING);
     assertThat(outcome.penalize()).isFalse();
@@ -87,38 +92,38 @@ class Section5RulesTest {
   void aBlockOfTheFarFutureWaitsForItsTime() {
     var inTime = preconfirmation(1, GENESIS);
     var soon = known(changed(inTime, 1, 1_000_013, 100, hash(1), GENESIS));
-    is(judge(ANYTIME, soon), Reason.NONE, Verdict.ACCEPT, false);
+    is(judge(ANYTIME, soon), ValidationReason.NONE, Verdict.ACCEPT, false);
     var early = known(changed(inTime, 1, 1_000_014, 100, hash(1), GENESIS));
-    is(judge(ANYTIME, early), Reason.MISSING_SCHEDULE, Verdict.IGNORE, false);
+    is(judge(ANYTIME, early), ValidationReason.MISSING_SCHEDULE, Verdict.IGNORE, false);
     assertThat(judge(ANYTIME, early).status()).isEqualTo(ValidationOutcome.Status.PENDING);
     var others = new NoopLookahead(OTHER_KEY.address());
-    is(judge(others, early), Reason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
+    is(judge(others, early), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
   }
 
   @Test
   void links() {
     var child = preconfirmation(2, PARENT.hash());
-    is(link(child, Optional.of(PARENT)), Reason.NONE, Verdict.ACCEPT, false);
-    is(link(child, Optional.empty()), Reason.MISSING_PARENT, Verdict.IGNORE, false);
+    is(link(child, Optional.of(PARENT)), ValidationReason.NONE, Verdict.ACCEPT, false);
+    is(link(child, Optional.empty()), ValidationReason.MISSING_PARENT, Verdict.IGNORE, false);
     var zero = changed(child, 2, 1_000_002, 100, hash(1), Hash32.ZERO);
-    is(link(zero, Optional.empty()), Reason.ZERO_PARENT, Verdict.IGNORE, false);
+    is(link(zero, Optional.empty()), ValidationReason.ZERO_PARENT, Verdict.IGNORE, false);
     var genesis = changed(child, 0, 1_000_000, 100, hash(1), Hash32.ZERO);
     assertThat(rules(CONFIG, ANYTIME).judge(known(genesis), Optional.empty(), Optional.empty()))
         .isEqualTo(ValidationOutcome.valid());
     var beforeGenesis = changed(child, 0, 1_000_000, 100, hash(1), hash(5));
     is(
         rules(CONFIG, ANYTIME).judge(known(beforeGenesis), Optional.empty(), Optional.empty()),
-        Reason.MISSING_PARENT,
+        ValidationReason.MISSING_PARENT,
         Verdict.IGNORE,
         false);
     var skipping = changed(child, 3, 1_000_003, 100, hash(1), PARENT.hash());
-    is(link(skipping, Optional.of(PARENT)), Reason.BLOCK_NUMBER, Verdict.IGNORE, false);
+    is(link(skipping, Optional.of(PARENT)), ValidationReason.BLOCK_NUMBER, Verdict.IGNORE, false);
     var again = changed(child, 1, 1_000_002, 100, hash(1), PARENT.hash());
-    is(link(again, Optional.of(PARENT)), Reason.BLOCK_NUMBER, Verdict.REJECT, true);
+    is(link(again, Optional.of(PARENT)), ValidationReason.BLOCK_NUMBER, Verdict.REJECT, true);
     var late = changed(child, 2, 1_000_001, 100, hash(1), PARENT.hash());
-    is(link(late, Optional.of(PARENT)), Reason.BLOCK_PARAMS, Verdict.REJECT, true);
+    is(link(late, Optional.of(PARENT)), ValidationReason.BLOCK_PARAMS, Verdict.REJECT, true);
     var anchor = changed(child, 2, 1_000_002, 99, hash(1), PARENT.hash());
-    is(link(anchor, Optional.of(PARENT)), Reason.BLOCK_PARAMS, Verdict.REJECT, true);
+    is(link(anchor, Optional.of(PARENT)), ValidationReason.BLOCK_PARAMS, Verdict.REJECT, true);
   }
 
   @Test
@@ -126,15 +131,15 @@ class Section5RulesTest {
     var rules = rules(CONFIG, ANYTIME);
     var child = known(preconfirmation(2, PARENT.hash()));
     var above = Optional.of(ConfirmedTip.at(2));
-    is(rules.judge(child, Optional.empty(), above), Reason.STALE, Verdict.IGNORE, false);
+    is(rules.judge(child, Optional.empty(), above), ValidationReason.STALE, Verdict.IGNORE, false);
     var at = Optional.of(ConfirmedTip.at(1));
-    is(rules.judge(child, Optional.empty(), at), Reason.NONE, Verdict.ACCEPT, false);
+    is(rules.judge(child, Optional.empty(), at), ValidationReason.NONE, Verdict.ACCEPT, false);
     var named = Optional.of(new ConfirmedTip(UInt256.of(1), Optional.of(PARENT.hash())));
-    is(rules.judge(child, Optional.empty(), named), Reason.NONE, Verdict.ACCEPT, false);
+    is(rules.judge(child, Optional.empty(), named), ValidationReason.NONE, Verdict.ACCEPT, false);
     var other = Optional.of(new ConfirmedTip(UInt256.of(1), Optional.of(hash(5))));
     is(
         rules.judge(child, Optional.empty(), other),
-        Reason.PARENT_HASH_MISMATCH,
+        ValidationReason.PARENT_HASH_MISMATCH,
         Verdict.REJECT,
         true);
   }
@@ -146,9 +151,13 @@ class Section5RulesTest {
         known(
             changed(preconfirmation(3, PARENT.hash()), 3, 1_000_003, 100, hash(1), PARENT.hash()));
     var later = Optional.of(ConfirmedTip.at(2));
-    is(rules.judge(skipping, Optional.empty(), later), Reason.NONE, Verdict.ACCEPT, false);
+    is(
+        rules.judge(skipping, Optional.empty(), later),
+        ValidationReason.NONE,
+        Verdict.ACCEPT,
+        false);
     var behind = rules.judge(skipping, Optional.of(PARENT), TIP);
-    is(behind, Reason.BLOCK_NUMBER, Verdict.IGNORE, false);
+    is(behind, ValidationReason.BLOCK_NUMBER, Verdict.IGNORE, false);
   }
 
   @Test
@@ -170,28 +179,37 @@ class Section5RulesTest {
                 p.proposalId()));
     var child = known(changed(p, 1, 1_000_005, 100, hash(1), end.hash()));
     var off = rules(CONFIG, ANYTIME).judge(child, Optional.of(end), TIP);
-    is(off, Reason.BLOCK_NUMBER, Verdict.REJECT, true);
-    var on = CONFIG.withRules(new SdkConfig.Rules(false, Duration.ofSeconds(1), true));
-    is(rules(on, ANYTIME).judge(child, Optional.of(end), TIP), Reason.NONE, Verdict.ACCEPT, false);
+    is(off, ValidationReason.BLOCK_NUMBER, Verdict.REJECT, true);
+    var on =
+        TestNode.config(it -> it.rules = new SdkConfig.Rules(false, Duration.ofSeconds(1), true));
+    is(
+        rules(on, ANYTIME).judge(child, Optional.of(end), TIP),
+        ValidationReason.NONE,
+        Verdict.ACCEPT,
+        false);
   }
 
   @Test
   void transactionLists() {
-    is(TxListRules.judge(Samples.txList(1)), Reason.NONE, Verdict.ACCEPT, false);
-    is(TxListRules.judge(RawTxList.notFound(hash(1))), Reason.EMPTY_TXLIST, Verdict.REJECT, true);
-    var body = Bytes.utf8("body");
+    is(TxListRules.judge(Samples.txList(1)), ValidationReason.NONE, Verdict.ACCEPT, false);
+    is(
+        TxListRules.judge(RawTxList.notFound(hash(1))),
+        ValidationReason.EMPTY_TXLIST,
+        Verdict.REJECT,
+        true);
+    var body = ByteString.copyFromUtf8("body");
     is(
         TxListRules.judge(new RawTxList(Hash32.ZERO, body)),
-        Reason.ZERO_HASH_TXLIST,
+        ValidationReason.ZERO_HASH_TXLIST,
         Verdict.REJECT,
         true);
     is(
         TxListRules.judge(new RawTxList(hash(1), body)),
-        Reason.TXLIST_HASH_MISMATCH,
+        ValidationReason.TXLIST_HASH_MISMATCH,
         Verdict.REJECT,
         true);
-    var huge = RawTxList.of(Bytes.wrap(new byte[RawTxList.MAX_TXLIST + 1]));
-    is(TxListRules.judge(huge), Reason.TXLIST_TOO_LARGE, Verdict.REJECT, true);
+    var huge = RawTxList.of(ByteString.copyFrom(new byte[RawTxList.MAX_TXLIST + 1]));
+    is(TxListRules.judge(huge), ValidationReason.TXLIST_TOO_LARGE, Verdict.REJECT, true);
   }
 
   @Test
@@ -257,7 +275,7 @@ class Section5RulesTest {
   }
 
   private static void is(
-      ValidationOutcome outcome, Reason reason, Verdict verdict, boolean penalize) {
+      ValidationOutcome outcome, ValidationReason reason, Verdict verdict, boolean penalize) {
     assertThat(outcome.reason()).isEqualTo(reason);
     assertThat(outcome.verdict()).isEqualTo(verdict);
     assertThat(outcome.penalize()).isEqualTo(penalize);

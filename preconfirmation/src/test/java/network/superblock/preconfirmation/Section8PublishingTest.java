@@ -10,12 +10,12 @@ import static network.superblock.preconfirmation.Samples.txList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
 import network.superblock.preconfirmation.lookahead.Turn;
@@ -48,7 +48,7 @@ class Section8PublishingTest {
 
   @Test
   void aSlotsEndThatOthersMayNotAccept() {
-    lookahead = (_, end) -> new Turn.Known(KEY.address(), end.plus(1));
+    lookahead = (_, end) -> new Turn.Known(KEY.address(), end.next());
     var sdk = start(storage);
     assertThat(failure(sdk.publish(block, txList(1)))).hasMessageContaining("slot_grace");
     leftNothing(sdk);
@@ -87,7 +87,7 @@ class Section8PublishingTest {
                 caches.pendingTtl(),
                 caches.seenTtl()));
     var sdk = start(small);
-    var large = RawTxList.of(Bytes.wrap(new byte[RawTxList.MAX_TXLIST - 10]));
+    var large = RawTxList.of(ByteString.copyFrom(new byte[RawTxList.MAX_TXLIST - 10]));
     failure(sdk.publish(naming(large), large));
     var second = preconfirmation(2, naming(large).preconfirmation().hash());
     assertThat(failure(sdk.publish(signed(second, KEY), txList(2))))

@@ -6,12 +6,12 @@ import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.superblock.libp2p.wire.Bytes;
-import network.superblock.preconfirmation.RecordedMetrics.Served;
-import network.superblock.preconfirmation.RequestSpans.Outcome;
+import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.SdkEvent.RequestServed;
 import network.superblock.preconfirmation.ssz.CommitmentsRequest;
 import network.superblock.preconfirmation.ssz.PreconfHead;
@@ -46,24 +46,24 @@ class ServedRequestsTest {
     b.sdk().requestTxList(a.id(), txList(1).hash()).join();
     var listBytes = txList(1).encode().size();
     expect(
-        new Served(b.id(), "get_head", Outcome.SERVED, PreconfHead.SIZE),
-        new Served(b.id(), "get_commitments_by_number", Outcome.SERVED, 4 + 382),
-        new Served(b.id(), "get_raw_txlist", Outcome.SERVED, listBytes));
+        new Served(b.id(), "get_head", SdkEvent.RequestOutcome.SERVED, PreconfHead.SIZE),
+        new Served(b.id(), "get_commitments_by_number", SdkEvent.RequestOutcome.SERVED, 4 + 382),
+        new Served(b.id(), "get_raw_txlist", SdkEvent.RequestOutcome.SERVED, listBytes));
 
     var protocol = a.sdk().config().protocols().txList();
     var _ =
         b.node()
             .host()
-            .request(a.id(), protocol, Bytes.utf8("no hash"))
+            .request(a.id(), protocol, ByteString.copyFromUtf8("no hash"))
             .toCompletableFuture()
             .join();
-    expect(new Served(b.id(), "get_raw_txlist", Outcome.MALFORMED, 0));
+    expect(new Served(b.id(), "get_raw_txlist", SdkEvent.RequestOutcome.MALFORMED, 0));
     assertThat(a.node().peers().getFirst().conduct()).as("it is at fault").isNegative();
 
     isStorageAway.set(true);
     assertThatThrownBy(() -> b.sdk().requestHead(a.id()).join())
         .hasCauseInstanceOf(SdkException.Network.class);
-    expect(new Served(b.id(), "get_head", Outcome.FAILED, 0));
+    expect(new Served(b.id(), "get_head", SdkEvent.RequestOutcome.FAILED, 0));
   }
 
   private PreconfirmationStorage storage() {
@@ -75,7 +75,17 @@ class ServedRequestsTest {
 
   private void expect(Served... requests) {
     for (var request : requests) {
-      eventually("the span " + request, () -> a.metrics().served().contains(request));
+      var span =
+          Map.of(
+              "peer",
+              request.peer().toString(),
+              "protocol",
+              request.protocol(),
+              "outcome",
+              label(request.outcome()),
+              "bytes",
+              "" + request.bytes());
+      eventually("the span " + span, () -> a.metrics().spans("p2p.request").contains(span));
       var event = new RequestServed(request.peer(), request.protocol(), request.outcome());
       eventually("the event " + event, () -> a.events(RequestServed.class).contains(event));
       var labels = List.of("protocol", request.protocol(), "outcome", label(request.outcome()));
@@ -84,7 +94,9 @@ class ServedRequestsTest {
     }
   }
 
-  private static String label(Outcome outcome) {
+  private static String label(SdkEvent.RequestOutcome outcome) {
     return outcome.name().toLowerCase(Locale.ROOT);
   }
+
+  private record Served(PeerId peer, String protocol, SdkEvent.RequestOutcome outcome, int bytes) {}
 }

@@ -24,7 +24,7 @@ class SmallPagesTest {
     var config = TestNode.config();
     var faults = Faults.onceIn("commitments", 3);
     try (var peer = TestNode.start(config, faults.in(new MemoryStorage(config.caches())));
-        var node = TestNode.start(config.withMaxCommitmentsPerPage(PAGE))) {
+        var node = TestNode.start(TestNode.config(it -> it.maxCommitmentsPerPage = PAGE))) {
       fill(peer);
       node.connect(peer).sdk().startCatchUp().join();
       eventually("the head", () -> node.headNumber() == LENGTH);
@@ -46,7 +46,7 @@ class SmallPagesTest {
             usual.publishRetry(),
             usual.publishAttempts());
     try (var peer = TestNode.start();
-        var node = TestNode.start(TestNode.config().withTimeouts(patient))) {
+        var node = TestNode.start(TestNode.config(it -> it.timeouts = patient))) {
       fill(peer);
       node.connect(peer).sdk().startCatchUp().join();
       eventually("the head", () -> node.headNumber() == LENGTH);

@@ -1,15 +1,15 @@
 package network.superblock.preconfirmation;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import network.superblock.libp2p.HostConfig;
-import network.superblock.libp2p.gossip.GossipConfig;
+import network.superblock.libp2p.TestHosts;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.lookahead.Lookahead;
@@ -42,10 +42,10 @@ final class TestNode implements AutoCloseable {
       Lookahead lookahead,
       InstantSource clock,
       Peers peers) {
-    this.node = P2pNode.start(host, Identity.generate(), peers.clock(), metrics, peers.ban());
+    this.node = P2pNode.start(host, Identity.generate(), peers.clock(), metrics.sdk, peers.ban());
     this.sdk =
-        PreconfirmationSdk.start(
-            node, config, storage, lookahead, LinkRule.DEFAULT, clock, metrics);
+        new PreconfirmationSdk(
+            node, config, storage, lookahead, LinkRule.DEFAULT, clock, metrics.sdk);
     Thread.ofVirtual().start(this::listen);
     eventually("a tip", this::isConfirmed);
   }
@@ -81,22 +81,7 @@ final class TestNode implements AutoCloseable {
 
   /** One that lets only so many bytes wait for a peer. */
   static TestNode startWithin(long outboundQueue) {
-    var gossip = HOST.gossip();
-    var limits = gossip.limits();
-    var host =
-        HOST.withGossip(
-            gossip.withLimits(
-                new GossipConfig.Limits(
-                    limits.maxRpc(),
-                    limits.reassembly(),
-                    outboundQueue,
-                    limits.pendingMessages(),
-                    limits.pendingBytes(),
-                    limits.idsPerHeartbeat(),
-                    limits.iHavesPerHeartbeat(),
-                    limits.retransmissions(),
-                    limits.followUp(),
-                    limits.iDontWantFrom())));
+    var host = TestHosts.with(HOST, TestHosts.budgets(32 << 20, outboundQueue));
     var storage = new MemoryStorage(config().caches());
     var anytime = new NoopLookahead(Samples.KEY.address());
     return new TestNode(host, config(), storage, anytime, CLOCK, Peers.DEFAULT);
@@ -104,16 +89,22 @@ final class TestNode implements AutoCloseable {
 
   /** The network's defaults, but as quick as a test wants to be. */
   static SdkConfig config() {
-    return SdkConfig.forChain(Samples.CHAIN, Samples.SLASHER)
-        .withTimeouts(
-            new SdkConfig.Timeouts(
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(5),
-                Duration.ofMillis(50),
-                Duration.ofSeconds(1),
-                Duration.ofMillis(50),
-                3))
-        .withPace(new SdkConfig.Pace(1000, 2000, Duration.ofSeconds(10)));
+    return config(_ -> {});
+  }
+
+  static SdkConfig config(Consumer<SdkConfig.Builder> change) {
+    var settings = new SdkConfig.Builder();
+    settings.timeouts =
+        new SdkConfig.Timeouts(
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(5),
+            Duration.ofMillis(50),
+            Duration.ofSeconds(1),
+            Duration.ofMillis(50),
+            3);
+    settings.pace = new SdkConfig.Pace(1000, 2000, Duration.ofSeconds(10));
+    change.accept(settings);
+    return settings.build(Samples.CHAIN, Samples.SLASHER);
   }
 
   P2pNode node() {
@@ -163,11 +154,11 @@ final class TestNode implements AutoCloseable {
   }
 
   static void eventually(String what, BooleanSupplier condition) {
-    var deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("never: " + what).isLessThan(deadline);
-      LockSupport.parkNanos(5_000_000);
-    }
+    await(what)
+        .atMost(Duration.ofSeconds(60))
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(5))
+        .until(condition::getAsBoolean);
   }
 
   private void listen() {

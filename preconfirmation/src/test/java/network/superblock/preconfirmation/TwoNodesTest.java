@@ -8,6 +8,7 @@ import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
 import network.superblock.preconfirmation.ssz.CommitmentsRequest;
 import network.superblock.preconfirmation.ssz.PreconfHead;
@@ -28,7 +28,7 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.Faults;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.preconfirmation.storage.MemoryStorage;
-import network.superblock.preconfirmation.validation.Reason;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,7 +90,7 @@ class TwoNodesTest {
     var a = start(TestNode.config());
     var blocks = chain(70);
     for (var i = 0; i < 60; i++) keep(a, blocks.get(i), i + 1);
-    var b = start(TestNode.config().withMaxCommitmentsPerPage(16)).connect(a);
+    var b = start(TestNode.config(it -> it.maxCommitmentsPerPage = 16)).connect(a);
     assertThat(b.sdk().status()).isEqualTo(new HeadSyncStatus.Idle());
     b.sdk().startCatchUp().join();
     eventually("the head", () -> b.headNumber() == 60);
@@ -114,7 +114,7 @@ class TwoNodesTest {
     var random = new Random(7);
     var faults =
         Faults.at((_, _) -> random.nextInt(6) == 0 ? Faults.Fate.NOT_DONE : Faults.Fate.WELL);
-    var config = TestNode.config().withMaxCommitmentsPerPage(8);
+    var config = TestNode.config(it -> it.maxCommitmentsPerPage = 8);
     var real = new MemoryStorage(config.caches());
     var b = TestNode.start(config, faults.in(real));
     nodes.add(b);
@@ -199,7 +199,7 @@ class TwoNodesTest {
     var a = TestNode.startWithin(2000);
     nodes.add(a);
     var b = start(TestNode.config()).connect(a);
-    var large = RawTxList.of(Bytes.wrap(new byte[4000]));
+    var large = RawTxList.of(ByteString.copyFrom(new byte[4000]));
     assertThatThrownBy(() -> a.sdk().publish(large).join())
         .hasCauseInstanceOf(SdkException.Backpressure.class);
     a.sdk().publish(chain(1).getFirst()).join();
@@ -246,12 +246,12 @@ class TwoNodesTest {
     var a = start(TestNode.config());
     var b = start(TestNode.config()).connect(a);
     b.sdk().publish(txList(1)).join();
-    var garbage = new RawTxList(txList(1).hash(), Bytes.utf8("garbage"));
+    var garbage = new RawTxList(txList(1).hash(), ByteString.copyFromUtf8("garbage"));
     var topic = a.sdk().config().protocols().txListTopic();
     a.node().host().gossip().publish(topic, garbage.encode()).toCompletableFuture().join();
     eventually("the refusal", () -> !b.events(SdkEvent.Refused.class).isEmpty());
     assertThat(b.events(SdkEvent.Refused.class).getFirst().reason())
-        .isEqualTo(Reason.TXLIST_HASH_MISMATCH);
+        .isEqualTo(ValidationReason.TXLIST_HASH_MISMATCH);
   }
 
   @Test
@@ -280,7 +280,7 @@ class TwoNodesTest {
 
   @Test
   void aSlowSubscriberIsToldWhatItMissed() throws InterruptedException {
-    var config = TestNode.config().withChannels(new SdkConfig.Channels(1024, 2));
+    var config = TestNode.config(it -> it.channels = new SdkConfig.Channels(1024, 2));
     var a = start(config);
     var slow = a.sdk().subscribe();
     var blocks = chain(5);

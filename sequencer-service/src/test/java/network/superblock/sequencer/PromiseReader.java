@@ -2,12 +2,13 @@ package network.superblock.sequencer;
 
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -46,13 +47,13 @@ final class PromiseReader implements AutoCloseable {
         .filter(message -> message.chain().equals(chain))
         .filter(Preconfirmation.Commitment.class::isInstance)
         .map(Preconfirmation.Commitment.class::cast)
-        .map(message -> SignedCommitment.decode(Bytes.wrap(message.signed().toArray())))
+        .map(message -> SignedCommitment.decode(ByteString.copyFrom(message.signed().toArray())))
         .distinct()
         .toList();
   }
 
   void awaitAgain(SignedCommitment promise) {
-    var bytes = promise.encode().toHex();
+    var bytes = HexFormat.of().formatHex(promise.encode().toByteArray());
     await()
         .atMost(PATIENCE)
         .until(() ->

@@ -26,7 +26,7 @@ record LocalNode(P2pNode node, PreconfirmationSdk sdk) implements AutoCloseable 
     var node =
         P2pNode.start(host, Identity.generate(), clock, SdkMetrics.NONE, Duration.ofMinutes(5));
     var sdk =
-        PreconfirmationSdk.start(
+        new PreconfirmationSdk(
             node,
             config,
             new MemoryStorage(config.caches()),

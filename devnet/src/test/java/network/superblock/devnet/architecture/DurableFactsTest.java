@@ -41,7 +41,7 @@ class DurableFactsTest {
     "xt_queue_service, xt-queue-service",
     "block_store_service, block-store-service",
     "superblock_service, superblock-service",
-    "p2p_gateway, preconfirmation p2p-gateway"
+    "p2p_gateway, p2p-gateway"
   })
   void everyTableAndIndexIsListed(String schema, String modules) throws IOException {
     var rows = rowsOf(schema);

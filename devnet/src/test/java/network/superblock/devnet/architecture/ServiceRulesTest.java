@@ -53,14 +53,15 @@ class ServiceRulesTest {
   }
 
   /**
-   * The queue alone looks at what protobuf can hold and the protocol cannot, to say why. OTLP's
-   * messages are another format.
+   * The queue alone looks at what protobuf can hold and the protocol cannot, to say why. OTLP's and
+   * libp2p's messages are other formats.
    */
   @Test
   void protobufStaysInWire() {
     noClasses()
         .that()
-        .resideOutsideOfPackage(ROOT + "wire..")
+        .resideOutsideOfPackages(
+            ROOT + "wire..", "..libp2p..", "..preconfirmation..", "..gateway..")
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "xtqueue.http.XtRequestBody")
         .and()

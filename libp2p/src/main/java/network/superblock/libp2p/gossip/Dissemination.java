@@ -1,55 +1,54 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
+import java.time.Duration;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.proto.GossipMessage;
 
 /** The way of a message: received or authored, judged, forwarded. */
 final class Dissemination {
 
+  private static final Duration SEEN_TTL = Duration.ofSeconds(120);
+  private static final int I_DONT_WANT_FROM_BYTES = 1000;
+
   private final RouterState state;
-  private final MessageAuthority authority;
-  private final PendingMessages pending;
+  private final MessageSigner signer;
+  final PendingMessages pending = new PendingMessages();
+  long invalid;
+  long accepted;
 
-  Dissemination(RouterState state, MessageAuthority authority) {
+  Dissemination(RouterState state, MessageSigner signer) {
     this.state = state;
-    this.authority = authority;
-    this.pending = new PendingMessages(state.config.limits());
+    this.signer = signer;
   }
 
-  int pending() {
-    return pending.size();
-  }
-
-  void author(String topic, Bytes data) {
-    var message = authority.author(topic, data);
-    var id = idOf(message);
-    state.seen.add(new LocalId(topic, id), state.now);
+  void author(String topic, ByteString data) {
+    var message = signer.author(topic, data);
+    var id = state.config.messageIds().of(message);
+    state.seenAt.put(new LocalId(topic, id), state.now);
     state.cache.put(id, message);
     var recipients = recipients(topic);
-    state.outbox.send(recipients, Rpc.of(message), GossipEffect.Priority.OWN);
-    state.outbox.add(new GossipEffect.Authored(id, recipients));
-    state.counters.published++;
+    state.send(recipients, message, GossipEffect.Priority.OWN);
+    state.effects.add(new GossipEffect.Authored(id, recipients));
   }
 
-  void receive(PeerId sender, Message message) {
-    if (!state.isJoined(message.topic())) return;
-    state.counters.received++;
-    var id = new LocalId(message.topic(), idOf(message));
-    if (state.seen.contains(id)) {
-      state.counters.duplicates++;
+  void receive(PeerId sender, GossipMessage message) {
+    if (!state.isJoined(message.getTopic())) return;
+    var id = new LocalId(message.getTopic(), state.config.messageIds().of(message));
+    if (state.seenAt.containsKey(id)) {
       pending.carriedBy(id, sender);
       return;
     }
-    if (isOurs(message)) return;
+    if (message.getFrom().equals(signer.self().multihash())) return;
     // Checked before it counts as seen: else a forgery would keep the genuine message out.
-    if (!authority.accepts(message)) {
-      state.counters.invalid++;
-      state.scores.deliveredInvalid(sender, message.topic());
+    if (!signer.accepts(message)) {
+      invalid++;
+      state.scores.deliveredInvalid(sender, message.getTopic());
       return;
     }
-    state.promises.kept(id.id());
+    state.awaited.remove(id.id());
     hold(sender, id, message);
   }
 
@@ -58,95 +57,68 @@ final class Dissemination {
     if (held.isEmpty()) return;
     switch (verdict) {
       case ACCEPT -> accept(id, held.get());
-      case IGNORE -> state.counters.ignored++;
-      case REJECT -> reject(held.get());
+      case IGNORE -> {}
+      case REJECT ->
+          held.get().carriers().forEach(peer -> state.scores.deliveredInvalid(peer, id.topic()));
     }
   }
 
   void heartbeat() {
     pending.expire(state.now);
+    var oldest = state.seenAt.values().iterator();
+    while (oldest.hasNext() && state.now - oldest.next() >= SEEN_TTL.toNanos()) oldest.remove();
   }
 
-  // Not marked as seen when there is no room: it may come again when there is.
-  private void hold(PeerId sender, LocalId id, Message message) {
-    if (!pending.hasRoom(sender, message.data().size())) {
-      state.counters.overflowed++;
-      return;
-    }
-    state.seen.add(id, state.now);
+  // A message that finds no room is not marked as seen, so it can come again.
+  private void hold(PeerId sender, LocalId id, GossipMessage message) {
+    if (!pending.hasRoom(sender, message.getData().size())) return;
+    state.seenAt.putIfAbsent(id, state.now);
     pending.add(id, message, sender, state.now);
     discourage(sender, id, message);
-    state.outbox.add(
-        new GossipEffect.Judge(
-            id,
-            new ReceivedMessage(
-                id.id(),
-                message.topic(),
-                message.data(),
-                MessageAuthority.authorOf(message),
-                sender)));
+    var author = MessageSigner.authorOf(message);
+    var received = new ReceivedMessage(id.id(), id.topic(), message.getData(), author, sender);
+    state.effects.add(new GossipEffect.Judge(id, received));
   }
 
   private void accept(LocalId id, PendingMessages.Pending held) {
-    state.counters.accepted++;
+    accepted++;
     state.scores.delivered(held.source(), id.topic());
     state.cache.put(id.id(), held.message());
-    var author = MessageAuthority.authorOf(held.message());
+    var author = MessageSigner.authorOf(held.message());
     var to =
         state.meshOf(id.topic()).stream()
             .filter(peer -> !held.carriers().contains(peer))
             .filter(peer -> author.isEmpty() || !author.get().equals(peer))
             .filter(peer -> wants(peer, id.id()))
             .toList();
-    state.outbox.send(to, Rpc.of(held.message()), GossipEffect.Priority.FORWARD);
-  }
-
-  private void reject(PendingMessages.Pending held) {
-    state.counters.rejected++;
-    held.carriers().forEach(peer -> state.scores.deliveredInvalid(peer, held.message().topic()));
+    state.send(to, held.message(), GossipEffect.Priority.FORWARD);
   }
 
   /** Tells the mesh that a large message has arrived and need not be sent once more. */
-  private void discourage(PeerId sender, LocalId id, Message message) {
-    if (message.data().size() < state.config.limits().iDontWantFrom()) return;
+  private void discourage(PeerId sender, LocalId id, GossipMessage message) {
+    if (message.getData().size() < I_DONT_WANT_FROM_BYTES) return;
     for (var peer : state.meshOf(id.topic())) {
       var known = state.peers.get(peer);
-      if (known != null && known.version().hasIDontWant() && !peer.equals(sender)) {
-        state.outbox.iDontWant(peer, id.id());
+      if (known != null && known.speaksIDontWant && !peer.equals(sender)) {
+        state.controlTo(peer).addIDontWantBuilder().addIds(id.id());
       }
     }
   }
 
   /** The mesh, filled up from other subscribers where it is thin. */
   private SortedSet<PeerId> recipients(String topic) {
-    var chosen = new TreeSet<>(state.isJoined(topic) ? state.meshOf(topic) : fanout(topic));
-    chosen.removeIf(peer -> !mayPublishTo(peer));
-    var others = state.subscribers(topic, peer -> !chosen.contains(peer) && mayPublishTo(peer));
-    chosen.addAll(state.pick(others, state.config.mesh().degree() - chosen.size()));
-    if (!state.isJoined(topic)) fanout(topic).addAll(chosen);
-    return chosen;
+    var chosen = new TreeSet<>(state.meshOf(topic));
+    if (!state.isJoined(topic)) {
+      var fanout = state.fanout.computeIfAbsent(topic, _ -> new RouterState.Fanout());
+      fanout.publishedAt = state.now;
+      chosen = fanout.peers;
+    }
+    state.refill(topic, chosen);
+    return new TreeSet<>(chosen);
   }
 
-  private SortedSet<PeerId> fanout(String topic) {
-    var fanout = state.fanout.computeIfAbsent(topic, _ -> new RouterState.Fanout());
-    fanout.publishedAt = state.now;
-    return fanout.peers;
-  }
-
-  private boolean mayPublishTo(PeerId peer) {
-    return state.scores.of(peer) >= state.config.scoring().publishThreshold();
-  }
-
-  private boolean wants(PeerId peer, MessageId id) {
+  private boolean wants(PeerId peer, ByteString id) {
     var known = state.peers.get(peer);
-    return known != null && known.wants(id);
-  }
-
-  private boolean isOurs(Message message) {
-    return message.from().isPresent() && message.from().get().equals(authority.self().multihash());
-  }
-
-  private MessageId idOf(Message message) {
-    return state.config.messageIds().of(message.topic(), message);
+    return known != null && !known.unwanted.contains(id);
   }
 }

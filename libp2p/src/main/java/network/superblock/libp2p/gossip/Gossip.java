@@ -1,5 +1,10 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -12,12 +17,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import network.superblock.libp2p.clock.Ticker;
+import network.superblock.libp2p.multistream.NoCommonProtocol;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.proto.Rpc;
 import network.superblock.libp2p.swarm.Connection;
+import network.superblock.libp2p.swarm.StreamOpener;
 import network.superblock.libp2p.swarm.Swarm;
 import network.superblock.libp2p.swarm.SwarmListener;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.wire.ProtocolViolation;
+import network.superblock.libp2p.yamux.StreamListener;
+import network.superblock.libp2p.yamux.YamuxStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,41 +38,44 @@ import org.slf4j.LoggerFactory;
 public final class Gossip implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Gossip.class);
+  private static final Duration HEARTBEAT = Duration.ofMillis(500);
+  private static final String V1_2 = "/meshsub/1.2.0";
+  private static final List<String> PROTOCOLS = List.of(V1_2, "/meshsub/1.1.0", "/meshsub/1.0.0");
 
   private final GossipConfig config;
-  private final Ticker ticker;
   private final Executor validation;
   private final GossipRouter router;
   private final ScheduledThreadPoolExecutor actor;
-  private final Lane inbox;
+  private final SerialExecutor inbox;
   private final Map<String, Validation> validations = new ConcurrentHashMap<>();
   private final Map<PeerId, GossipLink> links = new ConcurrentHashMap<>();
-  private final Reassembly reassembly;
+
   private final Swarm swarm;
-  // Of the message that is being published; only the actor's.
+  // Holds the peers that had no room for the message that the actor is publishing.
   private final SortedSet<PeerId> saturated = new TreeSet<>();
 
   /** A topic's validator, and the lane on which it is asked. */
-  private record Validation(Validator validator, Lane lane) {}
+  private record Validation(Validator validator, SerialExecutor lane) {}
 
   /** Serves the gossip protocols of the swarm; validators run on {@code validation}. */
-  public Gossip(Swarm swarm, GossipConfig config, Ticker ticker, Executor validation) {
+  public Gossip(Swarm swarm, GossipConfig config, InstantSource clock, Executor validation) {
     this.swarm = swarm;
     this.config = config;
-    this.ticker = ticker;
+
     this.validation = validation;
-    var authority =
-        new MessageAuthority(config.signatures(), swarm.identity(), ticker.epochNanos());
-    this.router = new GossipRouter(config, authority, new Random(), ticker.nanos());
+    var signer =
+        new MessageSigner(config.signatures(), swarm.identity(), clock.millis() * 1_000_000);
+    this.router = new GossipRouter(config, signer, new Random(), System.nanoTime());
     this.actor =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("gossip").daemon().factory());
-    this.inbox = new Lane(actor);
-    this.reassembly = new Reassembly(config.limits().reassembly());
+    this.inbox = new SerialExecutor(actor);
+
     actor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    var heartbeat = config.mesh().heartbeat().toNanos();
-    var _ = actor.scheduleAtFixedRate(this::beat, heartbeat, heartbeat, TimeUnit.NANOSECONDS);
-    var inbound = new InboundStreams(config.limits(), reassembly, this::receive);
-    for (var protocol : Version.protocols()) swarm.handle(protocol, inbound);
+    var heartbeat = HEARTBEAT.toNanos();
+    Runnable beat = () -> step(new GossipEvent.HeartbeatDue());
+    var _ = actor.scheduleAtFixedRate(beat, heartbeat, heartbeat, TimeUnit.NANOSECONDS);
+    var inbound = new InboundStreams(new ReassemblyBudget(config.reassemblyBytes()), this::receive);
+    for (var protocol : PROTOCOLS) swarm.handle(protocol, inbound);
     swarm.watch(inbound);
     swarm.watch(new Connections());
   }
@@ -75,7 +87,7 @@ public final class Gossip implements AutoCloseable {
    * @throws IllegalStateException when the topic is subscribed already
    */
   public void subscribe(String topic, Validator validator) {
-    var added = new Validation(validator, new Lane(validation));
+    var added = new Validation(validator, new SerialExecutor(validation));
     if (validations.putIfAbsent(topic, added) != null) {
       throw new IllegalStateException("subscribed already: " + topic);
     }
@@ -93,30 +105,21 @@ public final class Gossip implements AutoCloseable {
    *
    * @throws IllegalArgumentException when the message does not fit into a frame
    */
-  public CompletionStage<Published> publish(String topic, Bytes data) {
-    if (data.size() > config.limits().maxRpc() - 1024) {
+  public CompletionStage<Published> publish(String topic, ByteString data) {
+    if (data.size() > GossipConfig.MAX_RPC_BYTES - 1024) {
       throw new IllegalArgumentException("message of " + data.size() + " bytes");
     }
     return ask(() -> {
       saturated.clear();
-      return step(new GossipEvent.MessageAuthored(topic, data)).stream()
-          .filter(GossipEffect.Authored.class::isInstance)
-          .map(GossipEffect.Authored.class::cast)
-          .map(this::published)
-          .findFirst()
-          .orElseThrow();
+      var authored =
+          (GossipEffect.Authored) step(new GossipEvent.MessageAuthored(topic, data)).getLast();
+      var queued = new TreeSet<>(authored.recipients());
+      queued.removeAll(saturated);
+      return new Published(authored.id(), queued, new TreeSet<>(saturated));
     });
   }
 
-  private Published published(GossipEffect.Authored authored) {
-    var full = new TreeSet<>(saturated);
-    full.retainAll(authored.recipients());
-    var queued = new TreeSet<>(authored.recipients());
-    queued.removeAll(full);
-    return new Published(authored.id(), queued, full);
-  }
-
-  /** What the application thinks of a peer, as part of its score until it says otherwise. */
+  /** Sets the application's part of a peer's score. */
   public void score(PeerId peer, double score) {
     post(new GossipEvent.ApplicationScored(peer, score));
   }
@@ -133,22 +136,13 @@ public final class Gossip implements AutoCloseable {
   }
 
   private void receive(Connection from, Rpc rpc, Runnable done) {
-    execute(() -> {
-      try {
-        step(new GossipEvent.RpcReceived(from.peer(), rpc));
-      } finally {
-        done.run();
-      }
-    });
-  }
-
-  private void beat() {
-    step(new GossipEvent.HeartbeatDue());
+    post(new GossipEvent.RpcReceived(from.peer(), rpc));
+    execute(done);
   }
 
   private List<GossipEffect> step(GossipEvent event) {
     try {
-      var effects = router.on(event, ticker.nanos());
+      var effects = router.on(event, System.nanoTime());
       effects.forEach(this::carryOut);
       return effects;
     } catch (RuntimeException e) {
@@ -167,10 +161,10 @@ public final class Gossip implements AutoCloseable {
   }
 
   private void send(GossipEffect.Send send) {
-    var encoded = RpcCodec.encode(send.rpc());
+    var encoded = send.rpc().toByteString();
     for (var peer : send.to()) {
       var link = links.get(peer);
-      var isQueued = link == null || link.outbox().offer(encoded, send.priority());
+      var isQueued = link == null || link.outbox.offer(encoded, send.priority());
       if (!isQueued && send.priority() == GossipEffect.Priority.OWN) saturated.add(peer);
     }
   }
@@ -206,20 +200,13 @@ public final class Gossip implements AutoCloseable {
   }
 
   private <T> CompletionStage<T> ask(Supplier<T> question) {
-    var answer = new CompletableFuture<T>();
-    execute(() -> {
-      try {
-        answer.complete(question.get());
-      } catch (RuntimeException e) {
-        answer.completeExceptionally(e);
-      }
-    });
+    var answer = CompletableFuture.supplyAsync(question, this::execute);
     if (actor.isShutdown()) answer.completeExceptionally(new IllegalStateException("closed"));
     return answer;
   }
 
   /** Peers come and go here; a peer with several connections is one peer. */
-  private final class Connections implements SwarmListener, GossipLink.Owner {
+  private final class Connections implements SwarmListener {
 
     @Override
     public void opened(Connection connection, boolean first) {
@@ -235,32 +222,70 @@ public final class Gossip implements AutoCloseable {
         return;
       }
       var link = links.get(peer);
-      if (link == null || link.connection() != connection) return;
+      if (link == null || link.connection != connection) return;
       // The stream went with its connection: begin anew on another one.
       post(new GossipEvent.PeerLost(peer));
       validation.execute(() -> swarm.connection(peer).ifPresent(this::greet));
     }
 
-    @Override
-    public void agreed(Connection connection, Version version) {
-      post(new GossipEvent.VersionAgreed(connection.peer(), version));
-    }
-
-    @Override
-    public void refused(Connection connection) {
-      var link = links.get(connection.peer());
-      if (link == null || link.connection() != connection) return;
-      links.remove(connection.peer());
-      post(new GossipEvent.PeerLost(connection.peer()));
-    }
-
     private void greet(Connection connection) {
-      var dialled = connection.direction() == Connection.Direction.OUTBOUND;
-      var outbox = new PeerOutbox(config.limits().outboundQueue());
-      var link = new GossipLink(connection, outbox, this);
+      var link = new GossipLink(connection);
       links.put(connection.peer(), link);
+      var dialled = connection.direction() == Connection.Direction.OUTBOUND;
       post(new GossipEvent.PeerConnected(connection.peer(), dialled));
       link.open();
+    }
+  }
+
+  /** Our gossip stream to a peer. It opens again a few times if the peer resets it. */
+  private final class GossipLink implements StreamOpener, StreamListener {
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final int MAX_ATTEMPTS = 4;
+
+    private final Connection connection;
+    private final PeerOutbox outbox = new PeerOutbox(config.outboundBytes());
+    private int attempts;
+
+    GossipLink(Connection connection) {
+      this.connection = connection;
+    }
+
+    void open() {
+      attempts++;
+      connection.open(PROTOCOLS, this);
+    }
+
+    @Override
+    public StreamListener opened(YamuxStream stream, String protocol) {
+      post(new GossipEvent.VersionAgreed(connection.peer(), protocol.equals(V1_2)));
+      outbox.attach(stream);
+      return this;
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+      if (attempts < MAX_ATTEMPTS && !(cause instanceof NoCommonProtocol)) {
+        var _ = connection.schedule(RETRY, this::open);
+      } else if (links.remove(connection.peer(), this)) {
+        post(new GossipEvent.PeerLost(connection.peer()));
+      }
+    }
+
+    @Override
+    public void received(YamuxStream stream, ByteBuf bytes) {
+      throw new ProtocolViolation("the peer writes to our gossip stream");
+    }
+
+    @Override
+    public void aborted(YamuxStream stream) {
+      outbox.detach();
+      failed(new IOException("the peer reset the stream"));
+    }
+
+    @Override
+    public void drained(YamuxStream stream) {
+      outbox.flush();
     }
   }
 }

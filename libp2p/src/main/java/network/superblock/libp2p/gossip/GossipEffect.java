@@ -1,12 +1,14 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import java.util.SortedSet;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.proto.Rpc;
 
-/** What the driver must do next. */
+/** An order from the router to its driver. */
 sealed interface GossipEffect {
 
-  /** In order of importance: what is less important gives way to what is more. */
+  /** The most important comes first. */
   enum Priority {
     CONTROL,
     OWN,
@@ -19,5 +21,5 @@ sealed interface GossipEffect {
   record Judge(LocalId id, ReceivedMessage message) implements GossipEffect {}
 
   /** The outcome of an authored message. */
-  record Authored(MessageId id, SortedSet<PeerId> recipients) implements GossipEffect {}
+  record Authored(ByteString id, SortedSet<PeerId> recipients) implements GossipEffect {}
 }

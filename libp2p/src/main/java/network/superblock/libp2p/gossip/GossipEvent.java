@@ -1,16 +1,17 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.proto.Rpc;
 
-/** What can happen to the router. */
+/** An input of the router. */
 sealed interface GossipEvent {
 
   /** A connection to the peer is up; which version it speaks is not known yet. */
   record PeerConnected(PeerId peer, boolean dialled) implements GossipEvent {}
 
   /** Our stream to the peer is open. */
-  record VersionAgreed(PeerId peer, Version version) implements GossipEvent {}
+  record VersionAgreed(PeerId peer, boolean speaksIDontWant) implements GossipEvent {}
 
   /** The last connection is lost, or the peer does not gossip. */
   record PeerLost(PeerId peer) implements GossipEvent {}
@@ -21,7 +22,7 @@ sealed interface GossipEvent {
 
   record TopicLeft(String topic) implements GossipEvent {}
 
-  record MessageAuthored(String topic, Bytes data) implements GossipEvent {}
+  record MessageAuthored(String topic, ByteString data) implements GossipEvent {}
 
   record MessageJudged(LocalId id, Verdict verdict) implements GossipEvent {}
 

@@ -1,5 +1,6 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -7,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.proto.Rpc;
 
 /**
  * Gossipsub without I/O: an event and the time in, effects out. With the same randomness and the
@@ -15,34 +17,32 @@ import network.superblock.libp2p.peer.PeerId;
 final class GossipRouter {
 
   private final RouterState state;
-  private final Membership membership;
+  private final Meshes meshes;
   private final Dissemination dissemination;
   private final LazyGossip gossip;
-  private final Heartbeat heartbeat;
 
-  GossipRouter(GossipConfig config, MessageAuthority authority, Random random, long now) {
+  GossipRouter(GossipConfig config, MessageSigner signer, Random random, long now) {
     this.state = new RouterState(config, random, now);
-    this.membership = new Membership(state);
-    this.dissemination = new Dissemination(state, authority);
+    this.meshes = new Meshes(state);
+    this.dissemination = new Dissemination(state, signer);
     this.gossip = new LazyGossip(state);
-    this.heartbeat = new Heartbeat(state, membership, gossip, dissemination);
   }
 
   List<GossipEffect> on(GossipEvent event, long now) {
     state.now = now;
     switch (event) {
-      case GossipEvent.PeerConnected e -> membership.connect(e.peer(), e.dialled());
+      case GossipEvent.PeerConnected e -> meshes.connect(e.peer(), e.dialled());
       case GossipEvent.VersionAgreed e -> agree(e);
-      case GossipEvent.PeerLost e -> membership.disconnect(e.peer());
+      case GossipEvent.PeerLost e -> meshes.disconnect(e.peer());
       case GossipEvent.RpcReceived e -> receive(e.peer(), e.rpc());
-      case GossipEvent.TopicJoined e -> membership.join(e.topic());
-      case GossipEvent.TopicLeft e -> membership.leave(e.topic());
+      case GossipEvent.TopicJoined e -> meshes.join(e.topic());
+      case GossipEvent.TopicLeft e -> meshes.leave(e.topic());
       case GossipEvent.MessageAuthored e -> dissemination.author(e.topic(), e.data());
       case GossipEvent.MessageJudged e -> dissemination.judge(e.id(), e.verdict());
       case GossipEvent.ApplicationScored e -> state.scores.application(e.peer(), e.score());
-      case GossipEvent.HeartbeatDue _ -> heartbeat.beat();
+      case GossipEvent.HeartbeatDue _ -> heartbeat();
     }
-    return state.outbox.drain();
+    return state.drainEffects();
   }
 
   GossipStats stats() {
@@ -51,45 +51,45 @@ final class GossipRouter {
     var mesh = new TreeMap<String, SortedSet<PeerId>>();
     state.mesh.forEach(
         (topic, peers) -> mesh.put(topic, Collections.unmodifiableSortedSet(new TreeSet<>(peers))));
-    var counters = state.counters;
     return new GossipStats(
-        scores,
-        mesh,
-        counters.received,
-        counters.duplicates,
-        counters.invalid,
-        counters.accepted,
-        counters.ignored,
-        counters.rejected,
-        counters.published,
-        counters.overflowed,
-        dissemination.pending());
+        scores, mesh, dissemination.invalid, dissemination.accepted, dissemination.pending.size());
   }
 
   private void agree(GossipEvent.VersionAgreed agreed) {
     var peer = state.peers.get(agreed.peer());
-    if (peer != null) peer.agree(agreed.version());
+    if (peer != null) peer.speaksIDontWant = agreed.speaksIDontWant();
   }
 
   private void receive(PeerId peer, Rpc rpc) {
     var sender = state.peers.get(peer);
     if (sender == null) return;
-    if (isGraylisted(peer)) return;
-    rpc.subscriptions().forEach(change -> membership.onSubscription(peer, sender, change));
-    for (var message : rpc.publish()) {
+    if (state.scores.isGraylisted(peer)) return;
+    rpc.getSubscriptionsList().forEach(change -> meshes.onSubscription(peer, sender, change));
+    for (var message : rpc.getPublishList()) {
       // Asked each time: one RPC may hold thousands of forgeries.
-      if (isGraylisted(peer)) return;
+      if (state.scores.isGraylisted(peer)) return;
       dissemination.receive(peer, message);
     }
-    var control = rpc.control();
-    control.iHave().forEach(have -> gossip.onIHave(peer, sender, have));
-    if (!control.iWant().isEmpty()) gossip.onIWant(peer, sender, control.iWant());
-    control.graft().forEach(topic -> membership.onGraft(peer, topic));
-    control.prune().forEach(prune -> membership.onPrune(peer, prune));
-    gossip.onIDontWant(sender, control.iDontWant());
+    var control = rpc.getControl();
+    control.getIHaveList().forEach(have -> gossip.onIHave(peer, sender, have));
+    gossip.onIWant(peer, sender, ids(control.getIWantList()));
+    control.getGraftList().forEach(graft -> meshes.onGraft(peer, graft.getTopic()));
+    control.getPruneList().forEach(prune -> meshes.onPrune(peer, prune));
+    gossip.onIDontWant(sender, ids(control.getIDontWantList()));
   }
 
-  private boolean isGraylisted(PeerId peer) {
-    return state.scores.of(peer) < state.config.scoring().graylistThreshold();
+  private static List<ByteString> ids(List<Rpc.Ids> lists) {
+    return lists.stream().flatMap(list -> list.getIdsList().stream()).toList();
+  }
+
+  private void heartbeat() {
+    gossip.penaliseBrokenPromises();
+    state.scores.decay(state.now);
+    dissemination.heartbeat();
+    meshes.heartbeat();
+    state.mesh.forEach(gossip::advertise);
+    state.fanout.forEach((topic, fanout) -> gossip.advertise(topic, fanout.peers));
+    state.cache.shift();
+    state.peers.values().forEach(peer -> peer.usage = new PeerState.Usage());
   }
 }

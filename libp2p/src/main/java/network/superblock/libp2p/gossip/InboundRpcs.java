@@ -1,9 +1,10 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.superblock.libp2p.proto.Rpc;
 import network.superblock.libp2p.swarm.Connection;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.FrameAssembler;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.yamux.StreamListener;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Reads the stream on which a peer gossips. The window is opened again only when the router has
  * dealt with what came, so that a peer cannot fill the router's queue.
  */
-final class InboundRpcs implements StreamListener, Reassembly.Receiver {
+final class InboundRpcs implements StreamListener, ReassemblyBudget.Receiver {
 
   private static final Logger log = LoggerFactory.getLogger(InboundRpcs.class);
 
@@ -35,17 +36,16 @@ final class InboundRpcs implements StreamListener, Reassembly.Receiver {
 
   private final Connection connection;
   private final YamuxStream stream;
-  private final FrameAssembler frames;
-  private final Reassembly reassembly;
+  private final FrameAssembler frames = new FrameAssembler(GossipConfig.MAX_RPC_BYTES);
+  private final ReassemblyBudget reassembly;
   private final Sink sink;
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicInteger dealtWith = new AtomicInteger();
 
-  InboundRpcs(
-      Connection connection, YamuxStream stream, int maxRpc, Reassembly reassembly, Sink sink) {
+  InboundRpcs(Connection connection, YamuxStream stream, ReassemblyBudget reassembly, Sink sink) {
     this.connection = connection;
     this.stream = stream;
-    this.frames = new FrameAssembler(maxRpc);
+
     this.reassembly = reassembly;
     this.sink = sink;
   }
@@ -66,7 +66,7 @@ final class InboundRpcs implements StreamListener, Reassembly.Receiver {
       connection.close();
       throw e;
     }
-    // At the very end, for it may end this stream.
+    // This call comes last, because it may end the stream.
     if (frames.held() > 0) reassembly.hold(this, frames.held());
   }
 
@@ -91,7 +91,7 @@ final class InboundRpcs implements StreamListener, Reassembly.Receiver {
     reassembly.release(this);
   }
 
-  private void hand(Bytes frame, int taken) {
+  private void hand(ByteString frame, int taken) {
     reassembly.release(this);
     if (waiting.incrementAndGet() > MAX_WAITING) throw new ProtocolViolation("too many RPCs");
     sink.accept(

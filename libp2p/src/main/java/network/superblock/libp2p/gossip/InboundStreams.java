@@ -15,24 +15,20 @@ import network.superblock.libp2p.yamux.YamuxStream;
  */
 final class InboundStreams implements StreamHandler, SwarmListener {
 
-  /**
-   * Streams of one connection, one after the other. What came on those that were replaced may still
-   * wait for the router, so that more of them would get round their windows.
-   */
+  /** Limits the streams of a connection, because each new one brings a new receive window. */
   private static final int MOST = 5;
 
   private static final int MORE_WINDOW = 768 * 1024;
 
-  private final GossipConfig.Limits limits;
-  private final Reassembly reassembly;
+  private final ReassemblyBudget reassembly;
   private final InboundRpcs.Sink sink;
   private final Map<Connection, Latest> latest = new ConcurrentHashMap<>();
 
   /** A connection's stream; {@code number} counts from 1. */
   private record Latest(YamuxStream stream, int number) {}
 
-  InboundStreams(GossipConfig.Limits limits, Reassembly reassembly, InboundRpcs.Sink sink) {
-    this.limits = limits;
+  InboundStreams(ReassemblyBudget reassembly, InboundRpcs.Sink sink) {
+
     this.reassembly = reassembly;
     this.sink = sink;
   }
@@ -48,11 +44,8 @@ final class InboundStreams implements StreamHandler, SwarmListener {
     latest.put(connection, new Latest(stream, number));
     if (replaced != null) replaced.stream().reset();
     stream.growWindow(MORE_WINDOW);
-    return new InboundRpcs(connection, stream, limits.maxRpc(), reassembly, sink);
+    return new InboundRpcs(connection, stream, reassembly, sink);
   }
-
-  @Override
-  public void opened(Connection connection, boolean first) {}
 
   @Override
   public void closed(Connection connection, boolean last) {

@@ -1,19 +1,29 @@
 package network.superblock.libp2p.gossip;
 
-import java.util.ArrayList;
+import com.google.protobuf.ByteString;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.proto.Rpc;
 
 /** Telling peers outside the mesh of messages, and asking: IHAVE, IWANT and IDONTWANT. */
 final class LazyGossip {
 
-  /** What one peer can make us send it at one heartbeat, in bytes. */
+  /** Limits the bytes that one IWANT can make us send. */
   private static final long MAX_ANSWER = 16L << 20;
 
-  /** As js-libp2p caps it. */
+  /** js-libp2p has the same limit. */
   private static final int MAX_NOT_WANTED = 512;
+
+  private static final int IDS_PER_HEARTBEAT = 5000;
+  private static final int I_HAVES_PER_HEARTBEAT = 10;
+  private static final int RETRANSMISSIONS = 3;
+  private static final Duration FOLLOW_UP = Duration.ofSeconds(3);
+  private static final int MIN_ADVERTISED_PEERS = 6;
+  private static final double ADVERTISED_SHARE = 0.25;
 
   private final RouterState state;
 
@@ -22,56 +32,60 @@ final class LazyGossip {
   }
 
   void onIHave(PeerId peer, PeerState sender, Rpc.IHave have) {
-    var limits = state.config.limits();
-    if (!state.isJoined(have.topic()) || !isHeard(peer)) return;
-    if (sender.countIHave() > limits.iHavesPerHeartbeat()) return;
-    var missing = new LinkedHashSet<MessageId>();
-    for (var id : have.ids()) {
-      if (!state.seen.contains(new LocalId(have.topic(), id)) && !state.promises.isPromised(id)) {
-        missing.add(id);
-      }
-    }
-    var ask = state.pick(missing, sender.askable(limits.idsPerHeartbeat()));
+
+    if (!state.isJoined(have.getTopic()) || !state.scores.mayGossipWith(peer)) return;
+    if (++sender.usage.iHaves > I_HAVES_PER_HEARTBEAT) return;
+    var missing = new LinkedHashSet<>(have.getIdsList());
+    missing.removeIf(id -> state.seenAt.containsKey(new LocalId(have.getTopic(), id)));
+    missing.removeIf(state.awaited::containsKey);
+    var ask = state.pick(missing, IDS_PER_HEARTBEAT - sender.usage.idsAskedOfIt);
     if (ask.isEmpty()) return;
-    sender.asked(ask.size());
-    state.outbox.iWant(peer, ask);
+    sender.usage.idsAskedOfIt += ask.size();
+    state.controlTo(peer).addIWantBuilder().addAllIds(ask);
     // One promise a request keeps the book small, and the peer cannot know which.
-    state.promises.add(ask.getFirst(), peer, state.now + limits.followUp().toNanos());
+    var deadline = state.now + FOLLOW_UP.toNanos();
+    state.awaited.put(ask.getFirst(), new RouterState.AwaitedMessage(peer, deadline));
   }
 
-  void onIWant(PeerId peer, PeerState sender, List<MessageId> ids) {
-    if (!isHeard(peer)) return;
-    var limits = state.config.limits();
+  void onIWant(PeerId peer, PeerState sender, List<ByteString> ids) {
+    if (!state.scores.mayGossipWith(peer)) return;
+
     var budget = MAX_ANSWER;
     for (var id : new LinkedHashSet<>(ids)) {
-      if (!sender.mayRequest(limits.idsPerHeartbeat())) return;
-      if (!sender.wants(id)) continue;
-      var message = state.cache.request(id, peer, limits.retransmissions());
+      if (++sender.usage.idsItWanted > IDS_PER_HEARTBEAT) return;
+      if (sender.unwanted.contains(id)) continue;
+      var message = state.cache.request(id, peer, RETRANSMISSIONS);
       if (message.isEmpty()) continue;
-      budget -= message.get().data().size();
+      budget -= message.get().getData().size();
       if (budget < 0) return;
-      state.outbox.send(List.of(peer), Rpc.of(message.get()), GossipEffect.Priority.FORWARD);
+      state.send(List.of(peer), message.get(), GossipEffect.Priority.FORWARD);
     }
   }
 
-  void onIDontWant(PeerState sender, List<MessageId> ids) {
-    ids.forEach(id -> sender.rejects(id, MAX_NOT_WANTED));
+  void onIDontWant(PeerState sender, List<ByteString> ids) {
+    for (var id : ids) if (++sender.usage.idsItDeclined <= MAX_NOT_WANTED) sender.unwanted.add(id);
+  }
+
+  void penaliseBrokenPromises() {
+    for (var entry : Map.copyOf(state.awaited).entrySet()) {
+      if (state.now - entry.getValue().deadline() < 0) continue;
+      state.scores.misbehaved(entry.getValue().peer(), 1);
+      state.awaited.remove(entry.getKey());
+    }
   }
 
   /** Advertises the topic's latest messages to some peers that are not {@code served} anyway. */
   void advertise(String topic, SortedSet<PeerId> served) {
     var ids = state.cache.recent(topic);
     if (ids.isEmpty()) return;
-    var others = state.subscribers(topic, peer -> !served.contains(peer) && isHeard(peer));
-    var mesh = state.config.mesh();
-    var count = Math.max(mesh.lazy(), (int) (mesh.gossipFactor() * others.size()));
-    for (var peer : state.pick(others, count)) {
-      var advertised = new ArrayList<>(state.pick(ids, state.config.limits().idsPerHeartbeat()));
-      state.outbox.iHave(peer, topic, advertised);
-    }
-  }
+    var others =
+        state.subscribers(
+            topic, peer -> !served.contains(peer) && state.scores.mayGossipWith(peer));
 
-  private boolean isHeard(PeerId peer) {
-    return state.scores.of(peer) >= state.config.scoring().gossipThreshold();
+    var count = Math.max(MIN_ADVERTISED_PEERS, (int) (ADVERTISED_SHARE * others.size()));
+    for (var peer : state.pick(others, count)) {
+      var advertised = state.pick(ids, IDS_PER_HEARTBEAT);
+      state.controlTo(peer).addIHaveBuilder().setTopic(topic).addAllIds(advertised);
+    }
   }
 }

@@ -1,7 +1,6 @@
 package network.superblock.libp2p.gossip;
 
-/**
- * What names a message here. It contains the topic, for a network-wide id that does not would let a
- * replay on another topic hide the message.
- */
-record LocalId(String topic, MessageId id) {}
+import com.google.protobuf.ByteString;
+
+/** Adds the topic to a message id, so that a replay on another topic cannot hide the message. */
+record LocalId(String topic, ByteString id) {}

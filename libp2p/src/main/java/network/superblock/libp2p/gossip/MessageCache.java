@@ -1,35 +1,33 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.proto.GossipMessage;
 
-/**
- * The messages of the last heartbeats, for peers that ask. When they are too many bytes the oldest
- * go first: who asks for one of these after it was advertised gets nothing, has to find another
- * peer that has it, and may hold the broken promise against us.
- */
+/** Keeps recent messages for peers that ask. It drops the oldest when it is full. */
 final class MessageCache {
 
-  /** What a message takes beside its data: identity, signature, entries here. */
+  /** Estimates the bytes that a message takes beside its data. */
   private static final int OVERHEAD = 512;
 
   private final int length;
   private final int advertised;
   private final long budget;
   // The oldest first.
-  private final LinkedHashMap<MessageId, Entry> entries = new LinkedHashMap<>();
+  private final LinkedHashMap<ByteString, Entry> entries = new LinkedHashMap<>();
   private long beat;
   private long bytes;
 
   /** A message, the heartbeat in which it came, and how often each peer has asked for it. */
-  private record Entry(MessageId id, Message message, long beat, Map<PeerId, Integer> sent) {
+  private record Entry(ByteString id, GossipMessage message, long beat, Map<PeerId, Integer> sent) {
 
     int size() {
-      return message.data().size() + OVERHEAD;
+      return message.getData().size() + OVERHEAD;
     }
   }
 
@@ -43,7 +41,7 @@ final class MessageCache {
     this.budget = budget;
   }
 
-  void put(MessageId id, Message message) {
+  void put(ByteString id, GossipMessage message) {
     var entry = new Entry(id, message, beat, new HashMap<>());
     if (entries.putIfAbsent(id, entry) != null) return;
     bytes += entry.size();
@@ -51,17 +49,17 @@ final class MessageCache {
   }
 
   /** The message, unless the peer has had it {@code most} times already. */
-  Optional<Message> request(MessageId id, PeerId peer, int most) {
+  Optional<GossipMessage> request(ByteString id, PeerId peer, int most) {
     var entry = entries.get(id);
     if (entry == null || entry.sent().merge(peer, 1, Integer::sum) > most) return Optional.empty();
     return Optional.of(entry.message());
   }
 
-  /** What is worth advertising, the newest first. */
-  List<MessageId> recent(String topic) {
+  /** Returns the ids to advertise, the newest first. */
+  List<ByteString> recent(String topic) {
     return entries.sequencedValues().reversed().stream()
         .takeWhile(entry -> beat - entry.beat() < advertised)
-        .filter(entry -> entry.message().topic().equals(topic))
+        .filter(entry -> entry.message().getTopic().equals(topic))
         .map(Entry::id)
         .toList();
   }

@@ -1,52 +1,49 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import network.superblock.libp2p.peer.Sha256;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.proto.GossipMessage;
+import org.xerial.snappy.Snappy;
 
-/** How a network derives message ids. */
+/** The rule by which all peers of a network derive message ids. */
 public enum MessageIdScheme {
-  /** Optimism's rule: SHA-256 over a domain and the (decompressed) data, 20 bytes. */
-  KONA {
-    @Override
-    MessageId of(String topic, Message message) {
-      return konaId(message.data(), new byte[0]);
-    }
-  },
-
+  /** Optimism's rule: the first 20 bytes of SHA-256 over a domain and the decompressed data. */
+  KONA,
   /** The same with the topic and its length in front of the data. */
-  KONA_TOPIC {
-    @Override
-    MessageId of(String topic, Message message) {
-      var name = topic.getBytes(StandardCharsets.UTF_8);
-      var prefix = ByteBuffer.allocate(Long.BYTES + name.length).order(ByteOrder.LITTLE_ENDIAN);
-      return konaId(message.data(), prefix.putLong(name.length).put(name).array());
-    }
-  },
-
-  /** The gossipsub specification's default: author and sequence number. */
-  AUTHOR_AND_SEQUENCE {
-    @Override
-    MessageId of(String topic, Message message) {
-      return new MessageId(
-          Bytes.concat(message.from().orElse(Bytes.EMPTY), message.sequence().orElse(Bytes.EMPTY)));
-    }
-  };
+  KONA_TOPIC;
 
   private static final int SIZE = 20;
-  private static final byte[] NOT_SNAPPY = {0, 0, 0, 0};
-  private static final byte[] SNAPPY = {1, 0, 0, 0};
 
-  abstract MessageId of(String topic, Message message);
+  /** No valid snappy block expands more than this. */
+  private static final long MAX_RATIO = 64;
 
-  private static MessageId konaId(Bytes data, byte[] context) {
-    var decompressed = SnappyProbe.decompress(data);
-    var digest = Sha256.digest();
-    digest.update(decompressed.isPresent() ? SNAPPY : NOT_SNAPPY);
-    digest.update(context);
-    digest.update(decompressed.orElse(data).unsafeArray());
-    return new MessageId(Bytes.wrap(digest.digest()).slice(0, SIZE));
+  ByteString of(GossipMessage message) {
+    var data = message.getData().toByteArray();
+    var plain = decompress(data);
+    var domain = new byte[] {(byte) (plain.isPresent() ? 1 : 0), 0, 0, 0};
+    var topic = this == KONA ? new byte[0] : withLength(message.getTopicBytes().toByteArray());
+    return ByteString.copyFrom(Sha256.of(domain, topic, plain.orElse(data)), 0, SIZE);
+  }
+
+  /** Checks the declared length before it allocates. Returns nothing if the data is not snappy. */
+  static Optional<byte[]> decompress(byte[] data) {
+    try {
+      var declared = CodedInputStream.newInstance(data).readRawVarint64();
+      var limit = Math.min(GossipConfig.MAX_RPC_BYTES, data.length * MAX_RATIO);
+      var isValid = declared >= 0 && declared <= limit && Snappy.isValidCompressedBuffer(data);
+      return isValid ? Optional.of(Snappy.uncompress(data)) : Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static byte[] withLength(byte[] topic) {
+    var buffer = ByteBuffer.allocate(Long.BYTES + topic.length).order(ByteOrder.LITTLE_ENDIAN);
+    return buffer.putLong(topic.length).put(topic).array();
   }
 }

@@ -1,30 +1,28 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.FrameAssembler;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /**
- * What waits for one peer, within a budget of bytes. Control goes before our own messages, those
- * before forwarded ones; when the budget is spent, the oldest forwarded one gives way. What was
- * taken of our own is not dropped again: whoever published it counts on it.
+ * Queues RPCs for one peer by priority, within a budget of bytes. It drops only forwarded messages
+ * to make room, the oldest first.
  */
 final class PeerOutbox {
 
-  /** Enough to keep the connection busy; the rest waits here, where it can still be reordered. */
+  /** This keeps the connection busy. The rest waits here, where priorities still apply. */
   private static final int STREAM_FILL = 64 * 1024;
 
   private final long budget;
-  private final Deque<Bytes> control = new ArrayDeque<>();
-  private final Deque<Bytes> own = new ArrayDeque<>();
-  private final Deque<Bytes> forwarded = new ArrayDeque<>();
+  private final Deque<ByteString> control = new ArrayDeque<>();
+  private final Deque<ByteString> own = new ArrayDeque<>();
+  private final Deque<ByteString> forwarded = new ArrayDeque<>();
   private Optional<YamuxStream> stream = Optional.empty();
   private long queued;
-  private long dropped;
 
   PeerOutbox(long budget) {
     this.budget = budget;
@@ -35,19 +33,17 @@ final class PeerOutbox {
    *
    * @return false when there is no room for it, and it is dropped
    */
-  synchronized boolean offer(Bytes rpc, GossipEffect.Priority priority) {
-    while (queued + rpc.size() > budget && dropForwarded()) dropped++;
-    if (queued + rpc.size() > budget) {
-      dropped++;
-      return false;
-    }
+  synchronized boolean offer(ByteString rpc, GossipEffect.Priority priority) {
+    while (queued + rpc.size() > budget && !forwarded.isEmpty())
+      queued -= forwarded.remove().size();
+    if (queued + rpc.size() > budget) return false;
     queue(priority).add(rpc);
     queued += rpc.size();
     stream.ifPresent(open -> open.execute(this::flush));
     return true;
   }
 
-  /** The stream is there; what has waited for it goes first. Runs on its event loop. */
+  /** Starts sending. Runs on the stream's event loop. */
   synchronized void attach(YamuxStream open) {
     stream = Optional.of(open);
     flush();
@@ -68,15 +64,7 @@ final class PeerOutbox {
     }
   }
 
-  synchronized long queued() {
-    return queued;
-  }
-
-  synchronized long dropped() {
-    return dropped;
-  }
-
-  private Optional<Bytes> poll() {
+  private Optional<ByteString> poll() {
     for (var queue : List.of(control, own, forwarded)) {
       var head = queue.poll();
       if (head == null) continue;
@@ -86,14 +74,7 @@ final class PeerOutbox {
     return Optional.empty();
   }
 
-  private boolean dropForwarded() {
-    var oldest = forwarded.poll();
-    if (oldest == null) return false;
-    queued -= oldest.size();
-    return true;
-  }
-
-  private Deque<Bytes> queue(GossipEffect.Priority priority) {
+  private Deque<ByteString> queue(GossipEffect.Priority priority) {
     return switch (priority) {
       case CONTROL -> control;
       case OWN -> own;

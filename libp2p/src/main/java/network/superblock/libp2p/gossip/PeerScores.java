@@ -1,25 +1,38 @@
 package network.superblock.libp2p.gossip;
 
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.wire.LruMap;
 
 /**
- * What each peer has earned. See gossipsub 1.1, "Peer Scoring"; the score of a lost peer is kept
- * for a while unless it is good, so that a bad one gains nothing by coming back.
+ * Scores peers as gossipsub 1.1 says in "Peer Scoring". This network gives P1, P3 and P6 no weight.
+ * A bad score outlives the connection, so that a peer gains nothing by reconnecting.
  */
 final class PeerScores {
 
   private static final int MOST_RETAINED = 10_000;
+  private static final Duration RETAIN = Duration.ofHours(1);
+  private static final Duration DECAY_INTERVAL = Duration.ofSeconds(10);
+  private static final double DECAY_TO_ZERO = 0.1;
+  private static final double FIRST_DELIVERY_WEIGHT = 0.5;
+  private static final double FIRST_DELIVERY_DECAY = 0.999;
+  private static final double FIRST_DELIVERY_CAP = 20;
+  private static final double INVALID_DELIVERY_WEIGHT = -2;
+  private static final double INVALID_DELIVERY_DECAY = 0.99;
+  private static final double BEHAVIOUR_DECAY = 0.99;
+  private static final double GOSSIP_THRESHOLD = -1;
+  private static final double PUBLISH_THRESHOLD = -2;
+  private static final double GRAYLIST_THRESHOLD = -5;
 
-  private final GossipConfig.Scoring scoring;
+  private final double behaviourWeight;
   private final Map<PeerId, Stats> connected = new HashMap<>();
-  private final Map<PeerId, Retained> retained = new LinkedHashMap<>();
+  private final Map<PeerId, Retained> retained = new LruMap<>(MOST_RETAINED);
   private long decayedAt;
 
-  PeerScores(GossipConfig.Scoring scoring, long now) {
-    this.scoring = scoring;
+  PeerScores(double behaviourWeight, long now) {
+    this.behaviourWeight = behaviourWeight;
     this.decayedAt = now;
   }
 
@@ -28,10 +41,6 @@ final class PeerScores {
   private static final class TopicStats {
     double firstDeliveries;
     double invalidDeliveries;
-
-    boolean isZero() {
-      return firstDeliveries == 0 && invalidDeliveries == 0;
-    }
   }
 
   private static final class Stats {
@@ -48,8 +57,8 @@ final class PeerScores {
   void disconnect(PeerId peer, long now) {
     var stats = connected.remove(peer);
     if (stats == null || score(stats) > 0) return;
-    if (retained.size() >= MOST_RETAINED) retained.remove(retained.keySet().iterator().next());
-    retained.put(peer, new Retained(stats, now + scoring.retain().toNanos()));
+
+    retained.put(peer, new Retained(stats, now + RETAIN.toNanos()));
   }
 
   double of(PeerId peer) {
@@ -57,11 +66,23 @@ final class PeerScores {
     return stats == null ? 0 : score(stats);
   }
 
+  boolean mayGossipWith(PeerId peer) {
+    return of(peer) >= GOSSIP_THRESHOLD;
+  }
+
+  boolean mayPublishTo(PeerId peer) {
+    return of(peer) >= PUBLISH_THRESHOLD;
+  }
+
+  boolean isGraylisted(PeerId peer) {
+    return of(peer) < GRAYLIST_THRESHOLD;
+  }
+
   void delivered(PeerId peer, String topic) {
     var stats = connected.get(peer);
     if (stats == null) return;
     var ofTopic = stats.topics.computeIfAbsent(topic, _ -> new TopicStats());
-    ofTopic.firstDeliveries = Math.min(ofTopic.firstDeliveries + 1, scoring.firstDeliveryCap());
+    ofTopic.firstDeliveries = Math.min(ofTopic.firstDeliveries + 1, FIRST_DELIVERY_CAP);
   }
 
   void deliveredInvalid(PeerId peer, String topic) {
@@ -82,7 +103,7 @@ final class PeerScores {
 
   /** Lets all counters fade, once for every interval that has passed. */
   void decay(long now) {
-    var interval = scoring.decayInterval().toNanos();
+    var interval = DECAY_INTERVAL.toNanos();
     while (now - decayedAt >= interval) {
       decayedAt += interval;
       connected.values().forEach(this::decay);
@@ -93,28 +114,24 @@ final class PeerScores {
 
   private void decay(Stats stats) {
     for (var topic : stats.topics.values()) {
-      topic.firstDeliveries = fade(topic.firstDeliveries, scoring.firstDeliveryDecay());
-      topic.invalidDeliveries = fade(topic.invalidDeliveries, scoring.invalidDeliveryDecay());
+      topic.firstDeliveries = fade(topic.firstDeliveries, FIRST_DELIVERY_DECAY);
+      topic.invalidDeliveries = fade(topic.invalidDeliveries, INVALID_DELIVERY_DECAY);
     }
-    stats.topics.values().removeIf(TopicStats::isZero);
-    stats.behaviour = fade(stats.behaviour, scoring.behaviourDecay());
+
+    stats.behaviour = fade(stats.behaviour, BEHAVIOUR_DECAY);
   }
 
   private double fade(double counter, double factor) {
     var faded = counter * factor;
-    return faded < scoring.decayToZero() ? 0 : faded;
+    return faded < DECAY_TO_ZERO ? 0 : faded;
   }
 
   private double score(Stats stats) {
-    var topics = 0.0;
+    var score = stats.application + behaviourWeight * stats.behaviour * stats.behaviour;
     for (var topic : stats.topics.values()) {
-      topics +=
-          scoring.topicWeight()
-              * (scoring.firstDelivery() * topic.firstDeliveries
-                  + scoring.invalidDelivery() * topic.invalidDeliveries * topic.invalidDeliveries);
+      score += FIRST_DELIVERY_WEIGHT * topic.firstDeliveries;
+      score += INVALID_DELIVERY_WEIGHT * topic.invalidDeliveries * topic.invalidDeliveries;
     }
-    return topics
-        + scoring.application() * stats.application
-        + scoring.behaviour() * stats.behaviour * stats.behaviour;
+    return score;
   }
 }

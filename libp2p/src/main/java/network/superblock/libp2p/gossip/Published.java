@@ -1,5 +1,6 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import java.util.SortedSet;
 import network.superblock.libp2p.peer.PeerId;
 
@@ -9,4 +10,4 @@ import network.superblock.libp2p.peer.PeerId;
  * @param recipients the peers it was queued for; none when no peer listens to the topic
  * @param saturated the peers it was not sent to, because too much waits for them already
  */
-public record Published(MessageId id, SortedSet<PeerId> recipients, SortedSet<PeerId> saturated) {}
+public record Published(ByteString id, SortedSet<PeerId> recipients, SortedSet<PeerId> saturated) {}

@@ -1,8 +1,8 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import java.util.Optional;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.wire.Bytes;
 
 /**
  * A message of a subscribed topic, its signature checked.
@@ -11,4 +11,4 @@ import network.superblock.libp2p.wire.Bytes;
  * @param source the peer that brought it first
  */
 public record ReceivedMessage(
-    MessageId id, String topic, Bytes data, Optional<PeerId> author, PeerId source) {}
+    ByteString id, String topic, ByteString data, Optional<PeerId> author, PeerId source) {}

@@ -1,54 +1,64 @@
 package network.superblock.libp2p.gossip;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import network.superblock.libp2p.gossip.GossipEffect.Priority;
+import network.superblock.libp2p.gossip.GossipEffect.Send;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.proto.GossipMessage;
+import network.superblock.libp2p.proto.Rpc;
+import network.superblock.libp2p.wire.LruMap;
 
-/** All that the router knows. Confined to whoever steps the router; ordered, to be repeatable. */
+/** The router's data. It is confined to one thread, and sorted so that runs are repeatable. */
 final class RouterState {
 
   private static final long MOST_CACHED_BYTES = 32L << 20;
+  private static final int CACHED_HEARTBEATS = 12;
+  private static final int ADVERTISED_HEARTBEATS = 3;
+  private static final int MAX_SEEN = 200_000;
 
   final GossipConfig config;
   final Random random;
   final SortedMap<PeerId, PeerState> peers = new TreeMap<>();
   final SortedMap<String, SortedSet<PeerId>> mesh = new TreeMap<>();
   final SortedMap<String, Fanout> fanout = new TreeMap<>();
-  final BackOffs backOffs = new BackOffs();
-  final Promises promises = new Promises();
-  final Outbox outbox = new Outbox();
-  final SeenCache seen;
-  final MessageCache cache;
+  final Map<ByteString, AwaitedMessage> awaited = new HashMap<>();
+  final SequencedMap<LocalId, Long> seenAt = new LruMap<>(MAX_SEEN);
+  final MessageCache cache =
+      new MessageCache(CACHED_HEARTBEATS, ADVERTISED_HEARTBEATS, MOST_CACHED_BYTES);
   final PeerScores scores;
-  final Counters counters = new Counters();
+  final List<GossipEffect> effects = new ArrayList<>();
+  private final SortedMap<PeerId, Rpc.Builder> controls = new TreeMap<>();
 
   /** Nanoseconds of the present step. */
   long now;
 
   /** Peers for a topic that we publish to without being subscribed. */
   static final class Fanout {
-    final SortedSet<PeerId> peers = new TreeSet<>();
+    final TreeSet<PeerId> peers = new TreeSet<>();
     long publishedAt;
   }
+
+  /** The peer advertised a message, we asked for it, and it must arrive in time. */
+  record AwaitedMessage(PeerId peer, long deadline) {}
 
   RouterState(GossipConfig config, Random random, long now) {
     this.config = config;
     this.random = random;
     this.now = now;
-    this.seen = new SeenCache(config.mesh().seenTtl().toNanos());
-    this.cache =
-        new MessageCache(
-            config.mesh().historyLength(), config.mesh().historyGossip(), MOST_CACHED_BYTES);
-    this.scores = new PeerScores(config.scoring(), now);
+    this.scores = new PeerScores(config.behaviourWeight(), now);
   }
 
   boolean isJoined(String topic) {
@@ -61,30 +71,51 @@ final class RouterState {
 
   boolean isDialled(PeerId peer) {
     var state = peers.get(peer);
-    return state != null && state.isDialled();
+    return state != null && state.dialled;
   }
 
   /** Peers subscribed to the topic that pass the test. */
   List<PeerId> subscribers(String topic, Predicate<PeerId> test) {
     return peers.entrySet().stream()
-        .filter(entry -> entry.getValue().isSubscribed(topic) && test.test(entry.getKey()))
+        .filter(entry -> entry.getValue().topics.contains(topic) && test.test(entry.getKey()))
         .map(Map.Entry::getKey)
         .toList();
   }
 
-  /** Peers that could be grafted now. */
-  List<PeerId> graftable(String topic) {
-    var inMesh = meshOf(topic);
-    return subscribers(
-        topic,
-        peer ->
-            !inMesh.contains(peer) && !backOffs.holds(peer, topic, now) && scores.of(peer) >= 0);
-  }
-
-  /** At most {@code count} of them, in random order. */
+  /** Returns at most {@code count} items in random order. */
   <T> List<T> pick(Collection<T> from, int count) {
     var shuffled = new ArrayList<>(from);
     Collections.shuffle(shuffled, random);
     return shuffled.subList(0, Math.clamp(count, 0, shuffled.size()));
+  }
+
+  /** Drops the peers that may not get our messages, and fills up with other subscribers. */
+  void refill(String topic, SortedSet<PeerId> chosen) {
+    chosen.removeIf(peer -> !scores.mayPublishTo(peer));
+    var others = subscribers(topic, peer -> !chosen.contains(peer) && scores.mayPublishTo(peer));
+    chosen.addAll(pick(others, Meshes.DEGREE - chosen.size()));
+  }
+
+  /** All control messages of one step to one peer leave in one RPC. */
+  Rpc.Builder rpcTo(PeerId peer) {
+    return controls.computeIfAbsent(peer, _ -> Rpc.newBuilder());
+  }
+
+  Rpc.Control.Builder controlTo(PeerId peer) {
+    return rpcTo(peer).getControlBuilder();
+  }
+
+  void send(Collection<PeerId> to, GossipMessage message, Priority priority) {
+    var rpc = Rpc.newBuilder().addPublish(message).build();
+    if (!to.isEmpty()) effects.add(new Send(new TreeSet<>(to), rpc, priority));
+  }
+
+  List<GossipEffect> drainEffects() {
+    controls.forEach((to, rpc) ->
+        effects.add(new Send(new TreeSet<>(List.of(to)), rpc.build(), Priority.CONTROL)));
+    controls.clear();
+    var drained = List.copyOf(effects);
+    effects.clear();
+    return drained;
   }
 }

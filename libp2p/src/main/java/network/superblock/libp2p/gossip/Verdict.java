@@ -1,10 +1,10 @@
 package network.superblock.libp2p.gossip;
 
-/** What the application thinks of a message. Only accepted ones are forwarded. */
+/** The result of validating a message. Only accepted messages are forwarded. */
 public enum Verdict {
   /** Valid: forward it, and credit the peer that brought it first. */
   ACCEPT,
-  /** Of no use, and nobody's fault: drop it. */
+  /** Drop the message without a penalty. */
   IGNORE,
   /** Invalid: drop it, and penalise every peer that brought it. */
   REJECT

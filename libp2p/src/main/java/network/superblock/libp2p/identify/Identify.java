@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.swarm.Connection;
-import network.superblock.libp2p.swarm.StreamOpener;
 import network.superblock.libp2p.swarm.Swarm;
 import network.superblock.libp2p.swarm.SwarmListener;
 import network.superblock.libp2p.wire.FrameAssembler;
+import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
@@ -22,6 +22,8 @@ public final class Identify implements SwarmListener {
 
   static final String PROTOCOL = "/ipfs/id/1.0.0";
   static final String PUSH = "/ipfs/id/push/1.0.0";
+  private static final String PROTOCOL_VERSION = "preconf-p2p/0.1";
+  private static final String AGENT = "superblock/0.1";
 
   // js-libp2p's limit. We send less, for rust-libp2p reads 4096 bytes only.
   private static final int MAX_RECEIVED = 8192;
@@ -29,38 +31,32 @@ public final class Identify implements SwarmListener {
       new PeerDescription("", "", new TreeSet<>(), List.of(), Optional.empty());
 
   private final Swarm swarm;
-  private final String protocolVersion;
-  private final String agent;
   private final Supplier<List<Multiaddr>> addresses;
   private final Map<PeerId, PeerDescription> peers = new ConcurrentHashMap<>();
 
   /** Starts to serve, and to ask every new peer. */
-  public Identify(
-      Swarm swarm, String protocolVersion, String agent, Supplier<List<Multiaddr>> addresses) {
+  public Identify(Swarm swarm, Supplier<List<Multiaddr>> addresses) {
     this.swarm = swarm;
-    this.protocolVersion = protocolVersion;
-    this.agent = agent;
+
     this.addresses = addresses;
-    swarm.handle(PROTOCOL, (connection, stream, _) -> serve(connection, stream));
-    swarm.handle(PUSH, (connection, _, _) -> new Reading(connection));
+    swarm.handle(PROTOCOL, (connection, stream, _) -> tell(connection, stream));
+    swarm.handle(PUSH, (connection, _, _) -> new DescriptionReader(connection));
     swarm.watch(this);
   }
 
-  /** What a connected peer has said so far. */
   public Optional<PeerDescription> description(PeerId peer) {
     return Optional.ofNullable(peers.get(peer));
   }
 
   /** Tells all peers that addresses or protocols have changed. */
   public void push() {
-    swarm
-        .connections()
-        .forEach(connection -> connection.open(List.of(PUSH), new Telling(connection)));
+    for (var connection : swarm.connections())
+      connection.open(List.of(PUSH), (stream, _) -> tell(connection, stream));
   }
 
   @Override
   public void opened(Connection connection, boolean first) {
-    connection.open(List.of(PROTOCOL), new Asking(connection));
+    connection.open(List.of(PROTOCOL), (_, _) -> new DescriptionReader(connection));
   }
 
   @Override
@@ -68,43 +64,36 @@ public final class Identify implements SwarmListener {
     if (last) peers.remove(connection.peer());
   }
 
-  private StreamListener serve(Connection connection, YamuxStream stream) {
-    tell(connection, stream);
-    return new Ignoring();
-  }
-
-  private void tell(Connection connection, YamuxStream stream) {
+  private StreamListener tell(Connection connection, YamuxStream stream) {
     var self =
         new PeerDescription(
-            protocolVersion,
-            agent,
+            PROTOCOL_VERSION,
+            AGENT,
             swarm.protocols(),
             addresses.get(),
             Optional.of(connection.remoteAddress()));
     var message = IdentifyMessage.encode(swarm.identity().publicKey(), self);
     stream.write(FrameAssembler.frame(message));
     stream.closeWrite();
+    return (_, _) -> {};
   }
 
   /** Collects messages until the peer closes the stream. */
-  private final class Reading implements StreamListener {
+  private final class DescriptionReader implements StreamListener {
 
     private final Connection connection;
     private final FrameAssembler frames = new FrameAssembler(MAX_RECEIVED);
     private final IdentifyMessage message = new IdentifyMessage();
     private int total;
 
-    Reading(Connection connection) {
+    DescriptionReader(Connection connection) {
       this.connection = connection;
     }
 
     @Override
     public void received(YamuxStream stream, ByteBuf bytes) {
       total += bytes.readableBytes();
-      if (total > MAX_RECEIVED) {
-        stream.reset();
-        return;
-      }
+      if (total > MAX_RECEIVED) throw new ProtocolViolation("identify is too long");
       stream.consumed(bytes.readableBytes());
       while (bytes.isReadable()) frames.next(bytes).ifPresent(message::merge);
     }
@@ -116,56 +105,5 @@ public final class Identify implements SwarmListener {
           connection.peer(),
           (_, known) -> message.applyTo(known == null ? UNKNOWN : known, connection.remoteKey()));
     }
-
-    @Override
-    public void aborted(YamuxStream stream) {}
-  }
-
-  private final class Asking implements StreamOpener {
-
-    private final Connection connection;
-
-    Asking(Connection connection) {
-      this.connection = connection;
-    }
-
-    @Override
-    public StreamListener opened(YamuxStream stream, String protocol) {
-      return new Reading(connection);
-    }
-
-    @Override
-    public void failed(Throwable cause) {}
-  }
-
-  private final class Telling implements StreamOpener {
-
-    private final Connection connection;
-
-    Telling(Connection connection) {
-      this.connection = connection;
-    }
-
-    @Override
-    public StreamListener opened(YamuxStream stream, String protocol) {
-      tell(connection, stream);
-      return new Ignoring();
-    }
-
-    @Override
-    public void failed(Throwable cause) {}
-  }
-
-  /** Expects nothing from the peer but its end of the stream. */
-  private static final class Ignoring implements StreamListener {
-
-    @Override
-    public void received(YamuxStream stream, ByteBuf bytes) {}
-
-    @Override
-    public void remoteClosed(YamuxStream stream) {}
-
-    @Override
-    public void aborted(YamuxStream stream) {}
   }
 }

@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import network.superblock.libp2p.peer.Multiaddr;
 
 /**
- * What a peer says about itself. Nothing of it is proven but the identity.
+ * A peer's own description. Only its identity is proven.
  *
  * @param observed our own address as the peer sees it
  */

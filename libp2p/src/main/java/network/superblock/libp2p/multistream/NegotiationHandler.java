@@ -4,24 +4,19 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Negotiates the next layer of a connection, then makes room for it. Bytes that came with the
- * agreement go on to the handlers that {@link Next} has added.
+ * Negotiates the next layer of a connection, then makes room for it. ByteString that came with the
+ * agreement go on to the handlers that {@code next} has added.
  */
 public final class NegotiationHandler extends ByteToMessageDecoder {
 
-  /** Adds the agreed layer behind the given context. */
-  @FunctionalInterface
-  public interface Next {
-    void add(ChannelHandlerContext context);
-  }
-
   private final Negotiation negotiation;
-  private final Next next;
+  private final Consumer<ChannelHandlerContext> next;
   private boolean opened;
 
-  public NegotiationHandler(Negotiation negotiation, Next next) {
+  public NegotiationHandler(Negotiation negotiation, Consumer<ChannelHandlerContext> next) {
     this.negotiation = negotiation;
     this.next = next;
   }
@@ -44,7 +39,7 @@ public final class NegotiationHandler extends ByteToMessageDecoder {
       var agreed = negotiation.advance(in, reply);
       if (reply.isReadable()) send(context, reply.retain());
       if (agreed.isPresent()) {
-        next.add(context);
+        next.accept(context);
         context.pipeline().remove(this);
       }
     } finally {

@@ -41,24 +41,11 @@ final class CipherState {
     }
   }
 
-  /** Decrypts {@code length} bytes, the tag among them. */
-  byte[] decrypt(byte[] data, byte[] sealed, int from, int length) {
-    var plain = new byte[Math.max(0, length - TAG_SIZE)];
-    decrypt(data, sealed, from, length, plain, 0);
-    return plain;
-  }
-
-  /**
-   * Decrypts {@code length} bytes, the tag among them, into {@code out}, which may be {@code
-   * sealed} at the same place.
-   *
-   * @return bytes decrypted
-   */
-  int decrypt(byte[] data, byte[] sealed, int from, int length, byte[] out, int at) {
-    if (length < TAG_SIZE) throw new ProtocolViolation("noise message is too short");
+  byte[] decrypt(byte[] data, byte[] sealed) {
+    if (sealed.length < TAG_SIZE) throw new ProtocolViolation("noise message is too short");
     try {
       start(Cipher.DECRYPT_MODE, data);
-      return cipher.doFinal(sealed, from, length, out, at);
+      return cipher.doFinal(sealed);
     } catch (AEADBadTagException _) {
       throw new ProtocolViolation("noise message does not authenticate");
     } catch (GeneralSecurityException e) {

@@ -12,13 +12,9 @@ final class DhKeyPair {
   private final byte[] secret = new byte[X25519.SCALAR_SIZE];
   private final byte[] publicKey = new byte[SIZE];
 
-  private DhKeyPair() {}
-
-  static DhKeyPair generate(SecureRandom random) {
-    var pair = new DhKeyPair();
-    X25519.generatePrivateKey(random, pair.secret);
-    X25519.generatePublicKey(pair.secret, 0, pair.publicKey, 0);
-    return pair;
+  DhKeyPair(SecureRandom random) {
+    X25519.generatePrivateKey(random, secret);
+    X25519.generatePublicKey(secret, 0, publicKey, 0);
   }
 
   byte[] publicKey() {

@@ -1,11 +1,13 @@
 package network.superblock.libp2p.noise;
 
+import com.google.protobuf.ByteString;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PublicKey;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.proto.HandshakePayload;
+import network.superblock.libp2p.wire.Protobuf;
 import network.superblock.libp2p.wire.ProtocolViolation;
+import org.bouncycastle.util.Arrays;
 
 /**
  * The three messages of Noise XX. The initiator calls {@code writeFirst, readSecond, writeThird},
@@ -25,14 +27,14 @@ final class Handshake {
 
   Handshake(Identity identity, SecureRandom random) {
     this.identity = identity;
-    this.staticKey = DhKeyPair.generate(random);
-    this.ephemeral = DhKeyPair.generate(random);
+    this.staticKey = new DhKeyPair(random);
+    this.ephemeral = new DhKeyPair(random);
     state.mixHash(NOTHING);
   }
 
   byte[] writeFirst() {
     state.mixHash(ephemeral.publicKey());
-    state.encryptAndHash(NOTHING);
+    state.mixHash(NOTHING);
     return ephemeral.publicKey();
   }
 
@@ -42,7 +44,7 @@ final class Handshake {
     }
     remoteEphemeral = message;
     state.mixHash(message);
-    state.decryptAndHash(NOTHING);
+    state.mixHash(NOTHING);
   }
 
   byte[] writeSecond() {
@@ -50,7 +52,7 @@ final class Handshake {
     state.mixKey(ephemeral.agree(remoteEphemeral));
     var sealedKey = state.encryptAndHash(staticKey.publicKey());
     state.mixKey(staticKey.agree(remoteEphemeral));
-    return concat(ephemeral.publicKey(), sealedKey, sealedPayload());
+    return Arrays.concatenate(ephemeral.publicKey(), sealedKey, sealedPayload());
   }
 
   PublicKey readSecond(byte[] message) {
@@ -68,7 +70,7 @@ final class Handshake {
   byte[] writeThird() {
     var sealedKey = state.encryptAndHash(staticKey.publicKey());
     state.mixKey(staticKey.agree(remoteEphemeral));
-    return concat(sealedKey, sealedPayload());
+    return Arrays.concatenate(sealedKey, sealedPayload());
   }
 
   PublicKey readThird(byte[] message) {
@@ -83,23 +85,38 @@ final class Handshake {
   }
 
   private byte[] sealedPayload() {
-    var payload = NoisePayload.sign(identity, staticKey.publicKey()).encode();
-    return state.encryptAndHash(payload.unsafeArray());
+    var payload = payload(identity, staticKey.publicKey());
+    return state.encryptAndHash(payload.toByteArray());
   }
 
   private PublicKey authenticate(byte[] message, int payloadFrom, byte[] remoteStatic) {
     var sealed = Arrays.copyOfRange(message, payloadFrom, message.length);
-    var payload = Bytes.wrap(state.decryptAndHash(sealed));
-    return NoisePayload.decode(payload).authenticate(remoteStatic);
+    var payload = ByteString.copyFrom(state.decryptAndHash(sealed));
+    return signerOf(payload, remoteStatic);
   }
 
   private static void requireAtLeast(byte[] message, int size) {
     if (message.length < size) throw new ProtocolViolation("noise message is too short");
   }
 
-  private static byte[] concat(byte[]... parts) {
-    var all = new Bytes[parts.length];
-    for (var i = 0; i < parts.length; i++) all[i] = Bytes.wrap(parts[i]);
-    return Bytes.concat(all).unsafeArray();
+  /** Sends no extensions: every peer can agree on the muxer by multistream-select. */
+  static ByteString payload(Identity identity, byte[] staticKey) {
+    return HandshakePayload.newBuilder()
+        .setIdentityKey(identity.publicKey().toProtobuf())
+        .setSignature(identity.sign(signedBytes(staticKey)))
+        .build()
+        .toByteString();
+  }
+
+  static PublicKey signerOf(ByteString encoded, byte[] staticKey) {
+    var payload = Protobuf.parse(HandshakePayload.parser(), encoded);
+    var key = PublicKey.fromProtobuf(payload.getIdentityKey());
+    if (key.verifies(signedBytes(staticKey), payload.getSignature())) return key;
+    throw new ProtocolViolation("noise static key is not signed by the identity");
+  }
+
+  private static ByteString signedBytes(byte[] staticKey) {
+    return ByteString.copyFromUtf8("noise-libp2p-static-key:")
+        .concat(ByteString.copyFrom(staticKey));
   }
 }

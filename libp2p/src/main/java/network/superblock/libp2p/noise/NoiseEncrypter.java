@@ -9,13 +9,10 @@ import io.netty.channel.CoalescingBufferQueue;
 import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Seals what is written after the handshake, cut into messages that every peer accepts. What is
- * flushed together shares messages: sealing many small ones would cost more than their bytes.
- */
+/** Encrypts outgoing bytes. Writes that are flushed together share Noise messages. */
 final class NoiseEncrypter extends ChannelOutboundHandlerAdapter {
 
-  /** What rust-libp2p fills a message with; the protocol would allow 65519. */
+  /** rust-libp2p sends this much. The protocol allows 65519. */
   static final int MAX_PLAIN = 0xffff - 1024;
 
   private static final byte[] NO_DATA = {};

@@ -6,9 +6,9 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PublicKey;
-import network.superblock.libp2p.wire.ProtocolViolation;
 
 /** Shakes hands, then leaves the pipeline to the encrypter and decrypter that it adds. */
 public final class NoiseHandler extends ByteToMessageDecoder {
@@ -18,25 +18,17 @@ public final class NoiseHandler extends ByteToMessageDecoder {
   // A payload is a key and a signature; extensions of other implementations are small as well.
   private static final int MAX_HANDSHAKE_MESSAGE = 4096;
 
-  /** Adds the next layer behind the given context, now that the peer is known. */
-  @FunctionalInterface
-  public interface Next {
-
-    /**
-     * Goes on with the authenticated peer.
-     *
-     * @throws ProtocolViolation when this peer is not wanted
-     */
-    void add(ChannelHandlerContext context, PublicKey remote);
-  }
-
   private final Handshake handshake;
   private final boolean initiator;
-  private final Next next;
-  private boolean started;
+  private final BiConsumer<ChannelHandlerContext, PublicKey> next;
   private boolean firstRead;
 
-  public NoiseHandler(Identity identity, boolean initiator, SecureRandom random, Next next) {
+  /** Needs an active channel. {@code next} adds the next layer, or throws to refuse the peer. */
+  public NoiseHandler(
+      Identity identity,
+      boolean initiator,
+      SecureRandom random,
+      BiConsumer<ChannelHandlerContext, PublicKey> next) {
     this.handshake = new Handshake(identity, random);
     this.initiator = initiator;
     this.next = next;
@@ -44,19 +36,7 @@ public final class NoiseHandler extends ByteToMessageDecoder {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    if (context.channel().isActive()) start(context);
-  }
-
-  @Override
-  public void channelActive(ChannelHandlerContext context) throws Exception {
-    start(context);
-    super.channelActive(context);
-  }
-
-  private void start(ChannelHandlerContext context) {
-    if (!initiator || started) return;
-    started = true;
-    send(context, handshake.writeFirst());
+    if (initiator) send(context, handshake.writeFirst());
   }
 
   @Override
@@ -84,7 +64,7 @@ public final class NoiseHandler extends ByteToMessageDecoder {
     var pipeline = context.pipeline();
     pipeline.addAfter(context.name(), null, decrypter);
     pipeline.addAfter(context.name(), null, new NoiseEncrypter(keys[initiator ? 0 : 1]));
-    next.add(pipeline.context(decrypter), remote);
+    next.accept(pipeline.context(decrypter), remote);
     pipeline.remove(this);
   }
 

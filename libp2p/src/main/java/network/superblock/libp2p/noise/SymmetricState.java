@@ -1,11 +1,10 @@
 package network.superblock.libp2p.noise;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.util.Arrays;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import network.superblock.libp2p.peer.Sha256;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
+import org.bouncycastle.crypto.params.HKDFParameters;
 
 /** The chaining key and transcript hash of a handshake. See Noise, section 5.2. */
 final class SymmetricState {
@@ -16,33 +15,26 @@ final class SymmetricState {
   private byte[] chainingKey = NAME.getBytes(StandardCharsets.US_ASCII);
   private byte[] hash = chainingKey.clone();
   private CipherState cipher = new CipherState(new byte[32]);
-  private boolean keyed;
 
   void mixHash(byte[] data) {
-    var digest = Sha256.digest();
-    digest.update(hash);
-    hash = digest.digest(data);
+    hash = Sha256.of(hash, data);
   }
 
   void mixKey(byte[] material) {
     var keys = derive(material);
     chainingKey = keys[0];
     cipher = new CipherState(keys[1]);
-    keyed = true;
   }
 
   byte[] encryptAndHash(byte[] plain) {
-    var sealed = plain;
-    if (keyed) {
-      sealed = new byte[plain.length + CipherState.TAG_SIZE];
-      cipher.encrypt(hash, plain, 0, plain.length, sealed, 0);
-    }
+    var sealed = new byte[plain.length + CipherState.TAG_SIZE];
+    cipher.encrypt(hash, plain, 0, plain.length, sealed, 0);
     mixHash(sealed);
     return sealed;
   }
 
   byte[] decryptAndHash(byte[] sealed) {
-    var plain = keyed ? cipher.decrypt(hash, sealed, 0, sealed.length) : sealed;
+    var plain = cipher.decrypt(hash, sealed);
     mixHash(sealed);
     return plain;
   }
@@ -54,20 +46,10 @@ final class SymmetricState {
   }
 
   private byte[][] derive(byte[] material) {
-    var temporary = hmac(chainingKey, material);
-    var first = hmac(temporary, new byte[] {1});
-    var second = Arrays.copyOf(first, first.length + 1);
-    second[first.length] = 2;
-    return new byte[][] {first, hmac(temporary, second)};
-  }
-
-  private static byte[] hmac(byte[] key, byte[] data) {
-    try {
-      var mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      return mac.doFinal(data);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
+    var hkdf = new HKDFBytesGenerator(new SHA256Digest());
+    hkdf.init(new HKDFParameters(material, chainingKey, new byte[0]));
+    var keys = new byte[2][32];
+    for (var key : keys) hkdf.generateBytes(key, 0, key.length);
+    return keys;
   }
 }

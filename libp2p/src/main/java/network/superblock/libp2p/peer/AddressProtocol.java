@@ -1,11 +1,8 @@
 package network.superblock.libp2p.peer;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.NetUtil;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.wire.Varint;
 
@@ -75,72 +72,60 @@ public enum AddressProtocol {
     };
   }
 
-  Bytes read(ByteBuf in) {
+  ByteString read(ByteBuf in) {
     var length = isSized() ? Varint.readLength(in, MAX_NAME) : size;
     if (length < 0 || length > in.readableBytes()) throw new ProtocolViolation("cut multiaddr");
     var value = new byte[length];
     in.readBytes(value);
-    return checked(Bytes.wrap(value));
+    return checked(ByteString.copyFrom(value));
   }
 
-  Bytes fromText(String text) {
+  ByteString fromText(String text) {
     return switch (this) {
       case IP4, IP6 -> ip(text);
       case TCP, UDP -> port(text);
-      case IP6ZONE, DNS, DNS4, DNS6, DNSADDR -> checked(Bytes.utf8(text));
+      case IP6ZONE, DNS, DNS4, DNS6, DNSADDR -> checked(ByteString.copyFromUtf8(text));
       case P2P -> PeerId.parse(text).multihash();
-      case QUIC_V1 -> Bytes.EMPTY;
+      case QUIC_V1 -> ByteString.EMPTY;
     };
   }
 
-  String toText(Bytes value) {
+  String toText(ByteString value) {
     return switch (this) {
-      case IP4, IP6 -> NetUtil.toAddressString(address(value));
-      case TCP, UDP -> String.valueOf((value.get(0) & 0xff) << 8 | (value.get(1) & 0xff));
-      case IP6ZONE, DNS, DNS4, DNS6, DNSADDR -> name(value);
+      case IP4, IP6 -> NetUtil.bytesToIpAddress(value.toByteArray());
+      case TCP, UDP -> String.valueOf((value.byteAt(0) & 0xff) << 8 | (value.byteAt(1) & 0xff));
+      case IP6ZONE, DNS, DNS4, DNS6, DNSADDR -> value.toStringUtf8();
       case P2P -> new PeerId(value).toString();
       case QUIC_V1 -> "";
     };
   }
 
-  private Bytes checked(Bytes value) {
+  private ByteString checked(ByteString value) {
     switch (this) {
-      case IP6ZONE, DNS, DNS4, DNS6, DNSADDR -> requireName(name(value));
+      case IP6ZONE, DNS, DNS4, DNS6, DNSADDR -> requireName(value.toStringUtf8());
       case P2P -> PeerId.requireMultihash(value);
       case IP4, IP6, TCP, UDP, QUIC_V1 -> {}
     }
     return value;
   }
 
-  private Bytes ip(String text) {
+  private ByteString ip(String text) {
     var bytes = NetUtil.createByteArrayFromIpAddressString(text);
     if (bytes == null || bytes.length != size) throw new ProtocolViolation("bad " + label);
-    return Bytes.wrap(bytes);
+    return ByteString.copyFrom(bytes);
   }
 
-  private static Bytes port(String text) {
+  private static ByteString port(String text) {
     if (!text.matches("[0-9]{1,5}")) throw new ProtocolViolation("bad port");
     var port = Integer.parseInt(text);
     if (port > 0xffff) throw new ProtocolViolation("bad port");
-    return Bytes.wrap(new byte[] {(byte) (port >> 8), (byte) port});
+    return ByteString.copyFrom(new byte[] {(byte) (port >> 8), (byte) port});
   }
 
-  private static String name(Bytes value) {
-    return new String(value.unsafeArray(), StandardCharsets.UTF_8);
-  }
-
-  // Names reach resolvers and logs: nothing but what a host name or a zone is made of.
+  // Names reach resolvers and logs, so only the characters of host names pass.
   private static void requireName(String name) {
     if (name.length() > MAX_NAME || !name.matches("[A-Za-z0-9._-]+")) {
       throw new ProtocolViolation("bad name in a multiaddr");
-    }
-  }
-
-  private static InetAddress address(Bytes value) {
-    try {
-      return InetAddress.getByAddress(value.toArray());
-    } catch (UnknownHostException e) {
-      throw new IllegalStateException(e);
     }
   }
 }

@@ -1,55 +1,37 @@
 package network.superblock.libp2p.peer;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
+import java.math.BigInteger;
+import org.bouncycastle.util.BigIntegers;
 
-/**
- * Base58 with Bitcoin's alphabet, for short strings: its cost grows with the square of the length.
- */
+/** Base58 with Bitcoin's alphabet. Its cost grows with the square of the length. */
 final class Base58 {
 
   private static final String ALPHABET =
       "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
-  private static final int MAX_LENGTH = 128;
+  private static final BigInteger BASE = BigInteger.valueOf(58);
 
   private Base58() {}
 
-  static String encode(Bytes data) {
-    var zeros = 0;
-    while (zeros < data.size() && data.get(zeros) == 0) zeros++;
-    var digits = new byte[data.size() * 2];
-    var count = 0;
-    for (var i = zeros; i < data.size(); i++) {
-      var carry = data.get(i) & 0xff;
-      for (var j = 0; j < count || carry > 0; j++) {
-        carry += j < count ? digits[j] << 8 : 0;
-        digits[j] = (byte) (carry % 58);
-        carry /= 58;
-        count = Math.max(count, j + 1);
-      }
+  static String encode(ByteString data) {
+    var text = new StringBuilder();
+    for (var rest = new BigInteger(1, data.toByteArray()); rest.signum() > 0; ) {
+      var division = rest.divideAndRemainder(BASE);
+      rest = division[0];
+      text.append(ALPHABET.charAt(division[1].intValue()));
     }
-    var text = new StringBuilder("1".repeat(zeros));
-    for (var i = count - 1; i >= 0; i--) text.append(ALPHABET.charAt(digits[i]));
-    return text.toString();
+    for (var i = 0; i < data.size() && data.byteAt(i) == 0; i++) text.append('1');
+    return text.reverse().toString();
   }
 
-  static Bytes decode(String text) {
-    if (text.length() > MAX_LENGTH) throw new IllegalArgumentException("base58 text is too long");
-    var zeros = 0;
-    while (zeros < text.length() && text.charAt(zeros) == '1') zeros++;
-    var bytes = new byte[text.length()];
-    var count = 0;
-    for (var i = zeros; i < text.length(); i++) {
-      var carry = ALPHABET.indexOf(text.charAt(i));
-      if (carry < 0) throw new IllegalArgumentException("not base58: " + text);
-      for (var j = 0; j < count || carry > 0; j++) {
-        carry += j < count ? (bytes[j] & 0xff) * 58 : 0;
-        bytes[j] = (byte) carry;
-        carry >>= 8;
-        count = Math.max(count, j + 1);
-      }
+  static ByteString decode(String text) {
+    var value = BigInteger.ZERO;
+    for (var digit : text.chars().map(ALPHABET::indexOf).toArray()) {
+      if (digit < 0) throw new IllegalArgumentException("not base58: " + text);
+      value = value.multiply(BASE).add(BigInteger.valueOf(digit));
     }
-    var result = new byte[zeros + count];
-    for (var i = 0; i < count; i++) result[zeros + count - 1 - i] = bytes[i];
-    return Bytes.wrap(result);
+    var zeros = (int) text.chars().takeWhile(digit -> digit == '1').count();
+    var size = zeros + Math.ceilDiv(value.bitLength(), Byte.SIZE);
+    return ByteString.copyFrom(BigIntegers.asUnsignedByteArray(size, value));
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.libp2p.peer;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
-import network.superblock.libp2p.wire.Bytes;
 
 /** The identity key on disk: the PrivateKey protobuf in a file that only its owner can read. */
 public final class IdentityFile {
@@ -41,7 +41,7 @@ public final class IdentityFile {
     if (Files.size(file) > MAX_SIZE)
       throw new IllegalStateException("not an identity key: " + file);
     try {
-      return Identity.fromProtobuf(Bytes.wrap(Files.readAllBytes(file)));
+      return Identity.fromProtobuf(ByteString.copyFrom(Files.readAllBytes(file)));
     } catch (RuntimeException e) {
       throw new IllegalStateException("not an identity key: " + file, e);
     }
@@ -57,7 +57,7 @@ public final class IdentityFile {
     Files.createFile(fresh, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
     Files.write(
         fresh,
-        identity.toProtobuf().unsafeArray(),
+        identity.toProtobuf().toByteArray(),
         StandardOpenOption.WRITE,
         StandardOpenOption.SYNC);
     Files.move(fresh, file);

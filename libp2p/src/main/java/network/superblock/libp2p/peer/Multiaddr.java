@@ -1,28 +1,23 @@
 package network.superblock.libp2p.peer;
 
-import io.netty.buffer.ByteBuf;
+import com.google.protobuf.ByteString;
 import io.netty.buffer.Unpooled;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.wire.Varint;
 
-/**
- * Where a peer can be reached, as {@code /ip4/127.0.0.1/tcp/9000/p2p/12D3KooW…}. See multiformats,
- * "multiaddr".
- */
+/** A peer's address, such as {@code /ip4/127.0.0.1/tcp/9000/p2p/12D3KooW…}. */
 public record Multiaddr(List<Part> parts) {
 
   private static final int MAX_PARTS = 16;
   private static final int MAX_SIZE = 1024;
 
   /** One protocol of an address and its value in binary form. */
-  public record Part(AddressProtocol protocol, Bytes value) {
+  public record Part(AddressProtocol protocol, ByteString value) {
 
     @Override
     public String toString() {
@@ -64,9 +59,9 @@ public record Multiaddr(List<Part> parts) {
    * @throws ProtocolViolation when the bytes are malformed or name a protocol that is unknown here;
    *     readers of a list skip such an address
    */
-  public static Multiaddr fromBytes(Bytes bytes) {
+  public static Multiaddr fromBytes(ByteString bytes) {
     if (bytes.size() > MAX_SIZE) throw new ProtocolViolation("multiaddr is too long");
-    var in = Unpooled.wrappedBuffer(bytes.unsafeArray());
+    var in = Unpooled.wrappedBuffer(bytes.toByteArray());
     var parts = new ArrayList<Part>();
     while (in.isReadable()) {
       if (parts.size() == MAX_PARTS) throw new ProtocolViolation("multiaddr has too many parts");
@@ -78,15 +73,20 @@ public record Multiaddr(List<Part> parts) {
 
   /** A TCP address, without the peer. */
   public static Multiaddr tcp(InetSocketAddress address) {
-    return ip(address.getAddress()).plus(AddressProtocol.TCP, port(address.getPort()));
+    var ip = ByteString.copyFrom(address.getAddress().getAddress());
+    var host = new Part(ip.size() == 4 ? AddressProtocol.IP4 : AddressProtocol.IP6, ip);
+    var port = AddressProtocol.TCP.fromText(Integer.toString(address.getPort()));
+    return new Multiaddr(List.of(host, new Part(AddressProtocol.TCP, port)));
   }
 
-  public Bytes toBytes() {
+  public ByteString toBytes() {
     var out = Unpooled.buffer();
-    for (var part : parts) write(out, part);
-    var bytes = new byte[out.readableBytes()];
-    out.readBytes(bytes);
-    return Bytes.wrap(bytes);
+    for (var part : parts) {
+      Varint.write(out, part.protocol().code());
+      if (part.protocol().isSized()) Varint.write(out, part.value().size());
+      out.writeBytes(part.value().toByteArray());
+    }
+    return ByteString.copyFrom(out.nioBuffer());
   }
 
   /** The peer that the address names with {@code /p2p/}, the last one if there are several. */
@@ -98,7 +98,7 @@ public record Multiaddr(List<Part> parts) {
   }
 
   public Multiaddr withPeerId(PeerId peer) {
-    return plus(AddressProtocol.P2P, peer.multihash());
+    return parse(this + "/p2p/" + peer);
   }
 
   /** The host and port to dial over plain TCP, not yet resolved; empty for any other transport. */
@@ -118,27 +118,5 @@ public record Multiaddr(List<Part> parts) {
   @Override
   public String toString() {
     return parts.stream().map(Part::toString).collect(Collectors.joining());
-  }
-
-  private Multiaddr plus(AddressProtocol protocol, Bytes value) {
-    var longer = new ArrayList<>(parts);
-    longer.add(new Part(protocol, value));
-    return new Multiaddr(longer);
-  }
-
-  private static Multiaddr ip(InetAddress address) {
-    var bytes = Bytes.wrap(address.getAddress());
-    var protocol = bytes.size() == 4 ? AddressProtocol.IP4 : AddressProtocol.IP6;
-    return new Multiaddr(List.of(new Part(protocol, bytes)));
-  }
-
-  private static Bytes port(int port) {
-    return Bytes.wrap(new byte[] {(byte) (port >> 8), (byte) port});
-  }
-
-  private static void write(ByteBuf out, Part part) {
-    Varint.write(out, part.protocol().code());
-    if (part.protocol().isSized()) Varint.write(out, part.value().size());
-    out.writeBytes(part.value().unsafeArray());
   }
 }

@@ -1,29 +1,33 @@
 package network.superblock.libp2p.peer;
 
+import com.google.protobuf.ByteString;
+import java.util.Locale;
 import java.util.Optional;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.ProtocolViolation;
+import org.bouncycastle.util.encoders.Base32;
+import org.bouncycastle.util.encoders.DecoderException;
 
 /**
  * A peer's name: the multihash of its public key. Short keys (Ed25519, secp256k1) are contained in
  * it. See libp2p "peer-ids".
  */
-public record PeerId(Bytes multihash) implements Comparable<PeerId> {
+public record PeerId(ByteString multihash) implements Comparable<PeerId> {
 
   private static final int IDENTITY = 0x00;
   private static final int SHA2_256 = 0x12;
   private static final int MAX_INLINE_KEY = 42;
-  private static final Bytes CID_V1_LIBP2P_KEY = Bytes.fromHex("0172");
+  private static final int MAX_TEXT = 128;
+  private static final ByteString CID_V1_LIBP2P_KEY = ByteString.fromHex("0172");
 
   public PeerId {
     requireMultihash(multihash);
   }
 
+  /** Both supported kinds of keys are short enough to stand in the id. */
   static PeerId of(PublicKey key) {
     var encoded = key.toProtobuf();
-    return encoded.size() <= MAX_INLINE_KEY
-        ? multihash(IDENTITY, encoded)
-        : multihash(SHA2_256, Sha256.of(encoded));
+    var head = new byte[] {IDENTITY, (byte) encoded.size()};
+    return new PeerId(ByteString.copyFrom(head).concat(encoded));
   }
 
   /**
@@ -33,27 +37,23 @@ public record PeerId(Bytes multihash) implements Comparable<PeerId> {
    */
   public static PeerId parse(String text) {
     try {
-      return text.startsWith("b") ? fromCid(Base32.decode(text.substring(1))) : fromBase58(text);
-    } catch (ProtocolViolation e) {
+      if (text.length() > MAX_TEXT) throw new ProtocolViolation("too long");
+      return text.startsWith("b") ? fromCid(text.substring(1)) : new PeerId(Base58.decode(text));
+    } catch (ProtocolViolation | DecoderException e) {
       throw new IllegalArgumentException("not a peer id: " + text, e);
     }
   }
 
   /** The public key, when the id contains it. */
   public Optional<PublicKey> publicKey() {
-    return multihash.get(0) == IDENTITY
-        ? Optional.of(PublicKey.fromProtobuf(multihash.slice(2, multihash.size())))
+    return multihash.byteAt(0) == IDENTITY
+        ? Optional.of(PublicKey.fromProtobuf(multihash.substring(2, multihash.size())))
         : Optional.empty();
-  }
-
-  /** The id as a CID, the form of newer tools. */
-  public String toCid() {
-    return "b" + Base32.encode(Bytes.concat(CID_V1_LIBP2P_KEY, multihash));
   }
 
   @Override
   public int compareTo(PeerId other) {
-    return multihash.compareTo(other.multihash);
+    return ByteString.unsignedLexicographicalComparator().compare(multihash, other.multihash);
   }
 
   /** Base58, the usual form. */
@@ -62,28 +62,18 @@ public record PeerId(Bytes multihash) implements Comparable<PeerId> {
     return Base58.encode(multihash);
   }
 
-  private static PeerId fromBase58(String text) {
-    return new PeerId(Base58.decode(text));
+  private static PeerId fromCid(String base32) {
+    var padded = base32.toUpperCase(Locale.ROOT) + "=".repeat(Math.floorMod(-base32.length(), 8));
+    var cid = ByteString.copyFrom(Base32.decode(padded));
+    if (!cid.startsWith(CID_V1_LIBP2P_KEY)) throw new ProtocolViolation("not a libp2p key");
+    return new PeerId(cid.substring(CID_V1_LIBP2P_KEY.size()));
   }
 
-  private static PeerId fromCid(Bytes cid) {
-    var prefix = CID_V1_LIBP2P_KEY.size();
-    if (cid.size() < prefix || !cid.slice(0, prefix).equals(CID_V1_LIBP2P_KEY)) {
-      throw new ProtocolViolation("not the CID of a libp2p key");
-    }
-    return new PeerId(cid.slice(prefix, cid.size()));
-  }
-
-  private static PeerId multihash(int code, Bytes digest) {
-    var head = Bytes.wrap(new byte[] {(byte) code, (byte) digest.size()});
-    return new PeerId(Bytes.concat(head, digest));
-  }
-
-  static void requireMultihash(Bytes hash) {
+  static void requireMultihash(ByteString hash) {
     var ok =
         hash.size() >= 2
-            && hash.get(1) == hash.size() - 2
-            && switch (hash.get(0)) {
+            && hash.byteAt(1) == hash.size() - 2
+            && switch (hash.byteAt(0)) {
               case IDENTITY -> hash.size() > 2 && hash.size() - 2 <= MAX_INLINE_KEY;
               case SHA2_256 -> hash.size() == 34;
               default -> false;

@@ -3,21 +3,20 @@ package network.superblock.libp2p.ping;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import network.superblock.libp2p.clock.Ticker;
+import java.util.concurrent.ThreadLocalRandom;
 import network.superblock.libp2p.multistream.NoCommonProtocol;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.swarm.Connection;
 import network.superblock.libp2p.swarm.StreamOpener;
 import network.superblock.libp2p.swarm.Swarm;
 import network.superblock.libp2p.swarm.SwarmListener;
+import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
@@ -35,15 +34,12 @@ public final class Ping implements SwarmListener {
   private static final int MAX_INBOUND = 2;
 
   private final Swarm swarm;
-  private final Ticker ticker;
-  private final SecureRandom random = new SecureRandom();
   private final Map<Connection, Integer> inbound = new ConcurrentHashMap<>();
-  private final Map<PeerId, Duration> latest = new ConcurrentHashMap<>();
 
   /** Starts to answer and to ping. */
-  public Ping(Swarm swarm, Ticker ticker) {
+  public Ping(Swarm swarm) {
     this.swarm = swarm;
-    this.ticker = ticker;
+
     swarm.handle(PROTOCOL, (connection, stream, _) -> serve(connection, stream));
     swarm.watch(this);
   }
@@ -56,11 +52,6 @@ public final class Ping implements SwarmListener {
         .orElseGet(() -> CompletableFuture.failedFuture(new IOException("not connected: " + peer)));
   }
 
-  /** The last round trip to the peer that was measured. */
-  public Optional<Duration> latest(PeerId peer) {
-    return Optional.ofNullable(latest.get(peer));
-  }
-
   @Override
   public void opened(Connection connection, boolean first) {
     var _ = connection.schedule(INTERVAL, () -> check(connection));
@@ -69,7 +60,6 @@ public final class Ping implements SwarmListener {
   @Override
   public void closed(Connection connection, boolean last) {
     inbound.remove(connection);
-    if (last) latest.remove(connection.peer());
   }
 
   private void check(Connection connection) {
@@ -85,14 +75,10 @@ public final class Ping implements SwarmListener {
   }
 
   private CompletionStage<Duration> ping(Connection connection) {
-    var token = new byte[SIZE];
-    random.nextBytes(token);
-    var trip = new RoundTrip(token, ticker);
+    var trip = new RoundTrip();
     connection.open(List.of(PROTOCOL), trip);
-    var _ = connection.schedule(TIMEOUT, trip::expire);
-    return trip.result.whenComplete((time, failure) -> {
-      if (failure == null) latest.put(connection.peer(), time);
-    });
+    var _ = connection.schedule(TIMEOUT, () -> trip.failed(new IOException("ping timed out")));
+    return trip.result;
   }
 
   private StreamListener serve(Connection connection, YamuxStream stream) {
@@ -106,10 +92,7 @@ public final class Ping implements SwarmListener {
     @Override
     public void received(YamuxStream stream, ByteBuf bytes) {
       // A peer that does not read its echoes gets no more window either.
-      if (stream.queuedBytes() > 64 * SIZE) {
-        stream.reset();
-        return;
-      }
+      if (stream.queuedBytes() > 64 * SIZE) throw new ProtocolViolation("echoes are not read");
       var length = bytes.readableBytes();
       stream.write(bytes.readRetainedSlice(length));
       stream.consumed(length);
@@ -129,25 +112,15 @@ public final class Ping implements SwarmListener {
 
   private static final class RoundTrip implements StreamOpener, StreamListener {
 
-    private final byte[] token;
-    private final Ticker ticker;
+    private final byte[] token = new byte[SIZE];
     private final ByteBuf answer = Unpooled.buffer(SIZE);
     private final CompletableFuture<Duration> result = new CompletableFuture<>();
     private long sentAt;
 
-    RoundTrip(byte[] token, Ticker ticker) {
-      this.token = token;
-      this.ticker = ticker;
-      this.sentAt = ticker.nanos();
-    }
-
-    void expire() {
-      result.completeExceptionally(new IOException("ping timed out"));
-    }
-
     @Override
     public void proposed(YamuxStream stream) {
-      sentAt = ticker.nanos();
+      ThreadLocalRandom.current().nextBytes(token);
+      sentAt = System.nanoTime();
       stream.write(Unpooled.wrappedBuffer(token));
     }
 
@@ -166,7 +139,7 @@ public final class Ping implements SwarmListener {
       answer.writeBytes(bytes, Math.min(bytes.readableBytes(), SIZE - answer.readableBytes()));
       if (answer.readableBytes() < SIZE) return;
       if (answer.equals(Unpooled.wrappedBuffer(token))) {
-        result.complete(Duration.ofNanos(ticker.nanos() - sentAt));
+        result.complete(Duration.ofNanos(System.nanoTime() - sentAt));
       } else {
         result.completeExceptionally(new IOException("ping came back changed"));
       }

@@ -1,12 +1,12 @@
 package network.superblock.libp2p.reqresp;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
 
-/** How a request ended. */
+/** The result of a request. */
 public sealed interface Answer {
 
   /** The peer's response. */
-  record Received(Bytes body) implements Answer {}
+  record Received(ByteString body) implements Answer {}
 
   /** No response; {@code detail} is for the log. */
   record Failed(Reason reason, String detail) implements Answer {}
@@ -17,7 +17,7 @@ public sealed interface Answer {
     NOT_CONNECTED,
     /** The peer does not speak the protocol. */
     UNSUPPORTED,
-    /** Not in time. */
+    /** The peer did not answer in time. */
     TIMEOUT,
     /** The peer closed or reset the stream: it refuses, or is over its limits. */
     DROPPED,

@@ -1,38 +1,41 @@
 package network.superblock.libp2p.reqresp;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import network.superblock.libp2p.multistream.NoCommonProtocol;
 import network.superblock.libp2p.swarm.Connection;
 import network.superblock.libp2p.swarm.StreamOpener;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.FrameAssembler;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /** One request of ours: proposal, request and half-close leave at once, one frame comes back. */
-final class OutboundExchange implements StreamOpener, StreamListener {
+public final class OutboundExchange implements StreamOpener, StreamListener {
 
   private static final int INITIAL_WINDOW = 256 * 1024;
 
   private final Connection connection;
   private final RequestProtocol protocol;
-  private final Bytes request;
+  private final ByteString request;
   private final FrameAssembler frames;
   private final CompletableFuture<Answer> result = new CompletableFuture<>();
   private Future<?> timeout = CompletableFuture.completedFuture(null);
   private boolean isWide;
 
-  OutboundExchange(Connection connection, RequestProtocol protocol, Bytes request) {
+  public OutboundExchange(Connection connection, RequestProtocol protocol, ByteString request) {
     this.connection = connection;
     this.protocol = protocol;
     this.request = request;
     this.frames = new FrameAssembler(protocol.maxResponse());
   }
 
-  CompletableFuture<Answer> result() {
+  /** Sends the request. The result never fails: a failure is an answer too. */
+  public CompletableFuture<Answer> start() {
+    connection.open(List.of(protocol.name()), this);
     return result;
   }
 
@@ -88,7 +91,7 @@ final class OutboundExchange implements StreamOpener, StreamListener {
     end(Answer.Reason.DROPPED, "reset without an answer");
   }
 
-  /** Only for an answer that needs it: most do not, and each growth is a frame to the peer. */
+  /** Grows the window only for large answers, because each growth costs a frame. */
   private void widen(YamuxStream from) {
     if (isWide || frames.expected() <= INITIAL_WINDOW) return;
     isWide = true;

@@ -1,35 +1,30 @@
 package network.superblock.libp2p.swarm;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import network.superblock.libp2p.clock.Ticker;
+import java.util.function.LongSupplier;
 import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.wire.LruMap;
 
 /** Peers that may not connect for a while. The oldest ban gives way when there are too many. */
 final class Bans {
 
   private static final int MOST = 10_000;
 
-  private final Ticker ticker;
-  private final Map<PeerId, Long> until = new LinkedHashMap<>();
+  private final LongSupplier ticker;
+  private final Map<PeerId, Long> until = new LruMap<>(MOST);
 
-  Bans(Ticker ticker) {
+  Bans(LongSupplier ticker) {
     this.ticker = ticker;
   }
 
   synchronized void ban(PeerId peer, Duration time) {
-    if (until.size() >= MOST && !until.containsKey(peer)) {
-      until.remove(until.keySet().iterator().next());
-    }
-    until.put(peer, ticker.nanos() + time.toNanos());
+
+    until.put(peer, ticker.getAsLong() + time.toNanos());
   }
 
   synchronized boolean isBanned(PeerId peer) {
     var end = until.get(peer);
-    if (end == null) return false;
-    if (ticker.nanos() - end < 0) return true;
-    until.remove(peer);
-    return false;
+    return end != null && ticker.getAsLong() - end < 0;
   }
 }

@@ -4,28 +4,30 @@ import io.netty.channel.Channel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import network.superblock.libp2p.multistream.Negotiation;
+import network.superblock.libp2p.multistream.NoCommonProtocol;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.peer.PublicKey;
 import network.superblock.libp2p.yamux.StreamListener;
+import network.superblock.libp2p.yamux.YamuxLimits;
 import network.superblock.libp2p.yamux.YamuxSession;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /** An authenticated, encrypted connection to a peer, carrying streams. Safe for any thread. */
 public final class Connection {
 
-  private static final Duration NEGOTIATION_TIMEOUT = Duration.ofSeconds(10);
-
   private final Channel channel;
   private final PublicKey remoteKey;
   private final PeerId peer;
   private final Direction direction;
   private final Multiaddr remoteAddress;
-  private final Protocols protocols;
+  private final Map<String, StreamHandler> protocols;
   private final YamuxSession session;
 
   /** Which side opened a connection. */
@@ -50,9 +52,9 @@ public final class Connection {
         new YamuxSession(
             channel,
             direction == Direction.OUTBOUND,
-            swarm.yamux(),
+            YamuxLimits.DEFAULT,
             swarm.windows(),
-            swarm.ticker(),
+            System::nanoTime,
             this::accept);
   }
 
@@ -68,7 +70,7 @@ public final class Connection {
     return direction;
   }
 
-  /** Where the peer's bytes come from; of an inbound connection nothing that could be dialled. */
+  /** The address of an inbound connection cannot be dialled. */
   public Multiaddr remoteAddress() {
     return remoteAddress;
   }
@@ -89,10 +91,7 @@ public final class Connection {
     var _ = session.execute(session::close);
   }
 
-  /**
-   * Runs a task on the connection's event loop after a while, unless the connection is gone. Until
-   * then it holds on to what the task knows: cancel what is not needed any more.
-   */
+  /** Runs a task on the event loop later, unless the connection is closed by then. */
   public Future<?> schedule(Duration delay, Runnable task) {
     Runnable whileActive =
         () -> {
@@ -116,17 +115,27 @@ public final class Connection {
   }
 
   private void openNow(List<String> proposals, StreamOpener opener) {
-    var negotiation = new OutboundNegotiation(proposals, opener);
+    var negotiation = new StreamNegotiation(Negotiation.dialer(proposals), opener);
     var stream = session.open(negotiation);
     if (stream.isEmpty()) {
       opener.failed(new IOException("no stream to " + peer + " can be opened"));
       return;
     }
-    negotiation.start(
-        stream.get(), schedule(NEGOTIATION_TIMEOUT, () -> negotiation.expire(stream.get())));
+    negotiation.limitTime(this, stream.get());
+    negotiation.greet(stream.get());
+    if (proposals.size() == 1) opener.proposed(stream.get());
   }
 
   private StreamListener accept(YamuxStream stream) {
-    return new InboundNegotiation(this, protocols, schedule(NEGOTIATION_TIMEOUT, stream::reset));
+    var negotiation =
+        new StreamNegotiation(Negotiation.listener(protocols::containsKey), this::serve);
+    negotiation.limitTime(this, stream);
+    return negotiation;
+  }
+
+  private StreamListener serve(YamuxStream stream, String protocol) {
+    var handler = protocols.get(protocol);
+    if (handler == null) throw new NoCommonProtocol(protocol + " is no longer served");
+    return handler.accept(this, stream, protocol);
   }
 }

@@ -1,6 +1,7 @@
 package network.superblock.libp2p.swarm;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,17 +10,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.swarm.Connection.Direction;
 
-/** Which connections exist and whether one more may. Its lock orders what listeners hear. */
+/** Tracks connections and enforces their limits. Its lock orders the calls to listeners. */
 final class ConnectionTable {
+
+  private static final int MAX_HANDSHAKES = 40;
 
   private final SwarmConfig limits;
   private final Bans bans;
   private final Map<PeerId, List<Connection>> byPeer = new TreeMap<>();
   private final List<SwarmListener> listeners = new CopyOnWriteArrayList<>();
-  private int pendingInbound;
-  private int pendingOutbound;
-  private int inbound;
-  private int outbound;
+  private final List<Direction> handshakes = new ArrayList<>();
 
   ConnectionTable(SwarmConfig limits, Bans bans) {
     this.limits = limits;
@@ -32,19 +32,13 @@ final class ConnectionTable {
 
   /** Reserves a handshake; refused ones must not be released. */
   synchronized boolean startHandshake(Direction direction) {
-    if (direction == Direction.INBOUND) {
-      if (pendingInbound >= limits.pendingInbound() || inbound >= limits.inbound()) return false;
-      pendingInbound++;
-    } else {
-      if (pendingOutbound >= limits.pendingOutbound()) return false;
-      pendingOutbound++;
-    }
-    return true;
+    if (direction == Direction.INBOUND && isFull(direction)) return false;
+    if (Collections.frequency(handshakes, direction) >= MAX_HANDSHAKES) return false;
+    return handshakes.add(direction);
   }
 
   synchronized void endHandshake(Direction direction) {
-    if (direction == Direction.INBOUND) pendingInbound--;
-    else pendingOutbound--;
+    handshakes.remove(direction);
   }
 
   /** Takes the connection in, or says why not. */
@@ -53,7 +47,7 @@ final class ConnectionTable {
     if (bans.isBanned(connection.peer())) return Optional.of("banned");
     if (ofPeer.size() >= limits.perPeer()) return Optional.of("too many connections to the peer");
     if (isFull(connection.direction())) return Optional.of("too many connections");
-    count(connection, 1);
+
     byPeer.computeIfAbsent(connection.peer(), _ -> new ArrayList<>()).add(connection);
     listeners.forEach(listener -> listener.opened(connection, ofPeer.isEmpty()));
     return Optional.empty();
@@ -62,7 +56,7 @@ final class ConnectionTable {
   synchronized void remove(Connection connection) {
     var ofPeer = byPeer.get(connection.peer());
     if (ofPeer == null || !ofPeer.remove(connection)) return;
-    count(connection, -1);
+
     var last = ofPeer.isEmpty();
     if (last) byPeer.remove(connection.peer());
     listeners.forEach(listener -> listener.closed(connection, last));
@@ -77,13 +71,7 @@ final class ConnectionTable {
   }
 
   private boolean isFull(Direction direction) {
-    return direction == Direction.INBOUND
-        ? inbound >= limits.inbound()
-        : outbound >= limits.outbound();
-  }
-
-  private void count(Connection connection, int change) {
-    if (connection.direction() == Direction.INBOUND) inbound += change;
-    else outbound += change;
+    var open = all().stream().filter(connection -> connection.direction() == direction).count();
+    return open >= limits.perDirection();
   }
 }

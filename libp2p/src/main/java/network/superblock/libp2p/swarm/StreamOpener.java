@@ -13,5 +13,5 @@ public interface StreamOpener {
   StreamListener opened(YamuxStream stream, String protocol);
 
   /** The peer refused, did not answer in time, or the connection ended. */
-  void failed(Throwable cause);
+  default void failed(Throwable cause) {}
 }

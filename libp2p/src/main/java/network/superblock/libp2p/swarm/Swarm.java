@@ -8,7 +8,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -17,25 +16,23 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import network.superblock.libp2p.clock.Ticker;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.swarm.Connection.Direction;
-import network.superblock.libp2p.yamux.WindowPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +41,9 @@ public final class Swarm implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Swarm.class);
   private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
-  private static final Duration REDIAL_TICK = Duration.ofMillis(100);
+  private static final int EVENT_LOOPS = 2;
 
-  /** Some noise messages at a time: each costs a system call on either side. */
+  /** One system call reads several Noise messages. */
   private static final int MOST_READ = 256 * 1024;
 
   private static final WriteBufferWaterMark WRITES =
@@ -55,29 +52,17 @@ public final class Swarm implements AutoCloseable {
   private final SwarmContext context;
   private final EventLoopGroup loops;
   private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-  private final Bans bans;
+  private final Bans bans = new Bans(System::nanoTime);
   private final ConnectionTable table;
-  private final StaticPeers staticPeers;
+  private final SwarmConfig config;
+  private final Set<Multiaddr> staticPeers = ConcurrentHashMap.newKeySet();
 
-  /** Creates a swarm without connections. */
-  public Swarm(SwarmConfig config, Identity identity, Ticker ticker) {
-    var windows = new WindowPool(config.largeWindows());
-    var random = new SecureRandom();
-    this.context =
-        new SwarmContext(identity, new Protocols(), config.yamux(), windows, ticker, random);
-    this.loops =
-        new MultiThreadIoEventLoopGroup(
-            config.eventLoops(),
-            new DefaultThreadFactory("libp2p", true),
-            NioIoHandler.newFactory());
-    this.bans = new Bans(ticker);
+  public Swarm(SwarmConfig config, Identity identity) {
+    this.config = config;
+    this.context = new SwarmContext(identity);
+    var threads = new DefaultThreadFactory("libp2p", true);
+    this.loops = new MultiThreadIoEventLoopGroup(EVENT_LOOPS, threads, NioIoHandler.newFactory());
     this.table = new ConnectionTable(config, bans);
-    this.staticPeers =
-        new StaticPeers(
-            new RedialSchedule(config.redial(), random), this::dial, this::connection, ticker);
-    var _ =
-        loops.scheduleWithFixedDelay(
-            staticPeers::redial, 0, REDIAL_TICK.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   public Identity identity() {
@@ -86,7 +71,9 @@ public final class Swarm implements AutoCloseable {
 
   /** Serves a protocol on every connection, the present ones too. */
   public void handle(String protocol, StreamHandler handler) {
-    context.protocols().add(protocol, handler);
+    if (!protocol.startsWith("/")) throw new IllegalArgumentException("no slash: " + protocol);
+    if (context.protocols().putIfAbsent(protocol, handler) != null)
+      throw new IllegalArgumentException(protocol + " is served already");
   }
 
   /** Serves a protocol no more; streams that were opened for it go on. */
@@ -95,35 +82,25 @@ public final class Swarm implements AutoCloseable {
   }
 
   public SortedSet<String> protocols() {
-    return context.protocols().names();
+    return new TreeSet<>(context.protocols().keySet());
   }
 
   public void watch(SwarmListener listener) {
     table.watch(listener);
   }
 
-  /**
-   * Listens on a TCP address; port 0 takes a free one.
-   *
-   * @return the address really bound
-   */
-  public CompletionStage<Multiaddr> listen(Multiaddr address) {
-    var bootstrap =
+  /** Binds a TCP address and returns it; port 0 takes a free port. Blocks. */
+  public Multiaddr listen(Multiaddr address) {
+    var binding =
         new ServerBootstrap()
             .group(loops)
             .channel(NioServerSocketChannel.class)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.RECVBUF_ALLOCATOR, reads())
-            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITES)
-            .childHandler(initializer(this::accept));
-    var bound = new CompletableFuture<Multiaddr>();
-    var _ =
-        resolve(address)
-            .whenComplete((socket, failure) -> {
-              if (failure != null) bound.completeExceptionally(failure);
-              else bind(bootstrap, socket, bound);
-            });
-    return bound;
+            .childHandler(initializer(this::accept))
+            .bind(resolve(address))
+            .awaitUninterruptibly();
+    if (!binding.isSuccess()) throw new CompletionException(binding.cause());
+    sockets.add(binding.channel());
+    return Multiaddr.tcp((InetSocketAddress) binding.channel().localAddress());
   }
 
   /**
@@ -137,21 +114,45 @@ public final class Swarm implements AutoCloseable {
     if (existing.isPresent()) return CompletableFuture.completedFuture(existing.get());
     if (address.peerId().map(bans::isBanned).orElse(false)) return failed("banned: " + address);
     if (!table.startHandshake(Direction.OUTBOUND)) return failed("too many dials at once");
-    var result = new CompletableFuture<Connection>();
-    var _ =
-        resolve(address)
-            .thenCompose(socket -> connect(address, socket))
-            .whenComplete((connection, failure) -> {
-              table.endHandshake(Direction.OUTBOUND);
-              if (failure == null) result.complete(connection);
-              else result.completeExceptionally(new DialFailed("dial " + address, failure));
-            });
-    return result;
+    return CompletableFuture.supplyAsync(
+            () -> connect(address, resolve(address)), Thread::startVirtualThread)
+        .thenCompose(connecting -> connecting)
+        .whenComplete((_, _) -> table.endHandshake(Direction.OUTBOUND))
+        .exceptionallyCompose(
+            e -> CompletableFuture.failedFuture(new DialFailed("dial " + address, e)));
   }
 
   /** Dials this peer now and, whenever it is lost, again: with back-off, for ever. */
   public void keepConnected(Multiaddr address) {
-    staticPeers.add(address);
+    if (staticPeers.add(address)) redial(address, 0);
+  }
+
+  private void redial(Multiaddr address, int failures) {
+    var _ =
+        dial(address)
+            .whenComplete((connection, failure) -> {
+              if (failure == null) {
+                watchStaticPeer(address, connection.peer());
+              } else {
+                log.debug("redial {}: {}", address, failure.toString());
+                afterBackOff(failures, () -> redial(address, failures + 1));
+              }
+            });
+  }
+
+  private void watchStaticPeer(Multiaddr address, PeerId peer) {
+    Runnable check =
+        () -> {
+          if (connection(peer).isPresent()) watchStaticPeer(address, peer);
+          else redial(address, 0);
+        };
+    afterBackOff(0, check);
+  }
+
+  private void afterBackOff(int failures, Runnable task) {
+    if (loops.isShuttingDown()) return;
+    var wait = config.redialNanos(failures, context.random());
+    var _ = loops.schedule(task, wait, TimeUnit.NANOSECONDS);
   }
 
   public List<Connection> connections() {
@@ -173,28 +174,26 @@ public final class Swarm implements AutoCloseable {
     disconnect(peer);
   }
 
-  public boolean isBanned(PeerId peer) {
-    return bans.isBanned(peer);
-  }
-
   /** Says goodbye to all and stops; returns when every socket is closed. */
   @Override
   public void close() {
-    staticPeers.stop();
+
     table.all().forEach(Connection::close);
     sockets.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
     loops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 
   private void accept(Channel channel) {
-    sockets.add(channel);
     if (!table.startHandshake(Direction.INBOUND)) {
       var _ = channel.close();
       return;
     }
     var remote = Multiaddr.tcp((InetSocketAddress) channel.remoteAddress());
+    var upgrade = new Upgrade(context, Direction.INBOUND, remote);
+    upgrade.install(channel);
     var _ =
-        Upgrade.install(channel.pipeline(), context, Direction.INBOUND, remote, Optional.empty())
+        upgrade
+            .result()
             .thenCompose(connection -> admit(channel, connection))
             .whenComplete((_, failure) -> {
               table.endHandshake(Direction.INBOUND);
@@ -203,32 +202,22 @@ public final class Swarm implements AutoCloseable {
   }
 
   private CompletionStage<Connection> connect(Multiaddr address, InetSocketAddress socket) {
-    var result = new CompletableFuture<Connection>();
-    var bootstrap =
+    var upgrade = new Upgrade(context, Direction.OUTBOUND, address);
+    var connecting =
         new Bootstrap()
             .group(loops)
             .channel(NioSocketChannel.class)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-            .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.RECVBUF_ALLOCATOR, reads())
-            .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITES)
-            .handler(
-                initializer(channel -> {
-                  sockets.add(channel);
-                  var _ = upgrade(channel, address).whenComplete(complete(result));
-                }));
-    bootstrap
+            .handler(initializer(upgrade::install))
+            .register();
+    var channel = connecting.syncUninterruptibly().channel();
+    var admitted = upgrade.result().thenCompose(connection -> admit(channel, connection));
+    channel
         .connect(socket)
-        .addListener(connected -> {
-          if (!connected.isSuccess()) result.completeExceptionally(connected.cause());
+        .addListener(done -> {
+          if (!done.isSuccess()) upgrade.fail(channel, done.cause());
         });
-    return result;
-  }
-
-  private CompletionStage<Connection> upgrade(Channel channel, Multiaddr address) {
-    return Upgrade.install(
-            channel.pipeline(), context, Direction.OUTBOUND, address, address.peerId())
-        .thenCompose(connection -> admit(channel, connection));
+    return admitted;
   }
 
   private CompletionStage<Connection> admit(Channel channel, Connection connection) {
@@ -241,57 +230,26 @@ public final class Swarm implements AutoCloseable {
     return CompletableFuture.completedFuture(connection);
   }
 
-  private void bind(
-      ServerBootstrap bootstrap, InetSocketAddress socket, CompletableFuture<Multiaddr> bound) {
-    var binding = bootstrap.bind(socket);
-    binding.addListener(done -> {
-      if (done.isSuccess()) {
-        sockets.add(binding.channel());
-        bound.complete(Multiaddr.tcp((InetSocketAddress) binding.channel().localAddress()));
-      } else {
-        bound.completeExceptionally(done.cause());
-      }
-    });
-  }
-
-  /** Looks names up off the event loops, where it may take its time. */
-  private static CompletableFuture<InetSocketAddress> resolve(Multiaddr address) {
-    var endpoint = address.tcpEndpoint();
-    if (endpoint.isEmpty()) {
-      return CompletableFuture.failedFuture(new DialFailed("not a TCP address: " + address));
-    }
-    var resolved = new CompletableFuture<InetSocketAddress>();
-    Thread.startVirtualThread(() -> {
-      try {
-        var host = InetAddress.getByName(endpoint.get().getHostString());
-        resolved.complete(new InetSocketAddress(host, endpoint.get().getPort()));
-      } catch (UnknownHostException | RuntimeException e) {
-        resolved.completeExceptionally(e);
-      }
-    });
-    return resolved;
-  }
-
-  /** Grows with what comes: an idle connection's buffer is small. */
-  private static RecvByteBufAllocator reads() {
-    return new AdaptiveRecvByteBufAllocator(64, 2048, MOST_READ);
-  }
-
-  private static <T> BiConsumer<T, Throwable> complete(CompletableFuture<T> result) {
-    return (value, failure) -> {
-      if (failure == null) result.complete(value);
-      else result.completeExceptionally(failure);
-    };
+  /** Blocks for a DNS lookup, so it must not run on an event loop. */
+  private static InetSocketAddress resolve(Multiaddr address) {
+    var endpoint = address.tcpEndpoint().orElseThrow(() -> new IllegalArgumentException("not TCP"));
+    return new InetSocketAddress(endpoint.getHostString(), endpoint.getPort());
   }
 
   private static CompletionStage<Connection> failed(String reason) {
     return CompletableFuture.failedFuture(new DialFailed(reason));
   }
 
-  private static ChannelInitializer<Channel> initializer(Consumer<Channel> initialization) {
+  private ChannelInitializer<Channel> initializer(Consumer<Channel> initialization) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
+        sockets.add(channel);
+        channel.config().setOption(ChannelOption.TCP_NODELAY, true);
+        channel.config().setWriteBufferWaterMark(WRITES);
+        channel
+            .config()
+            .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2048, MOST_READ));
         initialization.accept(channel);
       }
     };

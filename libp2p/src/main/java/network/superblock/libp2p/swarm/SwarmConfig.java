@@ -1,72 +1,25 @@
 package network.superblock.libp2p.swarm;
 
 import java.time.Duration;
-import network.superblock.libp2p.yamux.YamuxLimits;
+import java.util.random.RandomGenerator;
 
 /**
- * How many connections a host keeps and what each may cost.
+ * Limits a host's connections.
  *
- * @param pendingInbound connections that are still shaking hands
- * @param perPeer connections to one peer, for two sides may dial each other at once
- * @param largeWindows bytes of receive window beyond the initial 256 KiB of each stream, for all
- *     streams of the host together
- * @param redial how often static peers are dialled again
- * @param eventLoops threads that carry the connections
+ * @param perDirection the most inbound connections, and the most outbound ones
+ * @param perPeer the most connections to one peer; two hosts may dial each other at once
+ * @param redial the first wait before a static peer is dialled again; failures double it
  */
-public record SwarmConfig(
-    int pendingInbound,
-    int pendingOutbound,
-    int inbound,
-    int outbound,
-    int perPeer,
-    long largeWindows,
-    YamuxLimits yamux,
-    Redial redial,
-    int eventLoops) {
+public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
 
-  /**
-   * Back-off between attempts to reach a static peer: {@code first}, doubled up to {@code most}.
-   */
-  public record Redial(Duration first, Duration most) {}
+  /** The Rust nodes of the network use these limits. */
+  public static final SwarmConfig DEFAULT = new SwarmConfig(110, 4, Duration.ofSeconds(1));
 
-  /** What the Rust nodes of the network allow. */
-  public static SwarmConfig defaults() {
-    return new SwarmConfig(
-        40,
-        40,
-        110,
-        110,
-        4,
-        64L << 20,
-        YamuxLimits.DEFAULT,
-        new Redial(Duration.ofSeconds(1), Duration.ofMinutes(1)),
-        2);
-  }
+  private static final Duration LONGEST_REDIAL = Duration.ofMinutes(1);
 
-  public SwarmConfig withRedial(Duration first, Duration most) {
-    return new SwarmConfig(
-        pendingInbound,
-        pendingOutbound,
-        inbound,
-        outbound,
-        perPeer,
-        largeWindows,
-        yamux,
-        new Redial(first, most),
-        eventLoops);
-  }
-
-  /** The same with other limits on established connections. */
-  public SwarmConfig withConnections(int inboundLimit, int outboundLimit, int perPeerLimit) {
-    return new SwarmConfig(
-        pendingInbound,
-        pendingOutbound,
-        inboundLimit,
-        outboundLimit,
-        perPeerLimit,
-        largeWindows,
-        yamux,
-        redial,
-        eventLoops);
+  /** Adds jitter, so that two peers that lost each other do not collide again. */
+  long redialNanos(int failures, RandomGenerator random) {
+    var wait = Math.min(redial.toNanos() << Math.min(failures, 20), LONGEST_REDIAL.toNanos());
+    return wait / 2 + random.nextLong(wait / 2 + 1);
   }
 }

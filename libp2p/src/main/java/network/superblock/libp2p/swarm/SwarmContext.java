@@ -1,16 +1,22 @@
 package network.superblock.libp2p.swarm;
 
 import java.security.SecureRandom;
-import network.superblock.libp2p.clock.Ticker;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import network.superblock.libp2p.peer.Identity;
-import network.superblock.libp2p.yamux.WindowPool;
-import network.superblock.libp2p.yamux.YamuxLimits;
 
-/** What every connection of one host shares. */
+/** The state that all connections of one host share. */
 record SwarmContext(
     Identity identity,
-    Protocols protocols,
-    YamuxLimits yamux,
-    WindowPool windows,
-    Ticker ticker,
-    SecureRandom random) {}
+    Map<String, StreamHandler> protocols,
+    Semaphore windows,
+    SecureRandom random) {
+
+  private static final int EXTRA_WINDOW_BYTES = 64 << 20;
+
+  SwarmContext(Identity identity) {
+    this(
+        identity, new ConcurrentHashMap<>(), new Semaphore(EXTRA_WINDOW_BYTES), new SecureRandom());
+  }
+}

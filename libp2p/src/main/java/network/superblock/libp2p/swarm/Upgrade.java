@@ -1,8 +1,9 @@
 package network.superblock.libp2p.swarm;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelOutboundInvoker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import network.superblock.libp2p.multistream.Negotiation;
 import network.superblock.libp2p.multistream.NegotiationHandler;
 import network.superblock.libp2p.noise.NoiseHandler;
@@ -37,40 +39,26 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
   private final Optional<PeerId> expected;
   private final CompletableFuture<Connection> result = new CompletableFuture<>();
 
-  private Upgrade(
-      SwarmContext swarm, Direction direction, Multiaddr address, Optional<PeerId> expected) {
+  /** Accepts only the peer that the address names, if it names one. */
+  Upgrade(SwarmContext swarm, Direction direction, Multiaddr address) {
     this.swarm = swarm;
     this.direction = direction;
     this.remoteAddress = address;
-    this.expected = expected;
+    this.expected = address.peerId();
   }
 
-  /**
-   * Adds the layers.
-   *
-   * @param expected the only peer that will do; nobody in particular when empty
-   */
-  static CompletionStage<Connection> install(
-      ChannelPipeline pipeline,
-      SwarmContext swarm,
-      Direction direction,
-      Multiaddr address,
-      Optional<PeerId> expected) {
-    var upgrade = new Upgrade(swarm, direction, address, expected);
-    pipeline.addLast(upgrade.negotiate(NoiseHandler.PROTOCOL, upgrade::secure));
-    pipeline.addLast(upgrade);
-    return upgrade.result;
+  void install(Channel channel) {
+    channel.pipeline().addLast(negotiate(NoiseHandler.PROTOCOL, this::secure), this);
+  }
+
+  CompletionStage<Connection> result() {
+    return result;
   }
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    var timeout =
-        context
-            .executor()
-            .schedule(
-                () -> fail(context, new IOException("handshake timed out")),
-                TIMEOUT.toNanos(),
-                TimeUnit.NANOSECONDS);
+    Runnable expire = () -> fail(context, new IOException("handshake timed out"));
+    var timeout = context.executor().schedule(expire, TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     var _ = result.whenComplete((_, _) -> timeout.cancel(false));
   }
 
@@ -107,7 +95,7 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
     result.complete(connection);
   }
 
-  private NegotiationHandler negotiate(String protocol, NegotiationHandler.Next next) {
+  private NegotiationHandler negotiate(String protocol, Consumer<ChannelHandlerContext> next) {
     return new NegotiationHandler(
         isDialer() ? Negotiation.dialer(List.of(protocol)) : Negotiation.listener(protocol::equals),
         next);
@@ -118,8 +106,8 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
   }
 
   /** Once upgraded, the session closes the connection by itself, after its goodbye. */
-  private void fail(ChannelHandlerContext context, Throwable cause) {
+  void fail(ChannelOutboundInvoker channel, Throwable cause) {
     if (!result.completeExceptionally(cause)) return;
-    var _ = context.close();
+    var _ = channel.close();
   }
 }

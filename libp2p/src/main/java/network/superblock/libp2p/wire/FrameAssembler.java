@@ -1,5 +1,7 @@
 package network.superblock.libp2p.wire;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
@@ -27,8 +29,10 @@ public final class FrameAssembler {
   }
 
   /** Frames a message for the other side. */
-  public static ByteBuf frame(Bytes message) {
-    return Unpooled.wrappedBuffer(Varint.encode(message.size()), message.unsafeArray());
+  public static ByteBuf frame(ByteString message) {
+    var length = Unpooled.buffer(Integer.BYTES);
+    Varint.write(length, message.size());
+    return Unpooled.wrappedBuffer(length, Unpooled.wrappedBuffer(message.asReadOnlyByteBuffer()));
   }
 
   /**
@@ -36,21 +40,21 @@ public final class FrameAssembler {
    *
    * @throws ProtocolViolation when its announced length is malformed or over the limit
    */
-  public Optional<Bytes> next(ByteBuf in) {
+  public Optional<ByteString> next(ByteBuf in) {
     if (length == NO_FRAME && !readPrefix(in)) return Optional.empty();
     var more = Math.min(length - size, in.readableBytes());
     reserve(size + more);
     in.readBytes(frame, size, more);
     size += more;
     if (size < length) return Optional.empty();
-    var whole = Bytes.wrap(frame.length == length ? frame : Arrays.copyOf(frame, length));
+    var whole = UnsafeByteOperations.unsafeWrap(frame);
     length = NO_FRAME;
     frame = new byte[0];
     size = 0;
     return Optional.of(whole);
   }
 
-  /** Bytes of the frame whose length was read last, until it is whole; else none. */
+  /** Returns the announced size of the incomplete frame, or zero. */
   public int expected() {
     return Math.max(length, 0);
   }

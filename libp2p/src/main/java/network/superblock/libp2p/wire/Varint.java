@@ -8,34 +8,21 @@ import io.netty.buffer.ByteBuf;
  */
 public final class Varint {
 
-  /** What {@link #read} returns when the bytes end before the number does. */
+  /** {@link #read} returns this if the bytes end before the number does. */
   public static final long INCOMPLETE = -1;
 
   private static final int MAX_BYTES = 9;
 
   private Varint() {}
 
-  public static int size(long value) {
-    return Math.max(1, (64 - Long.numberOfLeadingZeros(value) + 6) / 7);
-  }
-
   public static void write(ByteBuf out, long value) {
-    var rest = requireUnsigned(value);
+    if (value < 0) throw new IllegalArgumentException("a varint holds 63 bits: " + value);
+    var rest = value;
     while (rest > 0x7f) {
       out.writeByte((int) ((rest & 0x7f) | 0x80));
       rest >>>= 7;
     }
     out.writeByte((int) rest);
-  }
-
-  public static byte[] encode(long value) {
-    var bytes = new byte[size(requireUnsigned(value))];
-    var rest = value;
-    for (var i = 0; i < bytes.length; i++) {
-      bytes[i] = (byte) (i < bytes.length - 1 ? (rest & 0x7f) | 0x80 : rest);
-      rest >>>= 7;
-    }
-    return bytes;
   }
 
   /**
@@ -72,10 +59,5 @@ public final class Varint {
       throw new ProtocolViolation("length " + length + " is over the limit of " + limit);
     }
     return (int) length;
-  }
-
-  private static long requireUnsigned(long value) {
-    if (value < 0) throw new IllegalArgumentException("a varint holds 63 bits: " + value);
-    return value;
   }
 }

@@ -1,6 +1,7 @@
 package network.superblock.libp2p.yamux;
 
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
 /**
@@ -17,37 +18,26 @@ record FrameHeader(Type type, int flags, int stream, long length) {
   static final int RST = 8;
 
   enum Type {
-    DATA(0),
-    WINDOW_UPDATE(1),
-    PING(2),
-    GO_AWAY(3);
-
-    private final int code;
-
-    Type(int code) {
-      this.code = code;
-    }
-
-    static Type ofCode(int code) {
-      return switch (code) {
-        case 0 -> DATA;
-        case 1 -> WINDOW_UPDATE;
-        case 2 -> PING;
-        case 3 -> GO_AWAY;
-        default -> throw new ProtocolViolation("unknown yamux frame type " + code);
-      };
-    }
+    DATA,
+    WINDOW_UPDATE,
+    PING,
+    GO_AWAY
   }
+
+  /** A type's position is its code on the wire. */
+  private static final List<Type> TYPES = List.of(Type.values());
 
   static FrameHeader read(ByteBuf in) {
     if (in.readByte() != 0) throw new ProtocolViolation("unknown yamux version");
-    var type = Type.ofCode(in.readUnsignedByte());
+    var code = in.readUnsignedByte();
+    if (code >= TYPES.size()) throw new ProtocolViolation("unknown yamux frame type " + code);
+    var type = TYPES.get(code);
     return new FrameHeader(type, in.readUnsignedShort(), in.readInt(), in.readUnsignedInt());
   }
 
   ByteBuf writeTo(ByteBuf out) {
     return out.writeByte(0)
-        .writeByte(type.code)
+        .writeByte(TYPES.indexOf(type))
         .writeShort(flags)
         .writeInt(stream)
         .writeInt((int) length);

@@ -2,7 +2,7 @@ package network.superblock.libp2p.yamux;
 
 import io.netty.buffer.ByteBuf;
 
-/** What happens on one stream. Called on the connection's event loop, one call at a time. */
+/** Receives the events of one stream, on the connection's event loop. */
 public interface StreamListener {
 
   /**
@@ -12,10 +12,10 @@ public interface StreamListener {
   void received(YamuxStream stream, ByteBuf bytes);
 
   /** The peer will send no more; it still reads. */
-  void remoteClosed(YamuxStream stream);
+  default void remoteClosed(YamuxStream stream) {}
 
   /** The stream is gone before both sides closed it: reset, or the connection is lost. */
-  void aborted(YamuxStream stream);
+  default void aborted(YamuxStream stream) {}
 
   /** Everything that was queued has been handed to the connection. */
   default void drained(YamuxStream stream) {}

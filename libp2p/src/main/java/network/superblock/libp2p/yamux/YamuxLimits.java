@@ -1,7 +1,7 @@
 package network.superblock.libp2p.yamux;
 
 /**
- * What one connection may cost.
+ * The limits of one connection.
  *
  * @param inboundStreams streams the peer may have open at a time; more are reset
  * @param unacknowledgedStreams our streams that the peer has not answered yet

@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import network.superblock.libp2p.clock.Ticker;
+import java.util.function.LongSupplier;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
 /** The streams of one connection. Confined to its event loop. */
@@ -34,7 +35,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
 
   private final Channel channel;
   private final YamuxLimits limits;
-  private final WindowPool windows;
+  private final Semaphore windows;
   private final Function<YamuxStream, StreamListener> acceptor;
   private final OpenRate openRate;
   private final int localParity;
@@ -56,14 +57,15 @@ public final class YamuxSession extends ByteToMessageDecoder {
    * Takes over a connection.
    *
    * @param dialer whether this side opened the connection; its streams have odd numbers
+   * @param windows the bytes by which all streams of the host may grow their receive windows
    * @param acceptor gives each stream of the peer its first listener
    */
   public YamuxSession(
       Channel channel,
       boolean dialer,
       YamuxLimits limits,
-      WindowPool windows,
-      Ticker ticker,
+      Semaphore windows,
+      LongSupplier ticker,
       Function<YamuxStream, StreamListener> acceptor) {
     this.channel = channel;
     this.limits = limits;
@@ -94,7 +96,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
 
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    // Whoever closed the connection in the middle of a reading has forgotten it.
+    // A listener may have closed the connection during this read.
     if (broken || !channel.isActive()) {
       in.skipBytes(in.readableBytes());
     } else if (bodyLeft == 0) {
@@ -106,7 +108,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
   }
 
-  /** What is written in answer to one reading leaves together when the reading is over. */
+  /** Holds back replies until the read is over, so that they leave together. */
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
     if (!reading) held++;
@@ -215,7 +217,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
       return;
     }
     inbound++;
-    var stream = new YamuxStream(this, id, new Unheard());
+    var stream = new YamuxStream(this, id, (_, _) -> {});
     streams.put(id, stream);
     stream.acknowledge();
     sendWindow(id, FrameHeader.ACK, 0);
@@ -256,14 +258,11 @@ public final class YamuxSession extends ByteToMessageDecoder {
     return limits;
   }
 
-  WindowPool windows() {
+  Semaphore windows() {
     return windows;
   }
 
-  /**
-   * Runs a task on the event loop to which the session is confined; false when that has ended. What
-   * the task writes leaves together.
-   */
+  /** Runs a task on the event loop and flushes once. Returns false if the loop has ended. */
   public boolean execute(Runnable task) {
     if (channel.eventLoop().inEventLoop()) {
       runHeld(task);
@@ -342,20 +341,5 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private void closeChannel() {
     channel.flush();
     var _ = channel.close();
-  }
-
-  /** Stands in until the acceptor has chosen. */
-  private static final class Unheard implements StreamListener {
-
-    @Override
-    public void received(YamuxStream stream, ByteBuf bytes) {
-      throw new IllegalStateException("no listener yet");
-    }
-
-    @Override
-    public void remoteClosed(YamuxStream stream) {}
-
-    @Override
-    public void aborted(YamuxStream stream) {}
   }
 }

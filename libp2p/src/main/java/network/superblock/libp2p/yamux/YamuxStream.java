@@ -25,7 +25,7 @@ public final class YamuxStream {
 
   private int receiveWindow = INITIAL_WINDOW;
   private int windowSize = INITIAL_WINDOW;
-  private long borrowed;
+  private int borrowed;
   private int consumed;
   private boolean remoteClosed;
   private boolean acknowledged;
@@ -92,7 +92,7 @@ public final class YamuxStream {
 
   /** Lets the peer send {@code bytes} more ahead of the reader, if the pool has them. */
   public void growWindow(int bytes) {
-    if (!isOpen() || remoteClosed || !session.windows().take(bytes)) return;
+    if (!isOpen() || remoteClosed || !session.windows().tryAcquire(bytes)) return;
     borrowed += bytes;
     windowSize += bytes;
     receiveWindow += bytes;
@@ -196,7 +196,7 @@ public final class YamuxStream {
     queue.forEach(ByteBuf::release);
     queue.clear();
     queued = 0;
-    session.windows().give(borrowed);
+    session.windows().release(borrowed);
     borrowed = 0;
   }
 }

@@ -2,6 +2,7 @@ package network.superblock.libp2p.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,7 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.proto.Rpc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -71,9 +72,9 @@ class GossipNetworkTest {
       random = new Random(seed);
       for (var i = 0; i < NODES; i++) {
         var authority =
-            new MessageAuthority(SignaturePolicy.STRICT_SIGN, RouterScenario.identity(i + 1), 1);
+            new MessageSigner(SignaturePolicy.STRICT_SIGN, RouterScenario.identity(i + 1), 1);
         routers.add(
-            new GossipRouter(GossipConfig.defaults(), authority, new Random(random.nextLong()), 0));
+            new GossipRouter(GossipConfig.DEFAULT, authority, new Random(random.nextLong()), 0));
         nodeOf.put(RouterScenario.peer(i + 1), i);
         schedule(0, i, new GossipEvent.TopicJoined(RouterScenario.TOPIC));
         for (var beat = 1; beat < 60; beat++) {
@@ -90,7 +91,7 @@ class GossipNetworkTest {
         if (random.nextInt(4) == 0) disconnect(a, b, (6 + random.nextInt(10)) * 1000L * MILLI);
       }
       for (var i = 0; i < MESSAGES; i++) {
-        var content = Bytes.utf8("message " + i);
+        var content = ByteString.copyFromUtf8("message " + i);
         schedule(
             (5000 + random.nextInt(12_000)) * MILLI,
             random.nextInt(NODES),
@@ -141,7 +142,7 @@ class GossipNetworkTest {
       var link = (long) from * NODES + target;
       var arrival = Math.max(now + random.nextInt(80) * MILLI, lastArrival.getOrDefault(link, 0L));
       lastArrival.put(link, arrival);
-      var decoded = RpcCodec.decode(RpcCodec.encode(rpc));
+      var decoded = RpcCodec.decode(rpc.toByteString());
       schedule(
           arrival, target, new GossipEvent.RpcReceived(RouterScenario.peer(from + 1), decoded));
     }

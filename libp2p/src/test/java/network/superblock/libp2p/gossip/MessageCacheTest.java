@@ -1,9 +1,10 @@
 package network.superblock.libp2p.gossip;
 
+import static network.superblock.libp2p.gossip.RouterScenario.unsigned;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
-import network.superblock.libp2p.wire.Bytes;
 import org.junit.jupiter.api.Test;
 
 class MessageCacheTest {
@@ -37,14 +38,14 @@ class MessageCacheTest {
   }
 
   private void put(int number, int size) {
-    cache.put(id(number), Message.unsigned("t", Bytes.wrap(new byte[size])));
+    cache.put(id(number), unsigned("t", ByteString.copyFrom(new byte[size])));
   }
 
   private boolean isThere(int number) {
     return cache.request(id(number), RouterScenario.peer(1), 3).isPresent();
   }
 
-  private static MessageId id(int number) {
-    return new MessageId(Bytes.utf8("id " + number));
+  private static ByteString id(int number) {
+    return ByteString.copyFromUtf8("id " + number);
   }
 }

@@ -2,19 +2,19 @@ package network.superblock.libp2p.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.compression.Snappy;
 import java.util.Optional;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.Mutations;
-import network.superblock.libp2p.wire.Varint;
+import network.superblock.libp2p.wire.TestBytes;
 import org.junit.jupiter.api.Test;
 
 /** Vectors of the Kona node: topic "test", data 0102030405, plain and as a snappy block. */
 class MessageIdSchemeTest {
 
-  private static final Bytes PLAIN = Bytes.fromHex("0102030405");
-  private static final Bytes COMPRESSED = Bytes.fromHex("05100102030405");
+  private static final ByteString PLAIN = ByteString.fromHex("0102030405");
+  private static final ByteString COMPRESSED = ByteString.fromHex("05100102030405");
 
   @Test
   void derivesKonasIds() {
@@ -40,35 +40,39 @@ class MessageIdSchemeTest {
     new Snappy().encode(Unpooled.wrappedBuffer(data), out, data.length);
     var block = new byte[out.readableBytes()];
     out.readBytes(block);
-    assertThat(SnappyProbe.decompress(Bytes.wrap(block))).contains(Bytes.wrap(data));
+    assertThat(decompress(ByteString.copyFrom(block))).contains(ByteString.copyFrom(data));
   }
 
   @Test
   void repeatsOverlappingPatterns() {
-    assertThat(SnappyProbe.decompress(Bytes.fromHex("0a0461621d02")).map(Bytes::toHex))
+    assertThat(decompress(ByteString.fromHex("0a0461621d02")).map(TestBytes::hex))
         .isEqualTo(Optional.empty());
-    assertThat(SnappyProbe.decompress(Bytes.fromHex("0a0461621e0200")).map(Bytes::toHex))
+    assertThat(decompress(ByteString.fromHex("0a0461621e0200")).map(TestBytes::hex))
         .contains("61626162616261626162");
   }
 
   @Test
   void isNotFooledByADeclaredLength() {
-    var bomb = Bytes.concat(Bytes.wrap(Varint.encode(1L << 40)), PLAIN);
-    assertThat(SnappyProbe.decompress(bomb)).isEmpty();
-    assertThat(SnappyProbe.decompress(Bytes.fromHex("06100102030405"))).isEmpty();
-    assertThat(SnappyProbe.decompress(Bytes.fromHex("04100102030405"))).isEmpty();
-    assertThat(SnappyProbe.decompress(Bytes.EMPTY)).isEmpty();
+    var bomb = ByteString.copyFrom(TestBytes.varint(1L << 40)).concat(PLAIN);
+    assertThat(decompress(bomb)).isEmpty();
+    assertThat(decompress(ByteString.fromHex("06100102030405"))).isEmpty();
+    assertThat(decompress(ByteString.fromHex("04100102030405"))).isEmpty();
+    assertThat(decompress(ByteString.EMPTY)).isEmpty();
   }
 
   @Test
   void survivesAnyBytes() {
     Mutations.fuzz(
-        bytes -> SnappyProbe.decompress(Bytes.wrap(bytes)),
-        COMPRESSED.toArray(),
-        Bytes.fromHex("0a0c61620d02").toArray());
+        bytes -> decompress(ByteString.copyFrom(bytes)),
+        COMPRESSED.toByteArray(),
+        ByteString.fromHex("0a0c61620d02").toByteArray());
   }
 
-  private static String id(MessageIdScheme scheme, Bytes data) {
-    return scheme.of("test", Message.unsigned("test", data)).bytes().toHex();
+  private static String id(MessageIdScheme scheme, ByteString data) {
+    return TestBytes.hex(scheme.of(RouterScenario.unsigned("test", data)));
+  }
+
+  private static Optional<ByteString> decompress(ByteString data) {
+    return MessageIdScheme.decompress(data.toByteArray()).map(ByteString::copyFrom);
   }
 }

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 class ReassemblyTest {
 
-  private final Reassembly reassembly = new Reassembly(100);
+  private final ReassemblyBudget reassembly = new ReassemblyBudget(100);
   private final List<String> thrownOut = new ArrayList<>();
-  private final Reassembly.Receiver hoarder = receiver("hoarder");
-  private final Reassembly.Receiver honest = receiver("honest");
+  private final ReassemblyBudget.Receiver hoarder = receiver("hoarder");
+  private final ReassemblyBudget.Receiver honest = receiver("honest");
 
   @Test
   void theFirstToBeginGoesNotWhoTipsTheBudget() {
@@ -35,7 +35,7 @@ class ReassemblyTest {
     assertThat(thrownOut).containsExactly("hoarder");
   }
 
-  private Reassembly.Receiver receiver(String name) {
+  private ReassemblyBudget.Receiver receiver(String name) {
     return _ -> thrownOut.add(name);
   }
 }

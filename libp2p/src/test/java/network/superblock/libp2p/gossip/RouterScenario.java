@@ -2,6 +2,7 @@ package network.superblock.libp2p.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,11 +10,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.libp2p.peer.Identity;
+import network.superblock.libp2p.peer.KeyType;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.proto.GossipMessage;
+import network.superblock.libp2p.proto.Rpc;
 
 /** One router among peers that the test plays. */
 final class RouterScenario {
@@ -28,30 +32,30 @@ final class RouterScenario {
   RouterScenario(GossipConfig config) {
     this.router =
         new GossipRouter(
-            config, new MessageAuthority(config.signatures(), self, 1), new Random(42), now);
+            config, new MessageSigner(config.signatures(), self, 1), new Random(42), now);
   }
 
   static RouterScenario joined() {
-    var scenario = new RouterScenario(GossipConfig.defaults());
+    var scenario = new RouterScenario(GossipConfig.DEFAULT);
     scenario.when(new GossipEvent.TopicJoined(TOPIC));
     return scenario;
   }
 
   static Identity identity(int number) {
-    return Identity.ed25519(Bytes.fromHex(String.format("%064x", number)));
+    return new Identity(KeyType.ED25519, ByteString.fromHex(String.format("%064x", number)));
   }
 
   static PeerId peer(int number) {
     return identity(number).peerId();
   }
 
-  static Message messageOf(int author, int content) {
-    var authority = new MessageAuthority(SignaturePolicy.STRICT_SIGN, identity(author), content);
-    return authority.author(TOPIC, Bytes.utf8("message " + content));
+  static GossipMessage messageOf(int author, int content) {
+    var authority = new MessageSigner(SignaturePolicy.STRICT_SIGN, identity(author), content);
+    return authority.author(TOPIC, ByteString.copyFromUtf8("message " + content));
   }
 
-  static MessageId idOf(Message message) {
-    return MessageIdScheme.KONA.of(message.topic(), message);
+  static ByteString idOf(GossipMessage message) {
+    return MessageIdScheme.KONA.of(message);
   }
 
   /** Connects subscribed peers 1 to {@code count}, which dialled us. */
@@ -62,8 +66,8 @@ final class RouterScenario {
 
   RouterScenario connect(int number, boolean dialled) {
     when(new GossipEvent.PeerConnected(peer(number), dialled));
-    when(new GossipEvent.VersionAgreed(peer(number), Version.V1_2));
-    return receive(number, Rpc.of(List.of(new Rpc.Subscription(TOPIC, true))));
+    when(new GossipEvent.VersionAgreed(peer(number), true));
+    return receive(number, subscription(true));
   }
 
   RouterScenario receive(int number, Rpc rpc) {
@@ -71,24 +75,23 @@ final class RouterScenario {
   }
 
   RouterScenario graft(int number) {
-    return receive(number, control(List.of(), List.of(), List.of(TOPIC), List.of()));
+    return receive(number, control(it -> it.addGraftBuilder().setTopic(TOPIC)));
   }
 
   RouterScenario prune(int number, long seconds) {
-    var prune = List.of(new Rpc.Prune(TOPIC, seconds));
-    return receive(number, control(List.of(), List.of(), List.of(), prune));
+    return receive(number, control(it -> it.addPrune(pruneFor(seconds))));
   }
 
-  RouterScenario iHave(int number, MessageId... ids) {
-    var have = List.of(new Rpc.IHave(TOPIC, List.of(ids)));
-    return receive(number, control(have, List.of(), List.of(), List.of()));
+  RouterScenario iHave(int number, ByteString... ids) {
+    return receive(
+        number, control(it -> it.addIHaveBuilder().setTopic(TOPIC).addAllIds(List.of(ids))));
   }
 
-  RouterScenario iWant(int number, MessageId... ids) {
-    return receive(number, control(List.of(), List.of(ids), List.of(), List.of()));
+  RouterScenario iWant(int number, ByteString... ids) {
+    return receive(number, control(it -> it.addIWantBuilder().addAllIds(List.of(ids))));
   }
 
-  RouterScenario judge(Message message, Verdict verdict) {
+  RouterScenario judge(GossipMessage message, Verdict verdict) {
     return when(new GossipEvent.MessageJudged(new LocalId(TOPIC, idOf(message)), verdict));
   }
 
@@ -129,15 +132,20 @@ final class RouterScenario {
   }
 
   List<Rpc.Prune> prunesTo(int number) {
-    return sentTo(number).stream().flatMap(rpc -> rpc.control().prune().stream()).toList();
+    return sentTo(number).stream()
+        .flatMap(rpc -> rpc.getControl().getPruneList().stream())
+        .toList();
   }
 
-  List<MessageId> wantedFrom(int number) {
-    return sentTo(number).stream().flatMap(rpc -> rpc.control().iWant().stream()).toList();
+  List<ByteString> wantedFrom(int number) {
+    return sentTo(number).stream()
+        .flatMap(rpc -> rpc.getControl().getIWantList().stream())
+        .flatMap(ids -> ids.getIdsList().stream())
+        .toList();
   }
 
-  List<Message> messagesTo(int number) {
-    return sentTo(number).stream().flatMap(rpc -> rpc.publish().stream()).toList();
+  List<GossipMessage> messagesTo(int number) {
+    return sentTo(number).stream().flatMap(rpc -> rpc.getPublishList().stream()).toList();
   }
 
   SortedSet<PeerId> mesh() {
@@ -165,13 +173,32 @@ final class RouterScenario {
   List<PeerId> advertisedTo() {
     var told = new ArrayList<PeerId>();
     sends()
-        .filter(send -> !send.rpc().control().iHave().isEmpty())
+        .filter(send -> !send.rpc().getControl().getIHaveList().isEmpty())
         .forEach(send -> told.addAll(send.to()));
     return told;
   }
 
-  static Rpc control(
-      List<Rpc.IHave> have, List<MessageId> want, List<String> graft, List<Rpc.Prune> prune) {
-    return Rpc.of(new Rpc.Control(have, want, graft, prune, List.of()));
+  static Rpc control(Consumer<Rpc.Control.Builder> content) {
+    var rpc = Rpc.newBuilder();
+    content.accept(rpc.getControlBuilder());
+    return rpc.build();
+  }
+
+  static Rpc.Prune pruneFor(long seconds) {
+    return Rpc.Prune.newBuilder().setTopic(TOPIC).setBackOffSeconds(seconds).build();
+  }
+
+  static Rpc subscription(boolean subscribe) {
+    return Rpc.newBuilder()
+        .addSubscriptions(Rpc.Subscription.newBuilder().setTopic(TOPIC).setSubscribe(subscribe))
+        .build();
+  }
+
+  static Rpc rpcOf(GossipMessage message) {
+    return Rpc.newBuilder().addPublish(message).build();
+  }
+
+  static GossipMessage unsigned(String topic, ByteString data) {
+    return GossipMessage.newBuilder().setTopic(topic).setData(data).build();
   }
 }

@@ -3,21 +3,23 @@ package network.superblock.libp2p.identify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import network.superblock.libp2p.peer.Identity;
+import network.superblock.libp2p.peer.KeyType;
 import network.superblock.libp2p.peer.Multiaddr;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.proto.IdentifyFields;
 import network.superblock.libp2p.wire.Mutations;
-import network.superblock.libp2p.wire.ProtoWriter;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import org.junit.jupiter.api.Test;
 
 class IdentifyMessageTest {
 
-  private static final Identity IDENTITY = Identity.ed25519(Bytes.fromHex("2a".repeat(32)));
+  private static final Identity IDENTITY =
+      new Identity(KeyType.ED25519, ByteString.fromHex("2a".repeat(32)));
   private static final PeerDescription NOTHING =
       new PeerDescription("", "", new TreeSet<>(), List.of(), Optional.empty());
   private static final PeerDescription FULL =
@@ -38,8 +40,8 @@ class IdentifyMessageTest {
   @Test
   void mergesSeveralMessagesAndKeepsWhatIsAbsent() {
     var message = new IdentifyMessage();
-    message.merge(new ProtoWriter().string(6, "new agent").toBytes());
-    message.merge(new ProtoWriter().string(3, "/c/1").toBytes());
+    message.merge(IdentifyFields.newBuilder().setAgent("new agent").build().toByteString());
+    message.merge(IdentifyFields.newBuilder().addProtocols("/c/1").build().toByteString());
     var merged = message.applyTo(FULL, IDENTITY.publicKey());
     assertThat(merged.agent()).isEqualTo("new agent");
     assertThat(merged.protocols()).containsExactly("/c/1");
@@ -50,10 +52,11 @@ class IdentifyMessageTest {
   void skipsAddressesOfUnknownKinds() {
     var message = new IdentifyMessage();
     message.merge(
-        new ProtoWriter()
-            .bytes(2, Bytes.fromHex("bb0301"))
-            .bytes(2, FULL.listening().getFirst().toBytes())
-            .toBytes());
+        IdentifyFields.newBuilder()
+            .addListening(ByteString.fromHex("bb0301"))
+            .addListening(FULL.listening().getFirst().toBytes())
+            .build()
+            .toByteString());
     assertThat(message.applyTo(NOTHING, IDENTITY.publicKey()).listening())
         .isEqualTo(FULL.listening());
   }
@@ -80,9 +83,9 @@ class IdentifyMessageTest {
     Mutations.fuzz(
         bytes -> {
           var message = new IdentifyMessage();
-          message.merge(Bytes.wrap(bytes));
+          message.merge(ByteString.copyFrom(bytes));
           message.applyTo(FULL, IDENTITY.publicKey());
         },
-        IdentifyMessage.encode(IDENTITY.publicKey(), FULL).toArray());
+        IdentifyMessage.encode(IDENTITY.publicKey(), FULL).toByteArray());
   }
 }

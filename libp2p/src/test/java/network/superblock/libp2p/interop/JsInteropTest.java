@@ -3,14 +3,20 @@ package network.superblock.libp2p.interop;
 import static network.superblock.libp2p.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.Libp2pHost;
+import network.superblock.libp2p.TestHosts;
+import network.superblock.libp2p.gossip.GossipConfig;
+import network.superblock.libp2p.gossip.MessageIdScheme;
 import network.superblock.libp2p.gossip.SignaturePolicy;
 import network.superblock.libp2p.gossip.Verdict;
 import network.superblock.libp2p.peer.Identity;
@@ -19,7 +25,6 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.peer.Sha256;
 import network.superblock.libp2p.reqresp.Answer;
 import network.superblock.libp2p.reqresp.RequestProtocol;
-import network.superblock.libp2p.wire.Bytes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JsInteropTest {
 
-  private static final RequestProtocol ECHO = RequestProtocol.of("/echo/1", 3 << 20, 3 << 20);
+  private static final RequestProtocol ECHO = TestHosts.protocol("/echo/1", 3 << 20, 3 << 20, 8);
   private static final int COMMITMENT = 382;
   private static final int TXLIST = 2 << 20;
 
@@ -100,7 +105,8 @@ class JsInteropTest {
     for (var size : new int[] {0, 36, COMMITMENT, TXLIST}) {
       var request = random(size);
       var answer = host.request(js.id(), ECHO, request).toCompletableFuture().join();
-      assertThat(answer).isEqualTo(new Answer.Received(Bytes.concat(Bytes.utf8("echo:"), request)));
+      assertThat(answer)
+          .isEqualTo(new Answer.Received(ByteString.copyFromUtf8("echo:").concat(request)));
       var answered =
           js.run(
               "request",
@@ -113,8 +119,8 @@ class JsInteropTest {
   void saysThatAPeerDoesNotSpeakAProtocol() {
     var host = start(SignaturePolicy.STRICT_SIGN);
     host.dial(js.address()).toCompletableFuture().join();
-    var unknown = RequestProtocol.of("/unknown/1", 10, 10);
-    assertThat(host.request(js.id(), unknown, Bytes.EMPTY).toCompletableFuture().join())
+    var unknown = TestHosts.protocol("/unknown/1", 10, 10, 8);
+    assertThat(host.request(js.id(), unknown, ByteString.EMPTY).toCompletableFuture().join())
         .isInstanceOfSatisfying(
             Answer.Failed.class,
             failed -> assertThat(failed.reason()).isEqualTo(Answer.Reason.UNSUPPORTED));
@@ -133,7 +139,8 @@ class JsInteropTest {
       var published = host.gossip().publish("signed", data).toCompletableFuture().join();
       assertThat(published.recipients()).containsExactly(js.id());
       var seen = js.awaitMessage("signed", size);
-      assertThat(seen.get("digest").asString()).isEqualTo(Sha256.of(data).toHex());
+      assertThat(seen.get("digest").asString())
+          .isEqualTo(HexFormat.of().formatHex(Sha256.of(data.toByteArray())));
       assertThat(seen.get("author").asString()).isEqualTo(host.peerId().toString());
       js.run("publish", Map.of("topic", "signed", "size", size + 1));
       assertThat(inbox.await(size + 1).author()).contains(js.id());
@@ -232,7 +239,10 @@ class JsInteropTest {
     var config = HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0");
     var host =
         Libp2pHost.start(
-            config.withGossip(config.gossip().withSignatures(policy)), Identity.generate());
+            TestHosts.with(
+                config, new GossipConfig(policy, MessageIdScheme.KONA, 0, 32 << 20, 16 << 20)),
+            Identity.generate(),
+            InstantSource.system());
     hosts.add(host);
     return host;
   }
@@ -263,14 +273,14 @@ class JsInteropTest {
     return text.equals(host.peerId().toString());
   }
 
-  private static Bytes random(int size) {
+  private static ByteString random(int size) {
     return random(size, size);
   }
 
   // Different on each topic: the network's message id does not tell topics apart.
-  private static Bytes random(int seed, int size) {
+  private static ByteString random(int seed, int size) {
     var bytes = new byte[size];
     new Random(seed).nextBytes(bytes);
-    return Bytes.wrap(bytes);
+    return ByteString.copyFrom(bytes);
   }
 }

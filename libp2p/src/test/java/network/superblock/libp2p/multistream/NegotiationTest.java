@@ -3,12 +3,12 @@ package network.superblock.libp2p.multistream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.Mutations;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import org.junit.jupiter.api.Test;
@@ -69,8 +69,8 @@ class NegotiationTest {
 
   @Test
   void survivesAnyBytes() {
-    var valid = Bytes.fromHex(HEADER + LS + "052f746c730a" + NOISE + "ffee").toArray();
-    var answers = Bytes.fromHex(HEADER + NA + NOISE).toArray();
+    var valid = ByteString.fromHex(HEADER + LS + "052f746c730a" + NOISE + "ffee").toByteArray();
+    var answers = ByteString.fromHex(HEADER + NA + NOISE).toByteArray();
     Mutations.fuzz(
         bytes -> {
           Negotiation.listener("/noise"::equals)
@@ -87,6 +87,6 @@ class NegotiationTest {
   }
 
   private static ByteBuf hex(String hex) {
-    return Unpooled.wrappedBuffer(Bytes.fromHex(hex).unsafeArray());
+    return Unpooled.wrappedBuffer(ByteString.fromHex(hex).toByteArray());
   }
 }

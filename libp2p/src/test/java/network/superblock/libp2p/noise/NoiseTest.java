@@ -3,11 +3,12 @@ package network.superblock.libp2p.noise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.Unpooled;
 import java.security.SecureRandom;
 import java.util.Random;
 import network.superblock.libp2p.peer.Identity;
-import network.superblock.libp2p.wire.Bytes;
+import network.superblock.libp2p.peer.KeyType;
 import network.superblock.libp2p.wire.Mutations;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,8 @@ class NoiseTest {
   private static final byte[] NO_DATA = {};
 
   private final Identity initiatorIdentity = Identity.generate();
-  private final Identity responderIdentity = Identity.secp256k1(Bytes.fromHex("11".repeat(32)));
+  private final Identity responderIdentity =
+      new Identity(KeyType.SECP256K1, ByteString.fromHex("11".repeat(32)));
   private final Handshake initiator = new Handshake(initiatorIdentity, new SecureRandom());
   private final Handshake responder = new Handshake(responderIdentity, new SecureRandom());
 
@@ -33,8 +35,7 @@ class NoiseTest {
     for (var i = 0; i < 3; i++) {
       var sealed = new byte[5 + CipherState.TAG_SIZE];
       sender.encrypt(NO_DATA, new byte[] {1, 2, 3, 4, 5}, 0, 5, sealed, 0);
-      assertThat(receiver.decrypt(NO_DATA, sealed, 0, sealed.length))
-          .containsExactly(1, 2, 3, 4, 5);
+      assertThat(receiver.decrypt(NO_DATA, sealed)).containsExactly(1, 2, 3, 4, 5);
     }
   }
 
@@ -52,16 +53,17 @@ class NoiseTest {
 
   @Test
   void refusesAStaticKeyThatTheIdentityDidNotSign() {
-    var payload = NoisePayload.sign(initiatorIdentity, new byte[32]);
-    assertThatThrownBy(() -> payload.authenticate(Bytes.fromHex("01".repeat(32)).toArray()))
+    var payload = Handshake.payload(initiatorIdentity, new byte[32]);
+    assertThatThrownBy(
+            () -> Handshake.signerOf(payload, ByteString.fromHex("01".repeat(32)).toByteArray()))
         .isInstanceOf(ProtocolViolation.class);
   }
 
   @Test
   void ignoresExtensionsAndObsoleteFields() {
-    var payload = NoisePayload.sign(initiatorIdentity, new byte[32]);
-    var extended = Bytes.concat(payload.encode(), Bytes.fromHex("1a0101" + "22030a0101"));
-    assertThat(NoisePayload.decode(extended)).isEqualTo(payload);
+    var payload = Handshake.payload(initiatorIdentity, new byte[32]);
+    var extended = payload.concat(ByteString.fromHex("1a0101" + "22030a0101"));
+    assertThat(Handshake.signerOf(extended, new byte[32])).isEqualTo(initiatorIdentity.publicKey());
   }
 
   @Test
@@ -81,8 +83,8 @@ class NoiseTest {
 
   @Test
   void payloadsAndFramesSurviveAnyBytes() {
-    var payload = NoisePayload.sign(initiatorIdentity, new byte[32]).encode().toArray();
-    Mutations.fuzz(bytes -> NoisePayload.decode(Bytes.wrap(bytes)), payload);
+    var payload = Handshake.payload(initiatorIdentity, new byte[32]).toByteArray();
+    Mutations.fuzz(bytes -> Handshake.signerOf(ByteString.copyFrom(bytes), new byte[32]), payload);
     Mutations.fuzz(
         bytes -> Frame.read(Unpooled.wrappedBuffer(bytes), 4096), new byte[] {0, 3, 1, 2, 3});
     Mutations.fuzz(bytes -> new Damaged().read(bytes), new byte[48], new byte[96]);
@@ -94,7 +96,7 @@ class NoiseTest {
     private static final CipherState CIPHER = new CipherState(new byte[32]);
 
     void read(byte[] sealed) {
-      CIPHER.decrypt(NO_DATA, sealed, 0, sealed.length);
+      CIPHER.decrypt(NO_DATA, sealed);
     }
   }
 }

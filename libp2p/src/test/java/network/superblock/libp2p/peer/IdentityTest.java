@@ -3,11 +3,11 @@ package network.superblock.libp2p.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.Mutations;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import org.junit.jupiter.api.Test;
@@ -15,16 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 class IdentityTest {
 
-  private static final Bytes MESSAGE = Bytes.utf8("a message");
+  private static final ByteString MESSAGE = ByteString.copyFromUtf8("a message");
 
   /** Test vectors of libp2p "peer-ids". */
-  private static final Bytes ED25519 =
-      Bytes.fromHex(
+  private static final ByteString ED25519 =
+      ByteString.fromHex(
           "080112407e0830617c4a7de83925dfb2694556b12936c477a0e1feb2e148ec9da60fee7d"
               + "1ed1e8fae2c4a144b8be8fd4b47bf3d3b34b871c3cacf6010f0e42d474fce27e");
 
-  private static final Bytes SECP256K1 =
-      Bytes.fromHex("0802122053DADF1D5A164D6B4ACDB15E24AA4C5B1D3461BDBD42ABEDB0A4404D56CED8FB");
+  private static final ByteString SECP256K1 =
+      ByteString.fromHex(
+          "0802122053DADF1D5A164D6B4ACDB15E24AA4C5B1D3461BDBD42ABEDB0A4404D56CED8FB");
 
   @Test
   void readsAndWritesThePrivateKeyVectors() {
@@ -40,12 +41,13 @@ class IdentityTest {
 
   @Test
   void bothKindsOfKeysSignAndVerify() {
-    for (var encoded : new Bytes[] {ED25519, SECP256K1}) {
+    for (var encoded : new ByteString[] {ED25519, SECP256K1}) {
       var identity = Identity.fromProtobuf(encoded);
       var signature = identity.sign(MESSAGE);
       assertThat(identity.publicKey().verifies(MESSAGE, signature)).isTrue();
-      assertThat(identity.publicKey().verifies(Bytes.utf8("another"), signature)).isFalse();
-      assertThat(identity.publicKey().verifies(MESSAGE, Bytes.EMPTY)).isFalse();
+      assertThat(identity.publicKey().verifies(ByteString.copyFromUtf8("another"), signature))
+          .isFalse();
+      assertThat(identity.publicKey().verifies(MESSAGE, ByteString.EMPTY)).isFalse();
     }
   }
 
@@ -57,9 +59,9 @@ class IdentityTest {
             assertThat(
                     bytes.length != 0
                         && bytes[0] == 0
-                        && identity.publicKey().verifies(MESSAGE, Bytes.wrap(bytes)))
+                        && identity.publicKey().verifies(MESSAGE, ByteString.copyFrom(bytes)))
                 .isFalse(),
-        identity.sign(MESSAGE).toArray());
+        identity.sign(MESSAGE).toByteArray());
   }
 
   @Test
@@ -67,15 +69,15 @@ class IdentityTest {
     Mutations.fuzz(
         bytes -> {
           try {
-            Identity.fromProtobuf(Bytes.wrap(bytes));
+            Identity.fromProtobuf(ByteString.copyFrom(bytes));
           } catch (IllegalArgumentException e) {
             throw new ProtocolViolation(String.valueOf(e.getMessage()));
           }
         },
         // Halves that do not match are told so after a multiplication on the curve: mostly shorter.
-        ED25519.slice(0, 20).toArray(),
-        SECP256K1.slice(0, 20).toArray(),
-        SECP256K1.toArray());
+        ED25519.substring(0, 20).toByteArray(),
+        SECP256K1.substring(0, 20).toByteArray(),
+        SECP256K1.toByteArray());
   }
 
   @Test

@@ -3,11 +3,12 @@ package network.superblock.libp2p.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.libp2p.wire.Mutations;
 import network.superblock.libp2p.wire.ProtocolViolation;
+import network.superblock.libp2p.wire.TestBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,15 +27,15 @@ class MultiaddrTest {
   })
   void readsAndWritesBothForms(String text, String hex) {
     var address = Multiaddr.parse(text);
-    assertThat(address.toBytes().toHex()).isEqualTo(hex);
-    assertThat(Multiaddr.fromBytes(Bytes.fromHex(hex))).isEqualTo(address).hasToString(text);
+    assertThat(TestBytes.hex(address.toBytes())).isEqualTo(hex);
+    assertThat(Multiaddr.fromBytes(ByteString.fromHex(hex))).isEqualTo(address).hasToString(text);
   }
 
   @Test
   void namesThePeer() {
     var address = Multiaddr.parse("/ip4/127.0.0.1/tcp/9000").withPeerId(PeerId.parse(PEER));
     assertThat(address).hasToString("/ip4/127.0.0.1/tcp/9000/p2p/" + PEER);
-    assertThat(address.toBytes().toHex())
+    assertThat(TestBytes.hex(address.toBytes()))
         .endsWith(
             "a50326"
                 + "0024080112202ffa35a99d3a3cfbb17bb7c1dc5561b18a8dcca4df38dc613ea859c37eb1336b");
@@ -92,9 +93,10 @@ class MultiaddrTest {
   @Test
   void survivesAnyBytes() {
     Mutations.fuzz(
-        bytes -> assertThat(Multiaddr.fromBytes(Bytes.wrap(bytes)).toString()).startsWith("/"),
-        Multiaddr.parse("/ip4/127.0.0.1/tcp/9000/p2p/" + PEER).toBytes().toArray(),
-        Multiaddr.parse("/dns4/node-0.preconf.svc/tcp/9000").toBytes().toArray(),
-        Multiaddr.parse("/ip6/::1/udp/9/quic-v1").toBytes().toArray());
+        bytes ->
+            assertThat(Multiaddr.fromBytes(ByteString.copyFrom(bytes)).toString()).startsWith("/"),
+        Multiaddr.parse("/ip4/127.0.0.1/tcp/9000/p2p/" + PEER).toBytes().toByteArray(),
+        Multiaddr.parse("/dns4/node-0.preconf.svc/tcp/9000").toBytes().toByteArray(),
+        Multiaddr.parse("/ip6/::1/udp/9/quic-v1").toBytes().toByteArray());
   }
 }

@@ -2,10 +2,10 @@ package network.superblock.libp2p.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.wire.Bytes;
 import org.junit.jupiter.api.Test;
 
 class BansTest {
@@ -45,6 +45,6 @@ class BansTest {
 
   /** A hashed id, which needs no key. */
   private static PeerId peer(int number) {
-    return new PeerId(Bytes.fromHex("1220" + "00".repeat(28) + "%08x".formatted(number)));
+    return new PeerId(ByteString.fromHex("1220" + "00".repeat(28) + "%08x".formatted(number)));
   }
 }

@@ -1,10 +1,10 @@
 package network.superblock.libp2p.swarm;
 
 import java.time.Duration;
-import network.superblock.libp2p.clock.Ticker;
+import java.util.function.LongSupplier;
 
 /** A clock that moves when the test says so. */
-public final class HeldTicker implements Ticker {
+public final class HeldTicker implements LongSupplier {
 
   private long nanos;
 
@@ -13,12 +13,7 @@ public final class HeldTicker implements Ticker {
   }
 
   @Override
-  public long nanos() {
+  public long getAsLong() {
     return nanos;
-  }
-
-  @Override
-  public long epochNanos() {
-    return 1_800_000_000_000_000_000L + nanos;
   }
 }

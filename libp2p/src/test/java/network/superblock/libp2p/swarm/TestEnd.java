@@ -3,15 +3,13 @@ package network.superblock.libp2p.swarm;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
-import java.security.SecureRandom;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.yamux.StreamListener;
-import network.superblock.libp2p.yamux.WindowPool;
-import network.superblock.libp2p.yamux.YamuxLimits;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /** One end of a connection in a test: an identity and what it serves. */
@@ -20,19 +18,15 @@ final class TestEnd {
   static final Multiaddr ADDRESS = Multiaddr.parse("/ip4/127.0.0.1/tcp/1");
 
   final Identity identity = Identity.generate();
-  final Protocols protocols = new Protocols();
-  final SwarmContext context =
-      new SwarmContext(
-          identity,
-          protocols,
-          YamuxLimits.DEFAULT,
-          new WindowPool(1 << 20),
-          new HeldTicker(),
-          new SecureRandom());
+  final SwarmContext context = new SwarmContext(identity);
+  final Map<String, StreamHandler> protocols = context.protocols();
   final EmbeddedChannel channel = new EmbeddedChannel();
 
   CompletionStage<Connection> upgrade(Connection.Direction direction, Optional<PeerId> expected) {
-    return Upgrade.install(channel.pipeline(), context, direction, ADDRESS, expected);
+    var upgrade =
+        new Upgrade(context, direction, expected.map(ADDRESS::withPeerId).orElse(ADDRESS));
+    upgrade.install(channel);
+    return upgrade.result();
   }
 
   /** Sends back what arrives, and closes when the peer does. */

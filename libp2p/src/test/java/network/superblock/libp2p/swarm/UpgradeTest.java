@@ -46,7 +46,7 @@ class UpgradeTest {
   @ParameterizedTest(name = "in pieces of {0} bytes")
   @ValueSource(ints = {1, 50, 1 << 20})
   void listensToADialerThatNeverWaits(int chunk) {
-    listener.protocols.add(ECHO, (_, _, _) -> new Echo());
+    listener.protocols.put(ECHO, (_, _, _) -> new Echo());
     var accepted = listener.upgrade(Direction.INBOUND, Optional.empty()).toCompletableFuture();
     var recorder = new Recorder(utf8("lazy"), true);
     var connection = LazyDialer.install(dialer, List.of(ECHO), recorder);
@@ -147,8 +147,8 @@ class UpgradeTest {
   private record Ends(Connection dialed, Connection accepted) {}
 
   private Ends connect(Link link) {
-    dialer.protocols.add(ECHO, (_, _, _) -> new Echo());
-    listener.protocols.add(ECHO, (_, _, _) -> new Echo());
+    dialer.protocols.put(ECHO, (_, _, _) -> new Echo());
+    listener.protocols.put(ECHO, (_, _, _) -> new Echo());
     var accepted = listener.upgrade(Direction.INBOUND, Optional.empty()).toCompletableFuture();
     var dialed = dial(Optional.of(listener.identity.peerId()));
     link.settle();

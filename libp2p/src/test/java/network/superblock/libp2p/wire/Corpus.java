@@ -2,6 +2,7 @@ package network.superblock.libp2p.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,14 +48,14 @@ final class Corpus {
   }
 
   List<byte[]> inputs() {
-    return inputs.values().stream().map(hex -> Bytes.fromHex(hex).toArray()).toList();
+    return inputs.values().stream().map(hex -> ByteString.fromHex(hex).toByteArray()).toList();
   }
 
   /** An input got this answer. */
   void note(byte[] input, String answer) {
     if (!GROWS || inputs.size() >= MOST) return;
     var kind = answer.replaceAll("[^ -~]|[0-9]+", "#").replaceAll("#+", "#");
-    inputs.putIfAbsent(kind, Bytes.wrap(input).toHex());
+    inputs.putIfAbsent(kind, TestBytes.hex(ByteString.copyFrom(input)));
   }
 
   void save() {

@@ -3,6 +3,7 @@ package network.superblock.libp2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ class FrameAssemblerTest {
     var frames = new FrameAssembler(1000);
     var wire = Unpooled.buffer();
     for (var size : new int[] {0, 1, 500}) {
-      wire.writeBytes(FrameAssembler.frame(Bytes.wrap(new byte[size])));
+      wire.writeBytes(FrameAssembler.frame(ByteString.copyFrom(new byte[size])));
     }
     var sizes = new ArrayList<Integer>();
     while (wire.isReadable()) {
@@ -28,7 +29,7 @@ class FrameAssemblerTest {
   void leavesTheNextFrameAlone() {
     var frames = new FrameAssembler(10);
     var wire = Unpooled.wrappedBuffer(new byte[] {1, 7, 1, 8});
-    assertThat(frames.next(wire)).contains(Bytes.fromHex("07"));
+    assertThat(frames.next(wire)).contains(ByteString.fromHex("07"));
     assertThat(wire.readableBytes()).isEqualTo(2);
   }
 
@@ -37,17 +38,17 @@ class FrameAssemblerTest {
     var frames = new FrameAssembler(10 << 20);
     for (var i = 0; i < 1000; i++) {
       var fresh = new FrameAssembler(10 << 20);
-      assertThat(fresh.next(Unpooled.wrappedBuffer(Varint.encode(10 << 20)))).isEmpty();
+      assertThat(fresh.next(Unpooled.wrappedBuffer(TestBytes.varint(10 << 20)))).isEmpty();
       assertThat(fresh.held()).isZero();
     }
-    assertThatThrownBy(() -> frames.next(Unpooled.wrappedBuffer(Varint.encode(11 << 20))))
+    assertThatThrownBy(() -> frames.next(Unpooled.wrappedBuffer(TestBytes.varint(11 << 20))))
         .isInstanceOf(ProtocolViolation.class);
   }
 
   @Test
   void tellsWhatAFrameReallyTakes() {
     var frames = new FrameAssembler(10 << 20);
-    frames.next(Unpooled.wrappedBuffer(Varint.encode(10 << 20)));
+    frames.next(Unpooled.wrappedBuffer(TestBytes.varint(10 << 20)));
     for (var i = 0; i < 4; i++) frames.next(Unpooled.wrappedBuffer(new byte[1 << 20]));
     assertThat(frames.next(Unpooled.wrappedBuffer(new byte[1]))).isEmpty();
     assertThat(frames.held()).isEqualTo(8 << 20);

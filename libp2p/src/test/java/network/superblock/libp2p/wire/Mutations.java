@@ -1,5 +1,6 @@
 package network.superblock.libp2p.wire;
 
+import com.google.protobuf.ByteString;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -41,7 +42,8 @@ public final class Mutations {
       // A refusal is what a decoder is for.
       return String.valueOf(e.getMessage());
     } catch (RuntimeException | Error e) {
-      throw new AssertionError("seed " + SEED + ", input " + Bytes.wrap(input).toHex(), e);
+      throw new AssertionError(
+          "seed " + SEED + ", input " + TestBytes.hex(ByteString.copyFrom(input)), e);
     }
   }
 

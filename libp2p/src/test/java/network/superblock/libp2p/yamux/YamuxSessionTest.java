@@ -2,6 +2,7 @@ package network.superblock.libp2p.yamux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -15,9 +16,9 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import network.superblock.libp2p.clock.Ticker;
-import network.superblock.libp2p.wire.Bytes;
+import java.util.function.LongSupplier;
 import network.superblock.libp2p.wire.Mutations;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ class YamuxSessionTest {
           channel,
           false,
           new YamuxLimits(4, 4, 10, 1 << 20),
-          new WindowPool(1 << 20),
+          new Semaphore(1 << 20),
           held(),
           stream -> {
             heard.streams.add(stream);
@@ -76,7 +77,7 @@ class YamuxSessionTest {
                 closing,
                 false,
                 new YamuxLimits(4, 4, 10, 1 << 20),
-                new WindowPool(1 << 20),
+                new Semaphore(1 << 20),
                 held(),
                 stream -> {
                   opened.add(stream);
@@ -224,7 +225,7 @@ class YamuxSessionTest {
           fuzzed.channel.finishAndReleaseAll();
           fuzzed.heard.failure.ifPresent(failures::add);
         },
-        Bytes.fromHex(valid).toArray());
+        ByteString.fromHex(valid).toByteArray());
     assertThat(failures).isEmpty();
   }
 
@@ -234,7 +235,7 @@ class YamuxSessionTest {
   }
 
   private void receive(String hex) {
-    channel.writeInbound(Unpooled.wrappedBuffer(Bytes.fromHex(hex).unsafeArray()));
+    channel.writeInbound(Unpooled.wrappedBuffer(ByteString.fromHex(hex).toByteArray()));
   }
 
   private String sent() {
@@ -259,15 +260,10 @@ class YamuxSessionTest {
     return String.format("00%02x%04x%08x%08x", type, flags, stream, length);
   }
 
-  private static Ticker held() {
-    return new Ticker() {
+  private static LongSupplier held() {
+    return new LongSupplier() {
       @Override
-      public long nanos() {
-        return 0;
-      }
-
-      @Override
-      public long epochNanos() {
+      public long getAsLong() {
         return 0;
       }
     };

@@ -3,6 +3,7 @@ package network.superblock.gateway.http;
 import java.math.BigInteger;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.protocol.Address;
+import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 
 /**
@@ -33,6 +34,6 @@ public record CommitmentView(
         promised.rawTxListHash(),
         promised.parentPreconfirmationHash(),
         known.signer(),
-        "0x" + known.signed().encode().toHex());
+        Bytes.of(known.signed().encode().toByteArray()).toString());
   }
 }

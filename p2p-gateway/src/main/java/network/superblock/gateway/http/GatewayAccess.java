@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
 
-/** Who may publish in a chain's name. */
+/** Requires an API key for publishing. */
 @Configuration(proxyBeanMethods = false)
 class GatewayAccess {
 

@@ -1,12 +1,12 @@
 package network.superblock.gateway.http;
 
+import com.google.protobuf.ByteString;
 import io.swagger.v3.oas.annotations.Operation;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import network.superblock.gateway.GatewayNode;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.ssz.RawTxList;
@@ -44,14 +44,12 @@ class GatewayController {
   /** A connected peer. */
   record PeerView(String id, List<String> addresses, double score, double conduct, String agent) {}
 
-  /** How far a chain is. */
   record HeadView(
       ChainId chainId, BigInteger blockNumber, BigInteger submissionWindowEnd, String status) {}
 
-  /** What to publish: a commitment, its list, or both; hex. */
+  /** Holds a commitment, its list, or both, in hex. */
   record Publication(@Nullable String commitment, @Nullable String txList) {}
 
-  /** How many peers it was sent to. */
   record PublishResponse(int peers) {}
 
   private final GatewayNode gateway;
@@ -104,7 +102,7 @@ class GatewayController {
     var start =
         request
             .after()
-            .map(after -> number(after).next())
+            .map(after -> UInt256.of(after.asLong()).next())
             .orElse(UInt256.of(from == null ? 0 : from));
     return asking(() -> {
       var known = chain(chainId).storage().commitments(start, request.fetch());
@@ -133,7 +131,7 @@ class GatewayController {
         chain(chainId)
             .storage()
             .txList(Hash32.fromHex(hash))
-            .map(Bytes::toArray)
+            .map(ByteString::toByteArray)
             .orElseThrow(() -> ProblemType.NOT_FOUND.exception("No list " + hash)));
   }
 
@@ -191,15 +189,11 @@ class GatewayController {
     }
   }
 
-  private static Bytes bytes(String hex) {
+  private static ByteString bytes(String hex) {
     try {
-      return Bytes.fromHex(hex.startsWith("0x") ? hex.substring(2) : hex);
+      return ByteString.fromHex(hex.startsWith("0x") ? hex.substring(2) : hex);
     } catch (IllegalArgumentException _) {
       throw ProblemType.MALFORMED_BODY.exception("not hex digits");
     }
-  }
-
-  private static UInt256 number(Cursor cursor) {
-    return UInt256.of(cursor.asLong());
   }
 }

@@ -4,7 +4,6 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.gateway.GatewayNode;
 import network.superblock.preconfirmation.SdkEvent;
-import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.protocol.ChainId;
 import network.superblock.runtime.http.News;
 import network.superblock.runtime.http.RecentEvents;
@@ -37,7 +36,7 @@ final class GatewayEvents {
   }
 
   private synchronized void add(ChainId chain, SdkEvent event) {
-    // Peers decide how often they ask: they must not push out of here what others look for.
+    // Peers could flood the buffer with these events.
     if (event instanceof SdkEvent.RequestServed) return;
     var type = event.getClass().getSimpleName();
     var told = new GatewayNews(chain, commitmentOf(event), event.toString());
@@ -46,20 +45,8 @@ final class GatewayEvents {
   }
 
   private static @Nullable CommitmentView commitmentOf(SdkEvent event) {
-    return switch (event) {
-      case SdkEvent.CommitmentAccepted(var known, var _) -> CommitmentView.of(known);
-      case SdkEvent.CommitmentPending(KnownCommitment known, var _) -> CommitmentView.of(known);
-      case SdkEvent.TxListAccepted _,
-          SdkEvent.Refused _,
-          SdkEvent.EquivocationFound _,
-          SdkEvent.HeadChanged _,
-          SdkEvent.SyncChanged _,
-          SdkEvent.GapFound _,
-          SdkEvent.ReorgNoticed _,
-          SdkEvent.RequestServed _,
-          SdkEvent.PeerBanned _,
-          SdkEvent.EventsMissed _ ->
-          null;
-    };
+    if (event instanceof SdkEvent.CommitmentAccepted e) return CommitmentView.of(e.commitment());
+    if (event instanceof SdkEvent.CommitmentPending e) return CommitmentView.of(e.commitment());
+    return null;
   }
 }

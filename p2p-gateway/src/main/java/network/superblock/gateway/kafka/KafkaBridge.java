@@ -4,58 +4,80 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import network.superblock.gateway.GatewayNode;
+import network.superblock.gateway.postgres.KafkaRecordRepository;
+import network.superblock.gateway.postgres.ReaderPosition;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.protocol.ChainId;
+import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.kafka.ReadFrom;
+import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.kafka.TopicClients;
+import network.superblock.runtime.kafka.TopicProperties;
+import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.runtime.postgres.TopicPositions;
+import network.superblock.runtime.settings.OnNetwork;
 import network.superblock.wire.Topic;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
 
-/** Carries preconfirmations between the topics and the chains' nodes, while those run. */
-public final class KafkaBridge implements Activity {
+/** Carries preconfirmations between Kafka and the nodes of the chains. */
+@Component
+@Order(1)
+@Conditional(OnNetwork.class)
+final class KafkaBridge implements Activity {
 
-  private static final Set<Topic> TOPICS =
-      EnumSet.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST);
+  private static final Set<Topic> TOPICS = Set.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST);
   private static final String PURPOSE = "preconfirmations";
+  private static final Duration POLL = Duration.ofMillis(10);
+  private static final int MAX_UNSAVED_RECORDS = 100;
 
-  /** What it works with. */
-  public record Outside(
-      TopicClients clients, InstantSource clock, MeterRegistry meters, ServiceStop serviceStop) {}
+  private final GatewayNode gateway;
+  private final TopicClients clients;
+  private final TopicProperties topics;
+  private final Optional<KafkaRecordRepository> records;
+  private final Optional<TopicPositions> positions;
+  private final InstantSource clock;
+  private final MeterRegistry meters;
+  private final ServiceStop serviceStop;
+  private final Map<ChainId, KafkaToGossip> publishers = new TreeMap<>();
+  private final List<Runnable> closers = new ArrayList<>();
+  private LogPosition position = LogPosition.START;
+  private int unsaved;
 
-  private final Supplier<Map<ChainId, PreconfirmationSdk>> chains;
-  private final Set<ChainId> published;
-  private final TopicLedger ledger;
-  private final Duration remembered;
-  private final Outside outside;
-  private final List<Runnable> open = new ArrayList<>();
-
-  /**
-   * Carries nothing before the start.
-   *
-   * @param chains the nodes that run at the start
-   * @param published the chains whose sequencers' records are published
-   * @param remembered for how long what stood on the topics is remembered: as long as they keep it
-   */
-  public KafkaBridge(
-      Supplier<Map<ChainId, PreconfirmationSdk>> chains,
-      Set<ChainId> published,
-      TopicLedger ledger,
-      Duration remembered,
-      Outside outside) {
-    this.chains = chains;
-    this.published = Set.copyOf(published);
-    this.ledger = ledger;
-    this.remembered = remembered;
-    this.outside = outside;
+  KafkaBridge(
+      GatewayNode gateway,
+      TopicClients clients,
+      TopicProperties topics,
+      Optional<KafkaRecordRepository> records,
+      Optional<TopicPositions> positions,
+      InstantSource clock,
+      MeterRegistry meters,
+      ServiceStop serviceStop) {
+    this.gateway = gateway;
+    this.clients = clients;
+    this.topics = topics;
+    this.records = records;
+    this.positions = positions;
+    this.clock = clock;
+    this.meters = meters;
+    this.serviceStop = serviceStop;
   }
 
   @Override
@@ -64,33 +86,64 @@ public final class KafkaBridge implements Activity {
       open();
     } catch (RuntimeException e) {
       stop();
-      if (!Outage.is(e)) throw e;
-      throw new UnavailableException("the bridge cannot start: " + Reason.of(e), e);
+      throw Outage.is(e) ? new UnavailableException("the bridge cannot start", e) : e;
     }
   }
 
-  /** Nothing comes in from Kafka any more, then nothing goes there. */
   @Override
   public synchronized void stop() {
-    open.forEach(Runnable::run);
-    open.clear();
+    closers.forEach(Runnable::run);
+    closers.clear();
   }
 
   private void open() {
-    var nodes = chains.get();
-    var metrics = new BridgeMetrics(outside.meters());
-
-    var receiver = new FromTopics(nodes, published, ledger, remembered, metrics, outside.clock());
-    var from = ReadFrom.offsets(ledger.place());
-    var reader = outside.clients().read(PURPOSE, TOPICS, from, receiver);
-    open.add(reader::close);
-    var writer = outside.clients().writer(PURPOSE);
-    var end = new TopicEnd(outside.clients(), TOPICS, reader);
-    var appender = new TopicAppender(writer, end, ledger, metrics, outside.clock());
-    for (var node : nodes.values()) {
-      var toTopics = ToTopics.start(node, appender, outside.serviceStop());
-      open.add(toTopics::close);
+    var known = new LinkedHashMap<PreconfirmationSdk, KnownRecords>();
+    for (var sdk : gateway.chains().values()) {
+      var chain = sdk.config().chain();
+      var ids = new KnownRecords(chain, records, topics.retention(), clock);
+      known.put(sdk, ids);
+      publishers.put(chain, new KafkaToGossip(sdk, gateway.publishes(chain), ids, meters, clock));
     }
-    open.add(writer::close);
+    var stored = ReaderPosition.open(positions, PURPOSE);
+    position = stored.start();
+    var from = ReadFrom.offsets(position.others());
+    var reader = clients.read(PURPOSE, TOPICS, from, batch -> receive(batch, stored));
+    closers.add(reader::close);
+    var writer = clients.writer(PURPOSE);
+    known.forEach((sdk, ids) -> {
+      var copier = new GossipToKafka(sdk, ids, writer, () -> readToEnd(reader), meters);
+      var thread = Thread.ofVirtual().name("gossip-to-kafka").start(() -> copier.run(serviceStop));
+      closers.add(() -> Threads.stop(thread));
+    });
+    closers.add(writer::close);
+  }
+
+  private void receive(List<Received> batch, ReaderPosition stored) throws InterruptedException {
+    var byChain =
+        batch.stream()
+            .collect(Collectors.groupingBy(it -> ((Preconfirmation) it.message()).chain()));
+    var hasPublished = false;
+    for (var chain : new TreeMap<>(byChain).entrySet()) {
+      var publisher = publishers.get(chain.getKey());
+      if (publisher != null) hasPublished |= publisher.receive(chain.getValue());
+      else
+        meters
+            .counter("p2p_kafka_read", "outcome", "other_chain")
+            .increment(chain.getValue().size());
+    }
+    Failpoints.reach("p2p-gateway.records-published");
+    for (var record : batch) position = position.after(record);
+    unsaved += batch.size();
+    if (!hasPublished && unsaved < MAX_UNSAVED_RECORDS) return;
+    stored.saver().accept(position);
+    unsaved = 0;
+  }
+
+  private InputOffsets readToEnd(TopicReader reader) throws InterruptedException {
+    var ends = clients.ends(TOPICS);
+    for (var end : ends.next().entrySet())
+      while (reader.next().next().getOrDefault(end.getKey(), 0L) < end.getValue())
+        Thread.sleep(POLL);
+    return ends;
   }
 }

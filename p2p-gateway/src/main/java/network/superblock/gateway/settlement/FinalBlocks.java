@@ -1,5 +1,6 @@
 package network.superblock.gateway.settlement;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -7,17 +8,20 @@ import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.wire.Topic;
 
 /** The last block of each chain that is final on L1. Confined to one thread at a time. */
 final class FinalBlocks {
 
-  /** Where the chains stand on L1 now. */
-  sealed interface Decided {
+  /** The final blocks have changed. */
+  sealed interface FinalityChange {
 
     /** The last final block of each chain that is concerned. */
     SortedMap<ChainId, BlockNumber> heads();
@@ -27,11 +31,11 @@ final class FinalBlocks {
      *
      * @param place from where the topics need be read from now on
      */
-    record Advanced(SortedMap<ChainId, BlockNumber> heads, SettlementPlace.Place place)
-        implements Decided {}
+    record Advanced(SortedMap<ChainId, BlockNumber> heads, LogPosition place)
+        implements FinalityChange {}
 
     /** Superblocks were rolled back: the blocks stay, but those after these are not final. */
-    record RolledBack(SortedMap<ChainId, BlockNumber> heads) implements Decided {}
+    record RolledBack(SortedMap<ChainId, BlockNumber> heads) implements FinalityChange {}
   }
 
   private record Closed(
@@ -42,8 +46,7 @@ final class FinalBlocks {
   private final TreeMap<Long, Closed> waiting = new TreeMap<>();
   private Optional<Final> newest = Optional.empty();
 
-  /** A record stands in the slot topic. */
-  Optional<Decided> read(SlotEntry entry) {
+  Optional<FinalityChange> read(SlotEntry entry) {
     return switch (entry.record()) {
       case SlotRecord.SlotClosed(_, Outcome.Built built, _) -> {
         waiting.put(
@@ -56,7 +59,7 @@ final class FinalBlocks {
         waiting.tailMap(ledger.number().value(), false).clear();
         var settled = new TreeMap<ChainId, ChainHead>();
         ledger.rollups().forEach((chain, rollup) -> settled.put(chain, rollup.settled()));
-        yield Optional.of(new Decided.RolledBack(heads(settled)));
+        yield Optional.of(new FinalityChange.RolledBack(heads(settled)));
       }
       case SlotRecord.SlotClosed _,
           SlotRecord.LeaderClaim _,
@@ -68,12 +71,12 @@ final class FinalBlocks {
   }
 
   /** A superblock is final on L1, as the record at {@code offset} tells. */
-  Optional<Decided> read(SuperblockStatus.Finalized superblock, long offset) {
+  Optional<FinalityChange> read(SuperblockStatus.Finalized superblock, long offset) {
     newest = Optional.of(new Final(superblock.number().value(), superblock.hash(), offset));
     return decide();
   }
 
-  private Optional<Decided> decide() {
+  private Optional<FinalityChange> decide() {
     if (newest.isEmpty()) return Optional.empty();
     var last = newest.get();
     var closed = waiting.get(last.number());
@@ -81,11 +84,15 @@ final class FinalBlocks {
     // A superblock names the chains that it moves on; the ones before it may name others.
     var heads = new TreeMap<ChainId, BlockNumber>();
     waiting.headMap(last.number(), true).values().forEach(each -> heads.putAll(each.heads()));
-    // The last one stays, with all of them: whoever could not be told asks again.
+    // The last entry stays, because the reader repeats the record after a failure.
     waiting.headMap(last.number(), false).clear();
     waiting.put(last.number(), new Closed(last.hash(), heads, closed.after()));
-    var place = new SettlementPlace.Place(closed.after(), last.offset());
-    return Optional.of(new Decided.Advanced(heads, place));
+    var place =
+        new LogPosition(
+            closed.after(),
+            new InputOffsets(
+                new TreeMap<>(Map.of(Topic.SUPERBLOCK.topicName() + "-0", last.offset()))));
+    return Optional.of(new FinalityChange.Advanced(heads, place));
   }
 
   private static SortedMap<ChainId, BlockNumber> heads(SortedMap<ChainId, ChainHead> settled) {

@@ -1,15 +1,17 @@
 package network.superblock.gateway.settlement;
 
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import network.superblock.gateway.settlement.FinalBlocks.Decided;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import network.superblock.gateway.GatewayNode;
+import network.superblock.gateway.postgres.ReaderPosition;
+import network.superblock.gateway.settlement.FinalBlocks.FinalityChange;
 import network.superblock.preconfirmation.PreconfirmationSdk;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.message.InputOffsets;
+import network.superblock.preconfirmation.SdkCommand;
+import network.superblock.preconfirmation.SdkException;
+import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.runtime.kafka.ReadFrom;
 import network.superblock.runtime.kafka.Received;
@@ -19,105 +21,109 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.runtime.postgres.TopicPositions;
+import network.superblock.runtime.settings.OnNetwork;
 import network.superblock.wire.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
 
-/** Tells the carried chains' nodes what L1 has decided, as the network's topics say it. */
-public final class SettlementFollower implements Activity {
+/** Reads from Kafka which blocks are final on L1, and tells the nodes of the chains. */
+@Component
+@Order(2)
+@Conditional(OnNetwork.class)
+final class SettlementFollower implements Activity {
 
   private static final Logger log = LoggerFactory.getLogger(SettlementFollower.class);
   private static final String PURPOSE = "settlement";
-  private static final String SUPERBLOCKS = Topic.SUPERBLOCK.topicName() + "-0";
 
-  private final CarriedNodes nodes;
-  private final SettlementPlace place;
+  private final GatewayNode gateway;
+  private final Optional<TopicPositions> positions;
   private final TopicClients clients;
-  private final Object stepping = new Object();
+  private final List<TopicReader> readers = new CopyOnWriteArrayList<>();
   private FinalBlocks blocks = new FinalBlocks();
-  private Optional<TopicReader> slots = Optional.empty();
-  private Optional<TopicReader> superblocks = Optional.empty();
 
-  /**
-   * Follows nothing before the start.
-   *
-   * @param chains the nodes that run at the start
-   */
-  public SettlementFollower(
-      Supplier<? extends Map<ChainId, PreconfirmationSdk>> chains,
-      SettlementPlace place,
-      TopicClients clients) {
-    this.nodes = new CarriedNodes(chains);
-    this.place = place;
+  SettlementFollower(
+      GatewayNode gateway, Optional<TopicPositions> positions, TopicClients clients) {
+    this.gateway = gateway;
+    this.positions = positions;
     this.clients = clients;
   }
 
   @Override
-  public synchronized void start() {
+  public void start() {
     try {
       blocks = new FinalBlocks();
-      var from = place.place();
-      slots = Optional.of(slotsFrom(from.map(SettlementPlace.Place::slots)));
-      superblocks =
-          Optional.of(
-              clients.read(
-                  PURPOSE,
-                  EnumSet.of(Topic.SUPERBLOCK),
-                  ReadFrom.offsets(from.map(SettlementFollower::offsets).orElse(InputOffsets.NONE)),
-                  this::receiveSuperblocks));
+      var stored = ReaderPosition.open(positions, PURPOSE);
+      readers.add(readSlots(stored));
+      var from = ReadFrom.offsets(stored.start().others());
+      readers.add(
+          clients.read(PURPOSE, Set.of(Topic.SUPERBLOCK), from, it -> onStatuses(it, stored)));
     } catch (RuntimeException e) {
       stop();
-      if (!Outage.is(e)) throw e;
-      throw new UnavailableException("settlement cannot be followed: " + Reason.of(e), e);
+      throw Outage.is(e) ? new UnavailableException("cannot follow the settlement", e) : e;
     }
   }
 
   @Override
-  public synchronized void stop() {
-    slots.ifPresent(TopicReader::close);
-    superblocks.ifPresent(TopicReader::close);
-    slots = Optional.empty();
-    superblocks = Optional.empty();
+  public void stop() {
+    readers.forEach(TopicReader::close);
+    readers.clear();
   }
 
-  private TopicReader slotsFrom(Optional<SlotPlace> from) {
+  private TopicReader readSlots(ReaderPosition stored) {
     try {
-      return clients.readSlots(PURPOSE, from.orElse(SlotPlace.BEGINNING), this::receiveSlots);
+      return clients.readSlots(PURPOSE, stored.start().slot(), it -> onSlots(it, stored));
     } catch (IllegalArgumentException e) {
       log.warn("reading the slot topic from its beginning: {}", e.getMessage());
-      return clients.readSlots(PURPOSE, SlotPlace.BEGINNING, this::receiveSlots);
+      return clients.readSlots(PURPOSE, SlotPlace.BEGINNING, it -> onSlots(it, stored));
     }
   }
 
-  private static InputOffsets offsets(SettlementPlace.Place from) {
-    return new InputOffsets(new TreeMap<>(Map.of(SUPERBLOCKS, from.superblocks())));
+  private synchronized void onSlots(List<SlotEntry> entries, ReaderPosition stored) {
+    for (var entry : entries) blocks.read(entry).ifPresent(decided -> tellAll(decided, stored));
   }
 
-  private void receiveSlots(List<SlotEntry> entries) throws InterruptedException {
-    synchronized (stepping) {
-      for (var entry : entries) carryOut(blocks.read(entry));
+  private synchronized void onStatuses(List<Received> records, ReaderPosition stored) {
+    for (var record : records) {
+      if (record.message() instanceof SuperblockStatus.Finalized superblock)
+        blocks.read(superblock, record.offset()).ifPresent(decided -> tellAll(decided, stored));
+      if (record.message() instanceof SuperblockStatus.Reorged)
+        for (var node : gateway.chains().values()) asOutage(() -> revalidate(node));
     }
   }
 
-  private void receiveSuperblocks(List<Received> records) throws InterruptedException {
-    synchronized (stepping) {
-      for (var record : records) {
-        if (record.message() instanceof SuperblockStatus.Finalized superblock)
-          carryOut(blocks.read(superblock, record.offset()));
-        if (record.message() instanceof SuperblockStatus.Reorged) nodes.judgeAgain();
-      }
-    }
+  private void tellAll(FinalityChange decided, ReaderPosition stored) {
+    for (var node : gateway.chains().values()) tell(node, decided);
+    if (decided instanceof FinalityChange.Advanced advanced)
+      stored.saver().accept(advanced.place());
   }
 
-  private void carryOut(Optional<Decided> decided) throws InterruptedException {
-    if (decided.isEmpty()) return;
-    nodes.tell(decided.get());
-    switch (decided.get()) {
-      case Decided.Advanced(var _, var reached) -> place.passed(reached);
-      // Read again it is the same.
-      case Decided.RolledBack _ -> {}
+  /** A call that fails may have done a part, so the reader repeats it. */
+  static void tell(PreconfirmationSdk node, FinalityChange decided) {
+    var head = decided.heads().get(node.config().chain());
+    if (head == null) return;
+    var settled = ConfirmedTip.at(head.value());
+    var isRollback = decided instanceof FinalityChange.RolledBack;
+    asOutage(() -> {
+      var change = settled.blockNumber().compareTo(node.storage().confirmedNumber());
+      if (isRollback ? change < 0 : change > 0) node.updateHead(settled).join();
+      if (isRollback) revalidate(node);
+    });
+  }
+
+  private static void revalidate(PreconfirmationSdk node) {
+    node.execute(new SdkCommand.NoticeReorg(node.storage().confirmedNumber().next())).join();
+  }
+
+  private static void asOutage(Runnable update) {
+    try {
+      update.run();
+    } catch (CompletionException | SdkException.Storage e) {
+      throw new UnavailableException("cannot update a chain's confirmed block", e);
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.superblock.gateway.settlement.FinalBlocks.Decided;
+import network.superblock.gateway.settlement.FinalBlocks.FinalityChange;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -29,6 +29,8 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.wire.Topic;
 import org.junit.jupiter.api.Test;
 
 class FinalBlocksTest {
@@ -58,7 +60,7 @@ class FinalBlocksTest {
     blocks.read(closed(2, 2));
     assertThat(blocks.read(isFinal(1, 1), 40)).contains(advanced(1, 40));
     assertThat(blocks.read(rolledBackTo(0)))
-        .contains(new Decided.RolledBack(new TreeMap<>(Map.of(CHAIN, new BlockNumber(10)))));
+        .contains(new FinalityChange.RolledBack(new TreeMap<>(Map.of(CHAIN, new BlockNumber(10)))));
 
     assertThat(blocks.read(closed(1, 7))).isEmpty();
     assertThat(blocks.read(isFinal(1, 7), 44)).contains(advanced(1, 44));
@@ -136,10 +138,12 @@ class FinalBlocksTest {
         new L1BlockRef(1, hash(2)));
   }
 
-  private static Decided advanced(long number, long offset) {
-    return new Decided.Advanced(
+  private static FinalityChange advanced(long number, long offset) {
+    return new FinalityChange.Advanced(
         new TreeMap<>(Map.of(CHAIN, new BlockNumber(10 + number))),
-        new SettlementPlace.Place(after(number), offset));
+        new LogPosition(
+            after(number),
+            new InputOffsets(new TreeMap<>(Map.of(Topic.SUPERBLOCK.topicName() + "-0", offset)))));
   }
 
   private static Hash32 hash(int with) {

@@ -1,17 +1,19 @@
 package network.superblock.preconfirmation.catchup;
 
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.HeadSyncStatus;
+import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.Announce;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.AskHead;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.AskPage;
@@ -29,260 +31,225 @@ import network.superblock.preconfirmation.catchup.CatchUpEvent.PeerJoined;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.PeerLeft;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.Reorganised;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.TimerFired;
-import network.superblock.preconfirmation.catchup.CatchUpState.Discovering;
-import network.superblock.preconfirmation.catchup.CatchUpState.Idle;
-import network.superblock.preconfirmation.catchup.CatchUpState.Live;
-import network.superblock.preconfirmation.catchup.CatchUpState.Running;
-import network.superblock.preconfirmation.catchup.CatchUpState.Syncing;
 import network.superblock.preconfirmation.ssz.UInt256;
-import network.superblock.protocol.Step;
 
 /**
- * How a node learns what it missed: ask peers how far they are, fetch page after page from whoever
- * claims to have more, believe nobody who does not deliver.
- *
- * @param discovery how long peers may take to tell their heads
- * @param firstBackOff after no progress, doubled up to {@code longestBackOff}
- * @param longestBackOff also the time between two looks around while nothing is missing
+ * Decides how a node fetches the blocks that it missed. It asks peers for their heads, then fetches
+ * pages from those that claim more. It does no I/O and is confined to one thread.
  */
-public record CatchUp(Duration discovery, Duration firstBackOff, Duration longestBackOff) {
+public final class CatchUp {
 
-  /** Enough that one who lies is not alone. */
   private static final int ASKED_AT_ONCE = 8;
 
-  /**
-   * So many in a row, and claims alone no longer say that anything is missing: one who claims much
-   * and never answers would keep this node from being live for ever.
-   */
+  /** After so many failures in a row, a peer's claim no longer keeps the node from being live. */
   private static final int BELIEVED_FAILURES = 6;
 
   private static final int STEP_BACK = 16;
   private static final int MOST_STEPS_BACK = 8;
 
-  private record When(CatchUpState state, CatchUpEvent event) {}
+  private sealed interface CatchUpPhase {}
 
-  /** The next state, and what must be done for it. */
-  public Step<? extends CatchUpState, CatchUpEffect> on(CatchUpState state, CatchUpEvent event) {
-    return switch (new When(state, event)) {
-      case When(Idle s, ExecutionSynced e) -> discover(s.peers(), e.local(), 1, 0);
-      case When(Idle s, PeerJoined e) -> Step.to(new Idle(Standing.with(s.peers(), e.peer())));
-      case When(Idle s, PeerLeft e) -> Step.to(new Idle(Standing.without(s.peers(), e.peer())));
+  private record Idle() implements CatchUpPhase {}
 
-      case When(Running s, Reorganised e) -> discover(s.peers(), e.local(), s.timer() + 1, 0);
-      case When(Running s, ExecutionSynced e) ->
-          discover(s.peers(), e.local(), s.timer() + 1, s.failures());
+  private record Discovering(Set<PeerId> awaited) implements CatchUpPhase {}
 
-      case When(Discovering s, HeadAnswered e) -> hear(s, e.peer(), Optional.of(e.head()));
-      case When(Discovering s, HeadFailed e) -> hear(s, e.peer(), Optional.empty());
-      case When(Discovering s, PeerLeft e) ->
-          hear(Standing.leave(s, e.peer()), e.peer(), Optional.empty());
-      case When(Discovering s, PeerJoined e) -> askAlso(s, e.peer());
-      case When(Discovering s, TimerFired e) when e.timer() == s.timer() -> conclude(s);
-      case When(Discovering s, LocalAdvanced e) -> Step.to(Standing.advance(s, e.local()));
+  private record Fetching(PeerId peer) implements CatchUpPhase {}
 
-      case When(Syncing s, PageJudged e) when s.isAsked(e.peer()) -> turn(s, e);
-      case When(Syncing s, PageFailed e) when s.isAsked(e.peer()) ->
-          fail(Standing.advance(s, e.local()), e.peer());
-      case When(Syncing s, PageNotJudged e) when s.isAsked(e.peer()) ->
-          askLater(Standing.advance(s, e.local()));
-      case When(Syncing s, PeerLeft e) -> leave(s, e.peer());
-      case When(Syncing s, PeerJoined e) ->
-          Step.to(Standing.join(s, e.peer()), new AskHead(e.peer()));
-      case When(Syncing s, HeadAnswered e) -> Step.to(Standing.claim(s, e.head()));
-      case When(Syncing s, TimerFired e) when e.timer() == s.timer() -> fetch(s);
-      // While a page is on its way, its end tells.
-      case When(Syncing s, LocalAdvanced e) when s.asked().isEmpty() ->
-          Step.to(Standing.advance(s, e.local()));
+  private record BackingOff() implements CatchUpPhase {}
 
-      case When(Live s, PeerJoined e) ->
-          Step.to(
-              new Live(Standing.with(s.peers(), e.peer()), s.local(), s.timer(), s.failures()),
-              new AskHead(e.peer()));
-      case When(Live s, PeerLeft e) ->
-          Step.to(
-              new Live(Standing.without(s.peers(), e.peer()), s.local(), s.timer(), s.failures()));
-      case When(Live s, HeadAnswered e) when e.head().isAfter(s.local()) -> resume(s, e);
-      case When(Live s, TimerFired e) when e.timer() == s.timer() -> lookAround(s);
-      case When(Live s, ParentMissing _) -> lookAround(s);
-      case When(Live s, LocalAdvanced e) when !e.local().equals(s.local()) ->
-          Step.to(
-              new Live(s.peers(), e.local(), s.timer(), s.failures()),
-              new Announce(new HeadSyncStatus.Live(e.local())));
+  private record Live() implements CatchUpPhase {}
 
-      case When(Idle _, HeadAnswered _),
-          When(Idle _, HeadFailed _),
-          When(Idle _, PageJudged _),
-          When(Idle _, PageFailed _),
-          When(Idle _, PageNotJudged _),
-          When(Idle _, LocalAdvanced _),
-          When(Idle _, Reorganised _),
-          When(Idle _, TimerFired _),
-          When(Idle _, ParentMissing _),
-          When(Running _, HeadAnswered _),
-          When(Running _, HeadFailed _),
-          When(Running _, PageJudged _),
-          When(Running _, PageFailed _),
-          When(Running _, PageNotJudged _),
-          When(Running _, LocalAdvanced _),
-          When(Running _, ParentMissing _),
-          When(Running _, TimerFired _) ->
-          Step.to(state);
-      case When(Running _, PeerJoined _), When(Running _, PeerLeft _) ->
-          throw new IllegalStateException("every running state keeps its peers");
-    };
+  private final SdkConfig.Timeouts timeouts;
+  private final SortedSet<PeerId> peers = new TreeSet<>();
+  private final List<CatchUpEffect> effects = new ArrayList<>();
+
+  /** Holds the heads from the last discovery, without those of peers that failed since. */
+  private final SortedMap<PeerId, UInt256> claims = new TreeMap<>();
+
+  private CatchUpPhase phase = new Idle();
+  private UInt256 local = UInt256.ZERO;
+  private UInt256 highestClaim = UInt256.ZERO;
+  private long timer;
+  private long discoveries;
+  private int failures;
+
+  public CatchUp(SdkConfig.Timeouts timeouts) {
+    this.timeouts = timeouts;
   }
 
-  private Step<Discovering, CatchUpEffect> discover(
-      SortedSet<PeerId> peers, UInt256 local, long timer, int failures) {
-    return askHeads(peers, local, timer, failures)
-        .after(new Announce(new HeadSyncStatus.Discovering()));
+  public List<CatchUpEffect> on(CatchUpEvent event) {
+    effects.clear();
+    switch (event) {
+      case ExecutionSynced e -> restart(e.local(), failures);
+      case Reorganised e when !(phase instanceof Idle) -> restart(e.local(), 0);
+      case PeerJoined e -> join(e.peer());
+      case PeerLeft e -> leave(e.peer());
+      case HeadAnswered e -> claim(e.peer(), e.head());
+      case HeadFailed e -> stopAwaiting(e.peer());
+      case PageJudged e when isAsked(e.peer()) -> nextPage(e);
+      case PageFailed e when isAsked(e.peer()) -> fail(e.peer(), e.local(), false);
+      case PageNotJudged e when isAsked(e.peer()) -> {
+        local = local.max(e.local());
+        enter(new BackingOff(), timeouts.firstBackOff());
+      }
+      case LocalAdvanced e -> advance(e.local());
+      case ParentMissing _ when phase instanceof Live -> askHeads();
+      case TimerFired e when e.timer() == timer -> wakeUp();
+      case Reorganised _,
+          PageJudged _,
+          PageFailed _,
+          PageNotJudged _,
+          ParentMissing _,
+          TimerFired _ -> {}
+    }
+    return List.copyOf(effects);
   }
 
-  /** Without a word: who asks whether anything is missing does not miss anything yet. */
-  private Step<Discovering, CatchUpEffect> lookAround(Live s) {
-    return askHeads(s.peers(), s.local(), s.timer() + 1, s.failures());
+  private void restart(UInt256 from, int failuresSoFar) {
+    local = from;
+    failures = failuresSoFar;
+    effects.add(new Announce(new HeadSyncStatus.Discovering()));
+    askHeads();
   }
 
-  private Step<Discovering, CatchUpEffect> askHeads(
-      SortedSet<PeerId> peers, UInt256 local, long timer, int failures) {
-    var asked = new TreeSet<>(inTurn(peers, timer).stream().limit(ASKED_AT_ONCE).toList());
-    var effects = new ArrayList<CatchUpEffect>();
-    asked.forEach(peer -> effects.add(new AskHead(peer)));
-    effects.add(new StartTimer(timer, discovery));
-    return step(new Discovering(peers, local, timer, failures, asked, new TreeMap<>()), effects);
-  }
-
-  /** Begins elsewhere each time: a few that say nothing must not be the only ones asked. */
-  private static List<PeerId> inTurn(SortedSet<PeerId> peers, long turn) {
+  /** Asks other peers each time, so that a few silent ones cannot hide the rest. */
+  private void askHeads() {
     var all = new ArrayList<>(peers);
-    Collections.rotate(all, -Math.floorMod((turn - 1) * ASKED_AT_ONCE, Math.max(all.size(), 1)));
-    return all;
+    Collections.rotate(all, -Math.floorMod(discoveries++ * ASKED_AT_ONCE, Math.max(all.size(), 1)));
+    var asked = new TreeSet<>(all.stream().limit(ASKED_AT_ONCE).toList());
+    asked.forEach(peer -> effects.add(new AskHead(peer)));
+    claims.clear();
+    enter(new Discovering(asked), timeouts.bootstrap());
   }
 
-  private static Step<Discovering, CatchUpEffect> askAlso(Discovering s, PeerId peer) {
-    var next =
-        new Discovering(
-            Standing.with(s.peers(), peer),
-            s.local(),
-            s.timer(),
-            s.failures(),
-            Standing.with(s.awaited(), peer),
-            s.heads());
-    return Step.to(next, new AskHead(peer));
+  private void join(PeerId peer) {
+    peers.add(peer);
+    if (phase instanceof Discovering(var awaited)) awaited.add(peer);
+    if (!(phase instanceof Idle)) effects.add(new AskHead(peer));
   }
 
-  private Step<? extends CatchUpState, CatchUpEffect> hear(
-      Discovering s, PeerId peer, Optional<UInt256> head) {
-    var heads = new TreeMap<>(s.heads());
-    head.ifPresent(height -> heads.put(peer, height));
-    var awaited = Standing.without(s.awaited(), peer);
-    var next = new Discovering(s.peers(), s.local(), s.timer(), s.failures(), awaited, heads);
-    return awaited.isEmpty() && !heads.isEmpty() ? conclude(next) : Step.to(next);
+  private void leave(PeerId peer) {
+    peers.remove(peer);
+    if (phase instanceof Discovering) stopAwaiting(peer);
+    else if (isAsked(peer)) fail(peer, local, false);
+    else claims.remove(peer);
   }
 
-  /** Without a single head there is nothing to conclude: ask again, less and less often. */
-  private Step<? extends CatchUpState, CatchUpEffect> conclude(Discovering s) {
-    if (s.heads().isEmpty()) return askHeads(s.peers(), s.local(), s.timer() + 1, s.failures());
-    var highest = s.heads().values().stream().max(Comparator.naturalOrder()).orElseThrow();
-    return fetch(
-        new Syncing(
-            s.peers(),
-            s.local(),
-            s.timer() + 1,
-            s.failures(),
-            s.heads(),
-            highest,
-            Optional.empty()));
+  private void claim(PeerId peer, UInt256 head) {
+    switch (phase) {
+      case Discovering _ -> {
+        claims.put(peer, head);
+        stopAwaiting(peer);
+      }
+      // A newcomer waits for the next discovery, or liars could push in again and again.
+      case Fetching _, BackingOff _ -> highestClaim = highestClaim.max(head);
+      case Live _ when head.isAfter(local) -> {
+        claims.clear();
+        claims.put(peer, head);
+        if (failures > 0) askHeads();
+        else endDiscovery();
+      }
+      case Idle _, Live _ -> {}
+    }
   }
 
-  /** After a failure one word more is not enough: liars who take turns would be all it hears. */
-  private Step<? extends CatchUpState, CatchUpEffect> resume(Live s, HeadAnswered e) {
-    if (s.failures() > 0) return lookAround(s);
-    var heads = new TreeMap<PeerId, UInt256>();
-    heads.put(e.peer(), e.head());
-    return fetch(
-        new Syncing(
-            s.peers(), s.local(), s.timer() + 1, s.failures(), heads, e.head(), Optional.empty()));
+  private void stopAwaiting(PeerId peer) {
+    if (!(phase instanceof Discovering(var awaited))) return;
+    awaited.remove(peer);
+    if (awaited.isEmpty() && !claims.isEmpty()) endDiscovery();
   }
 
-  /** When all who were heard have had their turn, those who came since are heard as well. */
-  private Step<? extends CatchUpState, CatchUpEffect> fetch(Syncing s) {
-    var helper = s.helper();
-    if (helper.isEmpty())
-      return s.isBehind() ? discover(s.peers(), s.local(), s.timer() + 1, s.failures()) : live(s);
-    var next =
-        new Syncing(
-            s.peers(), s.local(), s.timer() + 1, s.failures(), s.heads(), s.highest(), helper);
-    var ask = new AskPage(helper.get(), startOf(s));
-    return s.failures() < BELIEVED_FAILURES
-        ? Step.to(next, new Announce(new HeadSyncStatus.Syncing(s.local(), s.highest())), ask)
-        : Step.to(next, ask);
+  private void advance(UInt256 head) {
+    switch (phase) {
+      case Discovering _, BackingOff _ -> local = local.max(head);
+      case Live _ when !head.equals(local) -> {
+        local = head;
+        effects.add(new Announce(new HeadSyncStatus.Live(head)));
+      }
+      case Idle _, Fetching _, Live _ -> {}
+    }
   }
 
-  /** After failures further back: others may have built on an earlier block than our head. */
-  private static UInt256 startOf(Syncing s) {
-    var back = BigInteger.valueOf((long) Math.min(s.failures(), MOST_STEPS_BACK) * STEP_BACK);
-    return new UInt256(s.local().next().value().subtract(back).max(BigInteger.ONE));
+  private void wakeUp() {
+    switch (phase) {
+      case Discovering _ when !claims.isEmpty() -> endDiscovery();
+      case Discovering _, Live _ -> askHeads();
+      case BackingOff _ -> fetch();
+      case Idle _, Fetching _ -> {}
+    }
   }
 
-  private Step<? extends CatchUpState, CatchUpEffect> turn(Syncing s, PageJudged e) {
-    if (!e.isNews() || !e.local().isAfter(s.local()))
-      return rotate(Standing.advance(s, e.local()), e.peer());
-    return fetch(
-        new Syncing(s.peers(), e.local(), s.timer(), 0, s.heads(), s.highest(), Optional.empty()));
+  private void endDiscovery() {
+    highestClaim = Collections.max(claims.values());
+    fetch();
   }
 
-  /** No progress with this peer: its word no longer counts, and the next one is asked later. */
-  private Step<? extends CatchUpState, CatchUpEffect> rotate(Syncing s, PeerId peer) {
-    var next = Standing.fail(s, peer);
-    return next.helper().isPresent()
-        ? Step.to(next, new StartTimer(next.timer(), backOff(s.failures())))
-        : live(next);
+  private void fetch() {
+    var source = nextSource();
+    if (source.isPresent()) askPage(source.get());
+    else if (isBehind()) restart(local, failures);
+    else goLive();
   }
 
-  /** Who did not answer may have had what is missing: it still is when nobody else has it. */
-  private Step<? extends CatchUpState, CatchUpEffect> fail(Syncing s, PeerId peer) {
-    var next = Standing.fail(s, peer);
-    var isMissing = next.isBehind() && next.failures() < BELIEVED_FAILURES;
-    if (next.helper().isPresent() || !isMissing) return rotate(s, peer);
-    return Step.to(
-        next,
-        new ReportGap(next.local(), next.highest()),
-        new StartTimer(next.timer(), backOff(next.failures())));
+  /** Starts further back after failures, because peers may have built on an earlier block. */
+  private void askPage(PeerId peer) {
+    phase = new Fetching(peer);
+    if (failures < BELIEVED_FAILURES)
+      effects.add(new Announce(new HeadSyncStatus.Syncing(local, highestClaim)));
+    var start = local.next().minus(Math.min(failures, MOST_STEPS_BACK) * STEP_BACK);
+    effects.add(new AskPage(peer, start.max(UInt256.of(1))));
   }
 
-  /** The peer did nothing wrong: its word counts, and it is asked again for what is missing. */
-  private Step<Syncing, CatchUpEffect> askLater(Syncing s) {
-    var timer = s.timer() + 1;
-    var next =
-        new Syncing(
-            s.peers(), s.local(), timer, s.failures(), s.heads(), s.highest(), Optional.empty());
-    return Step.to(next, new StartTimer(timer, firstBackOff));
+  private void nextPage(PageJudged page) {
+    if (page.isNews() && page.local().isAfter(local)) {
+      local = page.local();
+      failures = 0;
+      fetch();
+    } else {
+      fail(page.peer(), page.local(), true);
+    }
   }
 
-  private Step<Live, CatchUpEffect> live(Syncing s) {
-    var isGap = s.isBehind();
-    var timer = s.timer() + 1;
-    var failures = isGap ? s.failures() : 0;
-    var effects = new ArrayList<CatchUpEffect>();
-    if (isGap) effects.add(new ReportGap(s.local(), s.highest()));
-    effects.add(new Announce(new HeadSyncStatus.Live(s.local())));
-    effects.add(new StartTimer(timer, isGap ? backOff(failures) : longestBackOff));
-    return step(new Live(s.peers(), s.local(), timer, failures), effects);
+  /** A peer that did not answer may still have the missing blocks, so the node stays behind. */
+  private void fail(PeerId peer, UInt256 reached, boolean hasAnswered) {
+    local = local.max(reached);
+    claims.remove(peer);
+    failures++;
+    if (nextSource().isPresent()) {
+      enter(new BackingOff(), timeouts.backOff(failures - 1));
+    } else if (!hasAnswered && isBehind() && failures < BELIEVED_FAILURES) {
+      effects.add(new ReportGap(local, highestClaim));
+      enter(new BackingOff(), timeouts.backOff(failures));
+    } else {
+      goLive();
+    }
   }
 
-  private Duration backOff(int failures) {
-    var doubled = firstBackOff.multipliedBy(1L << Math.min(failures, 20));
-    return doubled.compareTo(longestBackOff) < 0 ? doubled : longestBackOff;
+  private void goLive() {
+    if (isBehind()) effects.add(new ReportGap(local, highestClaim));
+    else failures = 0;
+    effects.add(new Announce(new HeadSyncStatus.Live(local)));
+    enter(new Live(), isBehind() ? timeouts.backOff(failures) : timeouts.longestBackOff());
   }
 
-  private Step<? extends CatchUpState, CatchUpEffect> leave(Syncing s, PeerId peer) {
-    var rest = Standing.withoutClaim(s, peer);
-    return s.isAsked(peer) ? fail(rest, peer) : Step.to(rest);
+  private void enter(CatchUpPhase next, Duration wakeUp) {
+    phase = next;
+    effects.add(new StartTimer(++timer, wakeUp));
   }
 
-  private static <S extends CatchUpState> Step<S, CatchUpEffect> step(
-      S state, List<CatchUpEffect> effects) {
-    return new Step<>(state, effects);
+  /** Prefers the lowest claim above our head, because a liar claims the most. */
+  private Optional<PeerId> nextSource() {
+    return claims.entrySet().stream()
+        .filter(claim -> claim.getValue().isAfter(local))
+        .min(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
+  }
+
+  private boolean isAsked(PeerId peer) {
+    return phase.equals(new Fetching(peer));
+  }
+
+  private boolean isBehind() {
+    return highestClaim.isAfter(local);
   }
 }

@@ -5,7 +5,7 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.HeadSyncStatus;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** What must be done for catch-up to go on. */
+/** An order from catch-up to its driver. */
 public sealed interface CatchUpEffect {
 
   record AskHead(PeerId peer) implements CatchUpEffect {}
@@ -13,7 +13,7 @@ public sealed interface CatchUpEffect {
   /** Asks for the page that begins with block {@code start}. */
   record AskPage(PeerId peer, UInt256 start) implements CatchUpEffect {}
 
-  /** Starts a timer; whoever does may add some jitter. */
+  /** The driver may add jitter. */
   record StartTimer(long timer, Duration delay) implements CatchUpEffect {}
 
   record Announce(HeadSyncStatus status) implements CatchUpEffect {}

@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.catchup;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** What can happen to a node that may have missed something. */
+/** An input of catch-up. */
 public sealed interface CatchUpEvent {
 
   /**
@@ -38,7 +38,7 @@ public sealed interface CatchUpEvent {
    */
   record LocalAdvanced(UInt256 local) implements CatchUpEvent {}
 
-  /** Gossip brought a block whose parent nobody gossiped: others may have it. */
+  /** Gossip brought a block whose parent is unknown. */
   record ParentMissing() implements CatchUpEvent {}
 
   /** L1 reorganised: what is above {@code local} is to be fetched again. */

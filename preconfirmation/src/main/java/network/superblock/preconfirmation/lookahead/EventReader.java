@@ -38,7 +38,7 @@ final class EventReader implements BodySubscriber<Boolean> {
     this.most = most;
   }
 
-  /** How long nothing came, not even a comment. */
+  /** Returns the time since the last byte. */
   Duration silence() {
     return Duration.ofNanos(System.nanoTime() - heard);
   }

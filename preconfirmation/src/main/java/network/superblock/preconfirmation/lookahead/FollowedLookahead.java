@@ -21,9 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A schedule that somebody publishes over HTTP: it is read as a whole and then followed event by
- * event. After each interruption it is read as a whole again, so that no event can be missed. What
- * was known stays known while the source is away; what comes after it is unknown, and waits.
+ * Reads a schedule over HTTP and follows its events. It reads the whole schedule again after each interruption, and keeps the known turns meanwhile.
  */
 public final class FollowedLookahead implements Lookahead, AutoCloseable {
 
@@ -64,7 +62,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     return known.turnOf(timestamp, submissionWindowEnd);
   }
 
-  /** Where the last known turn ends, seconds since 1970; 0 while nothing is known. */
+  /** Returns the Unix time at which the last known turn ends, or zero. */
   public long end() {
     return known.end();
   }
@@ -105,7 +103,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     }
   }
 
-  /** Until the events end; whether there are any. */
+  /** Returns when the events end, or with false if the source has none. */
   private boolean follow() throws IOException, InterruptedException {
     var whole = ScheduleDocument.parse(read());
     whole.tell(known);

@@ -7,8 +7,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 public interface Lookahead {
 
   /**
-   * Who may promise a block of this time in the slot that ends then. Both must agree: a time
-   * outside the slot is not of the slot.
+   * Returns the turn that covers a block's time and ends at the given time.
    *
    * @param timestamp the block's, seconds since 1970
    * @param submissionWindowEnd the slot's end as the commitment states it

@@ -9,8 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A schedule as it is published, whole or as the news of an event; the module's README describes
- * it.
+ * A whole schedule or an update. The module's README describes the format.
  *
  * @param lastEventId the last event that it takes into account; none where there are no events
  */
@@ -18,7 +17,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<Entry> turns) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /** Without a signer the time is nobody's. */
+  /** A turn without a signer is vacant. */
   record Entry(long start, long end, Optional<Address> signer) {}
 
   /**
@@ -35,7 +34,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<Entry> turns) {
       try {
         entries.add(entry(turn));
       } catch (IllegalArgumentException e) {
-        // Its number alone: what is wrong may be long.
+        // The message names only the index, because the entry may be long.
         throw new IllegalArgumentException("turn " + entries.size() + ": " + e.getMessage(), e);
       }
     }

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * Where a schedule is published, and how patient its reader is.
+ * The address of a schedule and the timeouts for reading it.
  *
  * @param address answers GET with the schedule, and with its events where these are asked for
  * @param answer for which an answer may take

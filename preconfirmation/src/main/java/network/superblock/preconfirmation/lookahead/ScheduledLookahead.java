@@ -5,8 +5,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.protocol.Address;
 
 /**
- * A schedule that is told turn by turn, as it becomes known. What no turn tells of is unknown, for
- * its turn may still be told: nobody is blamed for a hole in what was heard.
+ * A schedule that its caller fills turn by turn. A time between the turns is unknown.
  */
 public final class ScheduledLookahead implements Lookahead {
 
@@ -22,7 +21,7 @@ public final class ScheduledLookahead implements Lookahead {
   }
 
   /**
-   * Learns whose slot it is; a later word on the same slot counts.
+   * Sets or replaces the signer of a slot.
    *
    * @param start of the slot, {@code end} its end, both seconds since 1970
    */
@@ -35,7 +34,7 @@ public final class ScheduledLookahead implements Lookahead {
     learn(start, new Slot(end, new Turn.Impossible()));
   }
 
-  /** Where the last slot ends, seconds since 1970; 0 while nothing is known. */
+  /** Returns the Unix time at which the last slot ends, or zero. */
   public long end() {
     var last = slots.lastEntry();
     return last == null ? 0 : last.getValue().end();

@@ -3,10 +3,9 @@ package network.superblock.preconfirmation.lookahead;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.protocol.Address;
 
-/** What a schedule says of a slot. Not knowing is not the same as knowing that it cannot be. */
+/** A schedule's answer for a slot. */
 public sealed interface Turn {
 
-  /** Whose turn it is, and when exactly the slot ends. */
   record Known(Address signer, UInt256 windowEnd) implements Turn {}
 
   /** The schedule does not reach that far, or is not there yet. */

@@ -1,8 +1,8 @@
 package network.superblock.preconfirmation.ssz;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
-import network.superblock.libp2p.wire.Bytes;
 
 /** The answer to {@link CommitmentsRequest}, in the order of block numbers. */
 public record CommitmentsPage(List<SignedCommitment> commitments) {
@@ -18,12 +18,7 @@ public record CommitmentsPage(List<SignedCommitment> commitments) {
       throw new IllegalArgumentException("a page of " + commitments.size() + " commitments");
   }
 
-  /**
-   * Reads exactly one.
-   *
-   * @throws MalformedSszException when the bytes are anything else
-   */
-  public static CommitmentsPage decode(Bytes bytes) {
+  public static CommitmentsPage decode(ByteString bytes) {
     var in = new SszReader(bytes);
     in.offset(FIXED);
     if (in.left() % SignedCommitment.SIZE != 0)
@@ -31,13 +26,13 @@ public record CommitmentsPage(List<SignedCommitment> commitments) {
     if (in.left() / SignedCommitment.SIZE > MAX_COMMITMENTS)
       throw new MalformedSszException("a page of more than 256 commitments");
     var commitments = new ArrayList<SignedCommitment>();
-    while (in.left() > 0) commitments.add(SignedCommitment.read(in));
+    while (in.left() > 0) commitments.add(SignedCommitment.decode(in.bytes(SignedCommitment.SIZE)));
     return new CommitmentsPage(commitments);
   }
 
-  public Bytes encode() {
+  public ByteString encode() {
     var out = new SszWriter(FIXED + commitments.size() * SignedCommitment.SIZE).uint32(FIXED);
-    for (var commitment : commitments) commitment.write(out);
+    for (var commitment : commitments) out.bytes(commitment.encode());
     return out.done();
   }
 }

@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.ssz;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
 
 /**
  * The question for commitments by number.
@@ -10,7 +10,6 @@ import network.superblock.libp2p.wire.Bytes;
  */
 public record CommitmentsRequest(UInt256 start, long maxCount) {
 
-  /** Bytes on the wire. */
   public static final int SIZE = 36;
 
   public CommitmentsRequest {
@@ -18,17 +17,12 @@ public record CommitmentsRequest(UInt256 start, long maxCount) {
       throw new IllegalArgumentException("not a count of 32 bits: " + maxCount);
   }
 
-  /**
-   * Reads exactly one.
-   *
-   * @throws MalformedSszException when the bytes are anything else
-   */
-  public static CommitmentsRequest decode(Bytes bytes) {
+  public static CommitmentsRequest decode(ByteString bytes) {
     var in = SszReader.exactly(SIZE, bytes, "a GetCommitmentsByNumberRequest");
     return new CommitmentsRequest(in.uint256(), in.uint32());
   }
 
-  public Bytes encode() {
+  public ByteString encode() {
     return new SszWriter(SIZE).uint256(start).uint32(maxCount).done();
   }
 }

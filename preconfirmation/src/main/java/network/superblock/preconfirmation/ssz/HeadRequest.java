@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.ssz;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
 
 /** The question for a peer's head: a container of one empty list. */
 public record HeadRequest() {
@@ -12,13 +12,13 @@ public record HeadRequest() {
    *
    * @throws MalformedSszException when the bytes are anything else
    */
-  public static HeadRequest decode(Bytes bytes) {
+  public static HeadRequest decode(ByteString bytes) {
     if (bytes.isEmpty()) return new HeadRequest();
     SszReader.exactly(FIXED, bytes, "a GetHeadRequest").offset(FIXED);
     return new HeadRequest();
   }
 
-  public Bytes encode() {
+  public ByteString encode() {
     return new SszWriter(FIXED).uint32(FIXED).done();
   }
 }

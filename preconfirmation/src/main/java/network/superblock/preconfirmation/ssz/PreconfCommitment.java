@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.ssz;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
 import network.superblock.protocol.Address;
 
 /**
@@ -10,27 +10,9 @@ import network.superblock.protocol.Address;
  */
 public record PreconfCommitment(Preconfirmation preconfirmation, Address slasherAddress) {
 
-  /** Bytes on the wire. */
   public static final int SIZE = 317;
 
-  /**
-   * Reads exactly one.
-   *
-   * @throws MalformedSszException when the bytes are anything else
-   */
-  public static PreconfCommitment decode(Bytes bytes) {
-    return read(SszReader.exactly(SIZE, bytes, "a PreconfCommitment"));
-  }
-
-  static PreconfCommitment read(SszReader in) {
-    return new PreconfCommitment(Preconfirmation.read(in), in.address());
-  }
-
-  public Bytes encode() {
-    return write(new SszWriter(SIZE)).done();
-  }
-
-  SszWriter write(SszWriter out) {
-    return preconfirmation.write(out).address(slasherAddress);
+  public ByteString encode() {
+    return new SszWriter(SIZE).bytes(preconfirmation.encode()).address(slasherAddress).done();
   }
 }

@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.ssz;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
@@ -28,19 +28,10 @@ public record Preconfirmation(
     Address proverAuth,
     UInt256 proposalId) {
 
-  /** Bytes on the wire. */
   public static final int SIZE = 297;
 
-  /**
-   * Reads exactly one.
-   *
-   * @throws MalformedSszException when the bytes are anything else
-   */
-  public static Preconfirmation decode(Bytes bytes) {
-    return read(SszReader.exactly(SIZE, bytes, "a Preconfirmation"));
-  }
-
-  static Preconfirmation read(SszReader in) {
+  public static Preconfirmation decode(ByteString bytes) {
+    var in = SszReader.exactly(SIZE, bytes, "a Preconfirmation");
     return new Preconfirmation(
         in.bool(),
         in.uint256(),
@@ -55,21 +46,18 @@ public record Preconfirmation(
         in.uint256());
   }
 
-  public Bytes encode() {
-    return write(new SszWriter(SIZE)).done();
-  }
-
-  /** What the next promise names as its parent: keccak256 of the encoding. */
+  /** The next preconfirmation names this hash as its parent. */
   public Hash32 hash() {
-    return Hash32.of(Keccak256.hash(encode().unsafeArray()));
+    return Hash32.of(Keccak256.hash(encode().toByteArray()));
   }
 
   public boolean namesTxList() {
     return !rawTxListHash.equals(Hash32.ZERO);
   }
 
-  SszWriter write(SszWriter out) {
-    return out.bool(eop)
+  public ByteString encode() {
+    return new SszWriter(SIZE)
+        .bool(eop)
         .uint256(blockNumber)
         .uint256(timestamp)
         .uint256(gasLimit)
@@ -79,6 +67,7 @@ public record Preconfirmation(
         .hash(parentPreconfirmationHash)
         .uint256(submissionWindowEnd)
         .address(proverAuth)
-        .uint256(proposalId);
+        .uint256(proposalId)
+        .done();
   }
 }

@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.ssz;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
 
@@ -11,7 +11,7 @@ import network.superblock.protocol.hash.Keccak256;
  * @param hash keccak256 of {@code txList}; whether it is, {@link #matches} says
  * @param txList the zlib-compressed RLP list, opaque here
  */
-public record RawTxList(Hash32 hash, Bytes txList) {
+public record RawTxList(Hash32 hash, ByteString txList) {
 
   /** The most bytes of a list. */
   public static final int MAX_TXLIST = 2 << 20;
@@ -19,12 +19,12 @@ public record RawTxList(Hash32 hash, Bytes txList) {
   private static final int FIXED = 36;
 
   /** A list under the name it must have. */
-  public static RawTxList of(Bytes txList) {
-    return new RawTxList(Hash32.of(Keccak256.hash(txList.unsafeArray())), txList);
+  public static RawTxList of(ByteString txList) {
+    return new RawTxList(Hash32.of(Keccak256.hash(txList.toByteArray())), txList);
   }
 
   public static RawTxList notFound(Hash32 hash) {
-    return new RawTxList(hash, Bytes.EMPTY);
+    return new RawTxList(hash, ByteString.EMPTY);
   }
 
   /**
@@ -32,18 +32,18 @@ public record RawTxList(Hash32 hash, Bytes txList) {
    *
    * @throws MalformedSszException when the bytes are anything else
    */
-  public static RawTxList decode(Bytes bytes) {
+  public static RawTxList decode(ByteString bytes) {
     var in = new SszReader(bytes);
     var hash = in.hash();
     in.offset(FIXED);
-    return new RawTxList(hash, in.rest());
+    return new RawTxList(hash, in.bytes(in.left()));
   }
 
   public boolean matches() {
     return of(txList).hash().equals(hash);
   }
 
-  public Bytes encode() {
+  public ByteString encode() {
     return new SszWriter(FIXED + txList.size()).hash(hash).uint32(FIXED).bytes(txList).done();
   }
 }

@@ -1,15 +1,15 @@
 package network.superblock.preconfirmation.ssz;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
+import java.util.HexFormat;
 
 /**
  * A commitment and the signature over it.
  *
  * @param signature r, s and the recovery id, 65 bytes; says nothing until it was recovered
  */
-public record SignedCommitment(PreconfCommitment commitment, Bytes signature) {
+public record SignedCommitment(PreconfCommitment commitment, ByteString signature) {
 
-  /** Bytes on the wire. */
   public static final int SIZE = 382;
 
   /** Bytes of r, s and the recovery id. */
@@ -20,28 +20,23 @@ public record SignedCommitment(PreconfCommitment commitment, Bytes signature) {
       throw new IllegalArgumentException("a signature has 65 bytes, not " + signature.size());
   }
 
-  /**
-   * Reads exactly one.
-   *
-   * @throws MalformedSszException when the bytes are anything else
-   */
-  public static SignedCommitment decode(Bytes bytes) {
-    return read(SszReader.exactly(SIZE, bytes, "a SignedCommitment"));
-  }
-
-  static SignedCommitment read(SszReader in) {
-    return new SignedCommitment(PreconfCommitment.read(in), in.bytes(SIGNATURE_SIZE));
+  public static SignedCommitment decode(ByteString bytes) {
+    var in = SszReader.exactly(SIZE, bytes, "a SignedCommitment");
+    var preconfirmation = Preconfirmation.decode(in.bytes(Preconfirmation.SIZE));
+    return new SignedCommitment(
+        new PreconfCommitment(preconfirmation, in.address()), in.bytes(SIGNATURE_SIZE));
   }
 
   public Preconfirmation preconfirmation() {
     return commitment.preconfirmation();
   }
 
-  public Bytes encode() {
-    return write(new SszWriter(SIZE)).done();
+  public ByteString encode() {
+    return new SszWriter(SIZE).bytes(commitment.encode()).bytes(signature).done();
   }
 
-  SszWriter write(SszWriter out) {
-    return commitment.write(out).bytes(signature);
+  @Override
+  public String toString() {
+    return commitment + " signed " + HexFormat.of().formatHex(signature.toByteArray());
   }
 }

@@ -1,10 +1,11 @@
 package network.superblock.preconfirmation.ssz;
 
+import com.google.protobuf.ByteString;
 import java.math.BigInteger;
-import java.util.Arrays;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Hash32;
+import org.bouncycastle.util.Arrays;
+import org.bouncycastle.util.Pack;
 
 /** Reads the fields of a container one after the other. */
 final class SszReader {
@@ -17,14 +18,14 @@ final class SszReader {
    *
    * @throws MalformedSszException when the bytes are fewer or more
    */
-  static SszReader exactly(int size, Bytes bytes, String container) {
+  static SszReader exactly(int size, ByteString bytes, String container) {
     if (bytes.size() != size)
       throw new MalformedSszException(container + " of " + bytes.size() + " bytes, not " + size);
     return new SszReader(bytes);
   }
 
-  SszReader(Bytes bytes) {
-    this.in = bytes.unsafeArray();
+  SszReader(ByteString bytes) {
+    this.in = bytes.toByteArray();
   }
 
   boolean bool() {
@@ -36,21 +37,12 @@ final class SszReader {
   }
 
   UInt256 uint256() {
-    var bytes = take(UInt256.SIZE);
-    for (int low = 0, high = bytes.length - 1; low < high; low++, high--) {
-      var swapped = bytes[low];
-      bytes[low] = bytes[high];
-      bytes[high] = swapped;
-    }
-    return new UInt256(new BigInteger(1, bytes));
+    return new UInt256(new BigInteger(1, Arrays.reverse(take(UInt256.SIZE))));
   }
 
   /** An unsigned number of 32 bits. */
   long uint32() {
-    var bytes = take(4);
-    var value = 0L;
-    for (var i = 3; i >= 0; i--) value = value << 8 | (bytes[i] & 0xff);
-    return value;
+    return Integer.toUnsignedLong(Pack.littleEndianToInt(take(Integer.BYTES), 0));
   }
 
   /** The offset of the only variable part, which must follow the fixed part at once. */
@@ -66,12 +58,8 @@ final class SszReader {
     return Address.of(take(20));
   }
 
-  Bytes bytes(int size) {
-    return Bytes.wrap(take(size));
-  }
-
-  Bytes rest() {
-    return Bytes.wrap(take(in.length - at));
+  ByteString bytes(int size) {
+    return ByteString.copyFrom(take(size));
   }
 
   int left() {

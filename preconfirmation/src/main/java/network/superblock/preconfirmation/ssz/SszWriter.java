@@ -1,35 +1,33 @@
 package network.superblock.preconfirmation.ssz;
 
-import network.superblock.libp2p.wire.Bytes;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.nio.ByteBuffer;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Hash32;
+import org.bouncycastle.util.Arrays;
+import org.bouncycastle.util.BigIntegers;
+import org.bouncycastle.util.Pack;
 
 /** Writes the fields of a container one after the other, into exactly its size. */
 final class SszWriter {
 
-  private final byte[] out;
-  private int at;
+  private final ByteBuffer out;
 
   SszWriter(int size) {
-    this.out = new byte[size];
+    this.out = ByteBuffer.allocate(size);
   }
 
   SszWriter bool(boolean value) {
-    out[at++] = (byte) (value ? 1 : 0);
-    return this;
+    return raw((byte) (value ? 1 : 0));
   }
 
   SszWriter uint256(UInt256 value) {
-    var bigEndian = value.value().toByteArray();
-    var size = Math.min(bigEndian.length, UInt256.SIZE);
-    for (var i = 0; i < size; i++) out[at + i] = bigEndian[bigEndian.length - 1 - i];
-    at += UInt256.SIZE;
-    return this;
+    return raw(Arrays.reverse(BigIntegers.asUnsignedByteArray(UInt256.SIZE, value.value())));
   }
 
   SszWriter uint32(long value) {
-    for (var i = 0; i < 4; i++) out[at++] = (byte) (value >>> (8 * i));
-    return this;
+    return raw(Pack.intToLittleEndian((int) value));
   }
 
   SszWriter hash(Hash32 value) {
@@ -40,18 +38,17 @@ final class SszWriter {
     return raw(value.toArray());
   }
 
-  SszWriter bytes(Bytes value) {
-    return raw(value.unsafeArray());
+  SszWriter bytes(ByteString value) {
+    return raw(value.toByteArray());
   }
 
-  Bytes done() {
-    if (at != out.length) throw new IllegalStateException("wrote " + at + " of " + out.length);
-    return Bytes.wrap(out);
+  ByteString done() {
+    if (out.hasRemaining()) throw new IllegalStateException("the container is not full");
+    return UnsafeByteOperations.unsafeWrap(out.array());
   }
 
-  private SszWriter raw(byte[] value) {
-    System.arraycopy(value, 0, out, at, value.length);
-    at += value.length;
+  private SszWriter raw(byte... value) {
+    out.put(value);
     return this;
   }
 }

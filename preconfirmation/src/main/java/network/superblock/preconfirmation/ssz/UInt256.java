@@ -5,7 +5,6 @@ import java.math.BigInteger;
 /** A number of 256 bits without a sign, which SSZ writes in 32 bytes, the lowest first. */
 public record UInt256(BigInteger value) implements Comparable<UInt256> {
 
-  /** Bytes on the wire. */
   public static final int SIZE = 32;
 
   public static final UInt256 ZERO = new UInt256(BigInteger.ZERO);
@@ -30,15 +29,20 @@ public record UInt256(BigInteger value) implements Comparable<UInt256> {
     return sum.bitLength() > 256 ? ZERO : new UInt256(sum);
   }
 
-  public UInt256 plus(long more) {
-    return new UInt256(value.add(BigInteger.valueOf(more)));
+  /** Stops at zero. */
+  public UInt256 minus(int less) {
+    return new UInt256(value.subtract(BigInteger.valueOf(less)).max(BigInteger.ZERO));
+  }
+
+  public UInt256 max(UInt256 other) {
+    return isAfter(other) ? this : other;
   }
 
   public boolean isAfter(UInt256 other) {
     return compareTo(other) > 0;
   }
 
-  /** As a long, the largest one where it does not fit. */
+  /** Returns {@code Long.MAX_VALUE} if the number is larger. */
   public long saturated() {
     return value.bitLength() < Long.SIZE ? value.longValue() : Long.MAX_VALUE;
   }

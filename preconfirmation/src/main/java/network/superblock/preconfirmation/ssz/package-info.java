@@ -1,4 +1,7 @@
-/** Encodes and strictly decodes the SSZ containers. */
+/**
+ * The SSZ containers of the network. {@code SIZE} is a length on the wire. {@code decode} reads
+ * exactly one container, and throws {@code MalformedSszException} for any other bytes.
+ */
 @NullMarked
 package network.superblock.preconfirmation.ssz;
 

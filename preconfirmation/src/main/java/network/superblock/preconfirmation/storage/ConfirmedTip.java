@@ -5,7 +5,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.protocol.Hash32;
 
 /**
- * The last block that L1 has decided; nothing at or below it is news.
+ * The last block that L1 has confirmed.
  *
  * @param preconfirmation its promise's hash where that is known: then its child must name it
  */

@@ -26,8 +26,12 @@ public record KnownCommitment(Hash32 hash, Address signer, SignedCommitment sign
     return preconfirmation().blockNumber();
   }
 
-  /** What its signer may promise once only: a block of a slot. */
-  public Promise promise() {
-    return new Promise(signer, preconfirmation().submissionWindowEnd(), blockNumber());
+  /** A signer may sign only one commitment with this key. */
+  public PromiseKey promise() {
+    return new PromiseKey(signer, preconfirmation().submissionWindowEnd(), blockNumber());
+  }
+
+  public Hash32 parent() {
+    return preconfirmation().parentPreconfirmationHash();
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.preconfirmation.storage;
 
+import com.google.protobuf.ByteString;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -9,15 +10,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import network.superblock.libp2p.wire.Bytes;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.superblock.libp2p.wire.LruMap;
 import network.superblock.preconfirmation.MessageId;
 import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
+import network.superblock.preconfirmation.storage.PendingCommitment.Missing;
+import network.superblock.protocol.Address;
 import network.superblock.protocol.Hash32;
 
 /** Keeps everything in memory, within its caps, and loses it with the process. */
@@ -33,12 +40,11 @@ public final class MemoryStorage implements PreconfirmationStorage {
 
   private final SdkConfig.Caches caches;
   private final Map<Hash32, KnownCommitment> commitments = new HashMap<>();
-  private final NavigableMap<UInt256, SortedMap<Hash32, KnownCommitment>> byNumber =
-      new TreeMap<>();
+  private final NavigableMap<UInt256, SortedSet<KnownCommitment>> byNumber = new TreeMap<>();
   private final MemoryTxLists txLists;
-  private final MemoryPending pending;
-  private final Map<MessageId, Instant> seen = new Eldest<>(MOST_SEEN);
-  private final Map<Promise, KnownCommitment> bound = new Eldest<>(MOST_BOUND);
+  private final Map<SignedHash, PendingCommitment> pending = new LinkedHashMap<>();
+  private final Map<MessageId, Instant> seen = new LruMap<>(MOST_SEEN);
+  private final Map<PromiseKey, KnownCommitment> bound = new LruMap<>(MOST_BOUND);
   private final Deque<Equivocation> evidence = new ArrayDeque<>();
   private PreconfHead head = PreconfHead.NONE;
   private Optional<ConfirmedTip> tip = Optional.empty();
@@ -46,47 +52,30 @@ public final class MemoryStorage implements PreconfirmationStorage {
   public MemoryStorage(SdkConfig.Caches caches) {
     this.caches = caches;
     this.txLists = new MemoryTxLists(caches);
-    this.pending = new MemoryPending(caches.pending(), caches.pendingPerPeer());
-  }
-
-  /** A map that forgets its eldest entries. */
-  private static final class Eldest<K, V> extends LinkedHashMap<K, V> {
-    private final int most;
-
-    Eldest(int most) {
-      this.most = most;
-    }
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-      return size() > most;
-    }
   }
 
   @Override
-  public synchronized Keeping storeCommitment(
+  public synchronized CommitmentWrite storeCommitment(
       KnownCommitment commitment, Optional<RawTxList> list) {
     var first = bound.get(commitment.promise());
     if (first != null && !first.hash().equals(commitment.hash()))
-      return new Keeping.Contradicts(first.signed());
-    // It is named at once, so its time does not count.
+      return new CommitmentWrite.Contradicts(first.signed());
+    // The time matters only for lists that no commitment names.
     var stored =
-        list.map(sent -> txLists.store(sent, Instant.EPOCH)).orElse(ListKeeping.KEPT_BEFORE);
-    if (stored == ListKeeping.NO_ROOM) return new Keeping.NoRoom();
-    var withNewList = stored == ListKeeping.KEPT;
-    pending.remove(commitment);
+        list.map(sent -> txLists.store(sent, Instant.EPOCH)).orElse(TxListWrite.KEPT_BEFORE);
+    if (stored == TxListWrite.NO_ROOM) return new CommitmentWrite.NoRoom();
+    var withNewList = stored == TxListWrite.KEPT;
+    removePending(commitment);
     if (commitments.putIfAbsent(commitment.hash(), commitment) != null)
-      return new Keeping.KeptBefore(withNewList);
+      return new CommitmentWrite.KeptBefore(withNewList);
     bound.put(commitment.promise(), commitment);
-    byNumber
-        .computeIfAbsent(commitment.blockNumber(), _ -> new TreeMap<>())
-        .put(commitment.hash(), commitment);
+    byNumber.computeIfAbsent(commitment.blockNumber(), _ -> new TreeSet<>(BY_SLOT)).add(commitment);
     var preconfirmation = commitment.preconfirmation();
     if (preconfirmation.namesTxList())
       txLists.refer(preconfirmation.rawTxListHash(), commitment.blockNumber());
     raise(PreconfHead.of(preconfirmation));
-    if (commitments.size() > caches.commitments()) forget(byNumber.firstKey());
-    return new Keeping.Kept(head, withNewList);
+    if (commitments.size() > caches.commitments()) removeLowestBlock();
+    return new CommitmentWrite.Kept(head, withNewList);
   }
 
   private void raise(PreconfHead to) {
@@ -102,19 +91,15 @@ public final class MemoryStorage implements PreconfirmationStorage {
   @Override
   public synchronized List<KnownCommitment> commitments(UInt256 from, int most) {
     var page = byNumber.tailMap(from, true).values().stream().limit(most).toList();
-    var last = latestOf(head.blockNumber());
-    if (last.isEmpty()) return page.stream().map(MemoryStorage::latest).toList();
+    var last = Optional.ofNullable(byNumber.get(head.blockNumber())).map(SortedSet::last);
+    if (last.isEmpty()) return page.stream().map(SortedSet::last).toList();
     // Each block of the chain has one promise: where there is no other, it is the chain's.
     if (page.stream().anyMatch(ofOneNumber -> ofOneNumber.size() > 1))
       return chainTo(last.get(), from).stream().limit(most).toList();
     return page.stream()
-        .map(MemoryStorage::latest)
+        .map(SortedSet::last)
         .filter(known -> !known.blockNumber().isAfter(head.blockNumber()))
         .toList();
-  }
-
-  private Optional<KnownCommitment> latestOf(UInt256 number) {
-    return Optional.ofNullable(byNumber.get(number)).map(MemoryStorage::latest);
   }
 
   private List<KnownCommitment> chainTo(KnownCommitment last, UInt256 from) {
@@ -123,61 +108,41 @@ public final class MemoryStorage implements PreconfirmationStorage {
     while (next.isPresent() && next.get().blockNumber().compareTo(from) >= 0) {
       var known = next.get();
       chain.putIfAbsent(known.blockNumber(), known);
-      next = commitment(known.preconfirmation().parentPreconfirmationHash());
+      next = commitment(known.parent());
     }
     return List.copyOf(chain.values());
   }
 
-  private static KnownCommitment latest(SortedMap<Hash32, KnownCommitment> ofOneNumber) {
-    return ofOneNumber.values().stream().max(BY_SLOT).orElseThrow();
-  }
-
   @Override
   public synchronized List<KnownCommitment> allFrom(UInt256 from) {
-    return byNumber.tailMap(from, true).values().stream()
-        .flatMap(ofOneNumber -> ofOneNumber.values().stream().sorted(BY_SLOT))
-        .toList();
+    return byNumber.tailMap(from, true).values().stream().flatMap(SortedSet::stream).toList();
   }
 
   @Override
   public synchronized void rewind(Rewind rewind) {
-    rewind.gone().forEach(hash -> takeOut(hash, rewind.since()));
-    rewind
-        .waiting()
-        .forEach((hash, missing) ->
-            takeOut(hash, rewind.since())
-                .ifPresent(known ->
-                    pending.put(new PendingCommitment(known, missing, "", rewind.since()))));
+    for (var known : List.copyOf(commitments.values())) {
+      var missing = rewind.waiting().get(known.hash());
+      if (missing != null || rewind.gone().contains(known.hash()))
+        remove(known, Optional.of(rewind.since()));
+      if (missing != null)
+        pending.putIfAbsent(
+            SignedHash.of(known), new PendingCommitment(known, missing, "", rewind.since()));
+    }
     head = rewind.head();
-  }
-
-  private Optional<KnownCommitment> takeOut(Hash32 hash, Instant now) {
-    var gone = Optional.ofNullable(commitments.remove(hash));
-    gone.ifPresent(commitment -> {
-      byNumber.computeIfPresent(
-          commitment.blockNumber(),
-          (_, ofOneNumber) -> {
-            ofOneNumber.remove(hash);
-            return ofOneNumber.isEmpty() ? null : ofOneNumber;
-          });
-      release(commitment, Optional.of(now));
-    });
-    return gone;
   }
 
   @Override
   public synchronized Optional<KnownCommitment> latestBelow(UInt256 blockNumber) {
-    var entry = byNumber.lowerEntry(blockNumber);
-    return entry == null ? Optional.empty() : Optional.of(latest(entry.getValue()));
+    return Optional.ofNullable(byNumber.lowerEntry(blockNumber)).map(it -> it.getValue().last());
   }
 
   @Override
-  public synchronized ListKeeping storeTxList(RawTxList txList, Instant now) {
+  public synchronized TxListWrite storeTxList(RawTxList txList, Instant now) {
     return txLists.store(txList, now);
   }
 
   @Override
-  public synchronized Optional<Bytes> txList(Hash32 hash) {
+  public synchronized Optional<ByteString> txList(Hash32 hash) {
     return txLists.body(hash);
   }
 
@@ -189,11 +154,6 @@ public final class MemoryStorage implements PreconfirmationStorage {
   @Override
   public synchronized PreconfHead head() {
     return head;
-  }
-
-  @Override
-  public synchronized void setHead(PreconfHead newHead) {
-    head = newHead;
   }
 
   @Override
@@ -221,32 +181,53 @@ public final class MemoryStorage implements PreconfirmationStorage {
 
   @Override
   public synchronized void addPending(PendingCommitment waiting) {
-    pending.add(waiting);
+    var key = SignedHash.of(waiting.commitment());
+    if (pending.computeIfPresent(key, (_, old) -> old.waitingFor(waiting.missing())) != null)
+      return;
+    var ofPeer = pending.values().stream().filter(it -> it.peer().equals(waiting.peer())).toList();
+    if (ofPeer.size() >= caches.pendingPerPeer()) removePending(ofPeer.getFirst().commitment());
+    while (pending.size() >= caches.pending()) pending.remove(pending.keySet().iterator().next());
+    pending.put(key, waiting);
   }
 
   @Override
   public synchronized List<PendingCommitment> pendingChildren(Hash32 parent) {
-    return pending.children(parent);
+    return pending(it -> it.commitment().parent().equals(parent)).toList();
   }
 
   @Override
   public synchronized List<PendingCommitment> pendingReady(int most) {
-    return pending.ready(commitments::containsKey, tip.map(t -> t.blockNumber().next()), most);
+    return pending(it -> it.missing() == Missing.PARENT && hasParent(it.commitment()))
+        .limit(most)
+        .toList();
+  }
+
+  private boolean hasParent(KnownCommitment child) {
+    return commitments.containsKey(child.parent())
+        || (tip.isPresent() && confirmedNumber().next().equals(child.blockNumber()));
   }
 
   @Override
   public synchronized List<PendingCommitment> pendingSchedule(int skipped, int most) {
-    return pending.withoutSchedule(skipped, most);
+    return pending(it -> it.missing() == Missing.SCHEDULE).skip(skipped).limit(most).toList();
+  }
+
+  private Stream<PendingCommitment> pending(Predicate<PendingCommitment> test) {
+    return pending.values().stream()
+        .filter(test)
+        .sorted(Comparator.comparing(it -> it.commitment().blockNumber()));
   }
 
   @Override
   public synchronized void removePending(KnownCommitment commitment) {
-    pending.remove(commitment);
+    pending.remove(SignedHash.of(commitment));
   }
 
   @Override
   public synchronized void prunePending(Optional<UInt256> upTo, Instant since) {
-    pending.prune(upTo, since);
+    pending.values().removeIf(it -> it.since().isBefore(since));
+    if (upTo.isPresent())
+      pending.values().removeIf(it -> !it.commitment().blockNumber().isAfter(upTo.get()));
   }
 
   @Override
@@ -263,8 +244,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
 
   @Override
   public synchronized void prune(UInt256 below, Instant now) {
-    while (!byNumber.isEmpty() && byNumber.firstKey().compareTo(below) < 0)
-      forget(byNumber.firstKey());
+    while (!byNumber.isEmpty() && byNumber.firstKey().compareTo(below) < 0) removeLowestBlock();
     txLists.forgetUnnamed(now);
     var time = UInt256.of(Math.max(now.getEpochSecond(), 0));
     bound
@@ -283,20 +263,22 @@ public final class MemoryStorage implements PreconfirmationStorage {
     return new StorageSize(commitments.size(), txLists.count(), txLists.bytes(), pending.size());
   }
 
-  @Override
-  public void close() {}
-
-  private void forget(UInt256 number) {
-    var gone = byNumber.remove(number);
-    if (gone == null) return;
-    for (var commitment : gone.values()) {
-      commitments.remove(commitment.hash());
-      release(commitment, Optional.empty());
-    }
+  private void removeLowestBlock() {
+    for (var known : List.copyOf(byNumber.firstEntry().getValue())) remove(known, Optional.empty());
   }
 
-  private void release(KnownCommitment commitment, Optional<Instant> listStays) {
-    var preconfirmation = commitment.preconfirmation();
-    if (preconfirmation.namesTxList()) txLists.release(preconfirmation.rawTxListHash(), listStays);
+  private void remove(KnownCommitment known, Optional<Instant> listStaysFrom) {
+    commitments.remove(known.hash());
+    var rivals = Objects.requireNonNull(byNumber.get(known.blockNumber()));
+    rivals.remove(known);
+    if (rivals.isEmpty()) byNumber.remove(known.blockNumber());
+    txLists.release(known.preconfirmation().rawTxListHash(), listStaysFrom);
+  }
+
+  /** Names a pending commitment. The signer counts, because anyone can sign another's block. */
+  private record SignedHash(Hash32 hash, Address signer) {
+    static SignedHash of(KnownCommitment known) {
+      return new SignedHash(known.hash(), known.signer());
+    }
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.preconfirmation.storage;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
@@ -23,31 +23,23 @@ final class MemoryTxLists {
   private final long capacity;
   private final Duration unnamedTtl;
   private final Map<Hash32, Entry> entries = new LinkedHashMap<>();
-  private final NavigableSet<Missing> missing = new TreeSet<>();
+  private final NavigableSet<MissingList> missing =
+      new TreeSet<>(Comparator.comparing(MissingList::block).thenComparing(MissingList::hash));
   private long bytes;
 
   private static final class Entry {
     int references;
     UInt256 lowestBlock = UInt256.ZERO;
     Instant unnamedSince = Instant.EPOCH;
-    @Nullable Bytes body;
+    @Nullable ByteString body;
 
     int charge() {
       return body == null ? 0 : body.size() + SdkConfig.Caches.LIST_OVERHEAD;
     }
   }
 
-  /** A list that is named and not there. In order of the first blocks that name them. */
-  private record Missing(UInt256 block, Hash32 hash) implements Comparable<Missing> {
-
-    private static final Comparator<Missing> ORDER =
-        Comparator.comparing(Missing::block).thenComparing(Missing::hash);
-
-    @Override
-    public int compareTo(Missing other) {
-      return ORDER.compare(this, other);
-    }
-  }
+  /** A list that is not here, and the lowest block that names it. */
+  private record MissingList(UInt256 block, Hash32 hash) {}
 
   MemoryTxLists(SdkConfig.Caches caches) {
     this.capacity = caches.txListBytes();
@@ -57,9 +49,9 @@ final class MemoryTxLists {
   void refer(Hash32 hash, UInt256 block) {
     var entry = entries.computeIfAbsent(hash, _ -> new Entry());
     if (entry.references++ > 0 && block.compareTo(entry.lowestBlock) >= 0) return;
-    missing.remove(new Missing(entry.lowestBlock, hash));
+    missing.remove(new MissingList(entry.lowestBlock, hash));
     entry.lowestBlock = block;
-    if (entry.body == null) missing.add(new Missing(block, hash));
+    if (entry.body == null) missing.add(new MissingList(block, hash));
   }
 
   /**
@@ -69,7 +61,7 @@ final class MemoryTxLists {
   void release(Hash32 hash, Optional<Instant> stays) {
     var entry = entries.get(hash);
     if (entry == null || --entry.references > 0) return;
-    missing.remove(new Missing(entry.lowestBlock, hash));
+    missing.remove(new MissingList(entry.lowestBlock, hash));
     if (stays.isEmpty() || entry.body == null) remove(hash);
     else entry.unnamedSince = stays.get();
   }
@@ -77,35 +69,31 @@ final class MemoryTxLists {
   /** Forgets lists that no commitment has named for too long. */
   void forgetUnnamed(Instant now) {
     var since = now.minus(unnamedTtl);
-    var old =
-        entries.entrySet().stream()
-            .filter(entry -> entry.getValue().references == 0)
-            .filter(entry -> entry.getValue().unnamedSince.isBefore(since))
-            .map(Map.Entry::getKey)
-            .toList();
-    old.forEach(this::remove);
+    for (var entry : Map.copyOf(entries).entrySet())
+      if (entry.getValue().references == 0 && entry.getValue().unnamedSince.isBefore(since))
+        remove(entry.getKey());
   }
 
-  ListKeeping store(RawTxList txList, Instant now) {
+  TxListWrite store(RawTxList txList, Instant now) {
     var known = entries.get(txList.hash());
-    if (known != null && known.body != null) return ListKeeping.KEPT_BEFORE;
+    if (known != null && known.body != null) return TxListWrite.KEPT_BEFORE;
     if (!makeRoom(txList.txList().size() + SdkConfig.Caches.LIST_OVERHEAD))
-      return ListKeeping.NO_ROOM;
+      return TxListWrite.NO_ROOM;
     var entry = entries.computeIfAbsent(txList.hash(), _ -> new Entry());
     entry.body = txList.txList();
     entry.unnamedSince = now;
-    missing.remove(new Missing(entry.lowestBlock, txList.hash()));
+    missing.remove(new MissingList(entry.lowestBlock, txList.hash()));
     bytes += entry.charge();
-    return ListKeeping.KEPT;
+    return TxListWrite.KEPT;
   }
 
-  Optional<Bytes> body(Hash32 hash) {
+  Optional<ByteString> body(Hash32 hash) {
     var entry = entries.get(hash);
     return entry == null ? Optional.empty() : Optional.ofNullable(entry.body);
   }
 
   List<Hash32> missing(int most) {
-    return missing.stream().limit(most).map(Missing::hash).toList();
+    return missing.stream().limit(most).map(MissingList::hash).toList();
   }
 
   long count() {

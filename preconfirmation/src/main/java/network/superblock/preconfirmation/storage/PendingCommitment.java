@@ -10,9 +10,12 @@ import java.time.Instant;
 public record PendingCommitment(
     KnownCommitment commitment, Missing missing, String peer, Instant since) {
 
-  /** What it waits for. */
   public enum Missing {
     PARENT,
     SCHEDULE
+  }
+
+  public PendingCommitment waitingFor(Missing other) {
+    return new PendingCommitment(commitment, other, peer, since);
   }
 }

@@ -1,9 +1,9 @@
 package network.superblock.preconfirmation.storage;
 
+import com.google.protobuf.ByteString;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.MessageId;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.RawTxList;
@@ -11,46 +11,42 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.protocol.Hash32;
 
 /**
- * What a node of one chain knows. Its methods block and are called on virtual threads; one thread
- * writes, any may read. Each write but pruning is done as a whole or not at all, and is durable
- * when it returns. Every failure is a {@code SdkException.Storage}; whether a write that failed was
- * done is not known, and doing it again does no harm. See preconfirmation section 6.
+ * Stores one chain. Its methods block; one thread writes and any may read. Each write but pruning is atomic, and durable when it returns. A write that throws {@code SdkException.Storage} may have happened, and is safe to repeat. See preconfirmation section 6.
  */
-public interface PreconfirmationStorage extends AutoCloseable {
+public interface PreconfirmationStorage {
 
   /**
    * Keeps a valid commitment, and a list that came with it: binds its signer to this promise,
    * refers to its list, moves the head, and takes it out of what waits. A signer that is bound to
    * another promise of the same block and slot is refused.
    */
-  Keeping storeCommitment(KnownCommitment commitment, Optional<RawTxList> list);
+  CommitmentWrite storeCommitment(KnownCommitment commitment, Optional<RawTxList> list);
 
   /** Keeps a valid commitment that came without its list. */
-  default Keeping storeCommitment(KnownCommitment commitment) {
+  default CommitmentWrite storeCommitment(KnownCommitment commitment) {
     return storeCommitment(commitment, Optional.empty());
   }
 
   Optional<KnownCommitment> commitment(Hash32 hash);
 
   /**
-   * The commitments from a block on that lead to the head, one a block, by number: each the parent
-   * of the next. What a later slot built anew has taken the place of what stood above it.
+   * Returns the head's ancestors from a block on, in order.
    */
   List<KnownCommitment> commitments(UInt256 from, int most);
 
   /** Every commitment from a block on, by number and slot: parents before their children. */
   List<KnownCommitment> allFrom(UInt256 from);
 
-  /** Takes out what stands no more and sets aside what must wait; their lists stay. */
+  /** Removes commitments or makes them pending. Their lists stay. */
   void rewind(Rewind rewind);
 
   /** The commitment of the highest block below this one. */
   Optional<KnownCommitment> latestBelow(UInt256 blockNumber);
 
   /** Keeps a transaction list. Lists that no commitment names give way to it. */
-  ListKeeping storeTxList(RawTxList txList, Instant now);
+  TxListWrite storeTxList(RawTxList txList, Instant now);
 
-  Optional<Bytes> txList(Hash32 hash);
+  Optional<ByteString> txList(Hash32 hash);
 
   /** Lists that commitments name and that are not here, those of the lowest blocks first. */
   List<Hash32> missingTxLists(int most);
@@ -61,13 +57,16 @@ public interface PreconfirmationStorage extends AutoCloseable {
    */
   PreconfHead head();
 
-  void setHead(PreconfHead head);
+  default UInt256 confirmedNumber() {
+    return confirmedTip().map(ConfirmedTip::blockNumber).orElse(UInt256.ZERO);
+  }
 
   Optional<ConfirmedTip> confirmedTip();
 
   /** Sets the tip. A head below it is raised to it. */
   void setConfirmedTip(ConfirmedTip tip);
 
+  /** Never fails, because it answers from memory. */
   boolean hasSeen(MessageId id, Instant now);
 
   void markSeen(MessageId id, Instant until);
@@ -78,18 +77,17 @@ public interface PreconfirmationStorage extends AutoCloseable {
    */
   void addPending(PendingCommitment pending);
 
-  /** What waits for this parent, by block number. */
+  /** This query and the next two sort by block number. */
   List<PendingCommitment> pendingChildren(Hash32 parent);
 
-  /** What waits for a parent that is here, or follows the confirmed tip; by block number. */
+  /** Returns the commitments whose parent is now stored or is the confirmed tip. */
   List<PendingCommitment> pendingReady(int most);
 
-  /** What waits for the schedule, by block number, without the first {@code skipped}. */
   List<PendingCommitment> pendingSchedule(int skipped, int most);
 
   void removePending(KnownCommitment commitment);
 
-  /** Forgets what waits since before a time, or is not above a block. */
+  /** Deletes pending commitments that are older than a time or not above a block. */
   void prunePending(Optional<UInt256> upTo, Instant since);
 
   void addEvidence(Equivocation equivocation);
@@ -98,9 +96,7 @@ public interface PreconfirmationStorage extends AutoCloseable {
   List<Equivocation> evidence(int most);
 
   /**
-   * Forgets commitments below a block, the lowest ones above the cap, lists that only they named,
-   * and lists that no commitment has named for too long. Whoever promised a block below it stays
-   * bound until the slot is over.
+   * Deletes commitments below a block, and unused lists. A promise binds until its slot ends.
    */
   void prune(UInt256 below, Instant now);
 
@@ -108,7 +104,4 @@ public interface PreconfirmationStorage extends AutoCloseable {
   void pruneSeen(Instant now);
 
   StorageSize size();
-
-  @Override
-  void close();
 }

@@ -7,7 +7,7 @@ import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.protocol.Hash32;
 
 /**
- * What a reorganisation of L1 changes.
+ * The changes to the storage after a reorg of L1.
  *
  * @param gone commitments that are valid no more
  * @param waiting commitments that cannot be judged now, and what they wait for

@@ -1,7 +1,7 @@
 package network.superblock.preconfirmation.storage;
 
 /**
- * How much a storage holds.
+ * The size of a storage.
  *
  * @param txListBytes counted as against {@code SdkConfig.Caches.txListBytes}
  */

@@ -21,32 +21,20 @@ import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.protocol.Hash32;
 
 /** Judges commitments: the table of preconfirmation section 5, row by row. */
-public final class CommitmentRules {
+public record CommitmentRules(
+    SdkConfig config, Lookahead lookahead, LinkRule links, InstantSource clock) {
 
-  /** By which a block may be ahead of this node's clock: an L1 slot. */
+  /** A block may be one L1 slot ahead of this node's clock. */
   private static final Duration AHEAD = Duration.ofSeconds(12);
 
-  private final SdkConfig config;
-  private final Lookahead lookahead;
-  private final LinkRule links;
-  private final InstantSource clock;
-
-  public CommitmentRules(
-      SdkConfig config, Lookahead lookahead, LinkRule links, InstantSource clock) {
-    this.config = config;
-    this.lookahead = lookahead;
-    this.links = links;
-    this.clock = clock;
-  }
-
-  /** What can be said of a commitment by itself, before its signature is looked at. */
+  /** Runs the checks that need neither the signer nor the parent. */
   public ValidationOutcome judgeForm(SignedCommitment signed) {
     var preconfirmation = signed.preconfirmation();
     if (!preconfirmation.eop() && !preconfirmation.namesTxList())
-      return invalid(Reason.PRECONF_BASIC);
+      return invalid(ValidationReason.PRECONF_BASIC);
     return signed.commitment().slasherAddress().equals(config.slasher())
         ? valid()
-        : invalid(Reason.SLASHER_MISMATCH);
+        : invalid(ValidationReason.SLASHER_MISMATCH);
   }
 
   /**
@@ -57,23 +45,23 @@ public final class CommitmentRules {
   public ValidationOutcome judge(
       KnownCommitment child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
     if (tip.isPresent() && !child.blockNumber().isAfter(tip.get().blockNumber()))
-      return ignored(Reason.STALE);
+      return ignored(ValidationReason.STALE);
     var turn = judgeTurn(child);
     if (!turn.isValid()) return turn;
     var link = judgeLink(child.preconfirmation(), parent, tip);
     return link.isValid() ? turn : link;
   }
 
-  /** Whether it was its signer's turn, without a look at its parent. */
+  /** Checks the signer and the time against the schedule. */
   public ValidationOutcome judgeTurn(KnownCommitment commitment) {
     var promised = commitment.preconfirmation();
     var turn = lookahead.turnOf(promised.timestamp(), promised.submissionWindowEnd());
     var outcome =
         switch (turn) {
-          case Turn.Unknown _ -> pending(Reason.MISSING_SCHEDULE);
-          case Turn.Impossible _ -> invalid(Reason.WRONG_SLOT_SIGNER);
+          case Turn.Unknown _ -> pending(ValidationReason.MISSING_SCHEDULE);
+          case Turn.Impossible _ -> invalid(ValidationReason.WRONG_SLOT_SIGNER);
           case Turn.Known(var signer, var _) when !signer.equals(commitment.signer()) ->
-              invalid(Reason.WRONG_SLOT_SIGNER);
+              invalid(ValidationReason.WRONG_SLOT_SIGNER);
           case Turn.Known known -> judgeTime(known, promised);
         };
     var soft = config.rules().gossipsubValidationSoftFail();
@@ -83,10 +71,10 @@ public final class CommitmentRules {
   private ValidationOutcome judgeTime(Turn.Known turn, Preconfirmation promised) {
     var drift = turn.windowEnd().value().subtract(promised.submissionWindowEnd().value()).abs();
     var grace = BigInteger.valueOf(config.rules().executorSlotGrace().toSeconds());
-    if (drift.compareTo(grace) > 0) return invalid(Reason.SLOT_DRIFT);
+    if (drift.compareTo(grace) > 0) return invalid(ValidationReason.SLOT_DRIFT);
     // The head is of the latest slot: a promise for a far one would hide all that come before it.
-    if (isAhead(promised)) return pending(Reason.MISSING_SCHEDULE);
-    return drift.signum() == 0 ? valid() : validHere(Reason.SLOT_GRACE);
+    if (isAhead(promised)) return pending(ValidationReason.MISSING_SCHEDULE);
+    return drift.signum() == 0 ? valid() : validHere(ValidationReason.SLOT_GRACE);
   }
 
   private boolean isAhead(Preconfirmation promised) {
@@ -97,15 +85,15 @@ public final class CommitmentRules {
   private ValidationOutcome judgeLink(
       Preconfirmation child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
     if (child.parentPreconfirmationHash().equals(Hash32.ZERO))
-      return child.blockNumber().isZero() ? valid() : ignored(Reason.ZERO_PARENT);
+      return child.blockNumber().isZero() ? valid() : ignored(ValidationReason.ZERO_PARENT);
     if (parent.isPresent()) return judgeStep(parent.get().preconfirmation(), child);
     // L1 has decided the tip, so its child needs no promise before it.
     var followsTip = tip.filter(t -> t.blockNumber().next().equals(child.blockNumber()));
-    if (followsTip.isEmpty()) return pending(Reason.MISSING_PARENT);
+    if (followsTip.isEmpty()) return pending(ValidationReason.MISSING_PARENT);
     var named = followsTip.get().preconfirmation();
     return named.isEmpty() || named.get().equals(child.parentPreconfirmationHash())
         ? valid()
-        : invalid(Reason.PARENT_HASH_MISMATCH);
+        : invalid(ValidationReason.PARENT_HASH_MISMATCH);
   }
 
   private ValidationOutcome judgeStep(Preconfirmation parent, Preconfirmation child) {
@@ -116,16 +104,15 @@ public final class CommitmentRules {
             && !parent.namesTxList()
             && parent.blockNumber().equals(child.blockNumber());
     if (!isNext && !afterEop) return judgeNumber(parent, child);
-    return links.allows(parent, child) ? valid() : invalid(Reason.BLOCK_PARAMS);
+    return links.allows(parent, child) ? valid() : invalid(ValidationReason.BLOCK_PARAMS);
   }
 
   /**
-   * Who knows that L1 has decided more has forgotten this parent, and carries its child on in good
-   * faith where it follows the tip: only a step back is wrong for everybody.
+   * A peer with a higher tip may forward a jump in good faith, so only a step back is invalid.
    */
   private static ValidationOutcome judgeNumber(Preconfirmation parent, Preconfirmation child) {
     return child.blockNumber().isAfter(parent.blockNumber())
-        ? ignored(Reason.BLOCK_NUMBER)
-        : invalid(Reason.BLOCK_NUMBER);
+        ? ignored(ValidationReason.BLOCK_NUMBER)
+        : invalid(ValidationReason.BLOCK_NUMBER);
   }
 }

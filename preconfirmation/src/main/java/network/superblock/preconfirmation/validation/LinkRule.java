@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.validation;
 
 import network.superblock.preconfirmation.ssz.Preconfirmation;
 
-/** What a rollup demands of a block and its parent, besides the link itself. */
+/** A rollup's own rule for a block and its parent. */
 @FunctionalInterface
 public interface LinkRule {
 
@@ -13,9 +13,4 @@ public interface LinkRule {
               && !parent.anchorBlockNumber().isAfter(child.anchorBlockNumber());
 
   boolean allows(Preconfirmation parent, Preconfirmation child);
-
-  /** Both rules. */
-  default LinkRule and(LinkRule other) {
-    return (parent, child) -> allows(parent, child) && other.allows(parent, child);
-  }
 }

@@ -9,12 +9,13 @@ public final class TxListRules {
   private TxListRules() {}
 
   public static ValidationOutcome judge(RawTxList list) {
-    if (list.txList().isEmpty()) return ValidationOutcome.invalid(Reason.EMPTY_TXLIST);
-    if (list.hash().equals(Hash32.ZERO)) return ValidationOutcome.invalid(Reason.ZERO_HASH_TXLIST);
+    if (list.txList().isEmpty()) return ValidationOutcome.invalid(ValidationReason.EMPTY_TXLIST);
+    if (list.hash().equals(Hash32.ZERO))
+      return ValidationOutcome.invalid(ValidationReason.ZERO_HASH_TXLIST);
     if (list.txList().size() > RawTxList.MAX_TXLIST)
-      return ValidationOutcome.invalid(Reason.TXLIST_TOO_LARGE);
+      return ValidationOutcome.invalid(ValidationReason.TXLIST_TOO_LARGE);
     return list.matches()
         ? ValidationOutcome.valid()
-        : ValidationOutcome.invalid(Reason.TXLIST_HASH_MISMATCH);
+        : ValidationOutcome.invalid(ValidationReason.TXLIST_HASH_MISMATCH);
   }
 }

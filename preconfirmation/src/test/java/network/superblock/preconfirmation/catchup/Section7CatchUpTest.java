@@ -2,16 +2,17 @@ package network.superblock.preconfirmation.catchup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.TreeMap;
 import network.superblock.libp2p.peer.Identity;
+import network.superblock.libp2p.peer.KeyType;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.HeadSyncStatus;
+import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.Announce;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.AskHead;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.AskPage;
@@ -34,16 +35,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Preconfirmation section 7: catch-up, which is a pure function. */
+/** Preconfirmation section 7: catch-up without I/O. */
 class Section7CatchUpTest {
 
   private static final PeerId HONEST = peer(1);
   private static final PeerId LIAR = peer(2);
   private static final PeerId OTHER_LIAR = peer(3);
-  private static final CatchUp RULES =
-      new CatchUp(Duration.ofSeconds(30), Duration.ofMillis(500), Duration.ofSeconds(30));
 
-  private CatchUpState state = CatchUpState.initial();
+  private final List<CatchUpEffect> history = new ArrayList<>();
+  private CatchUp state = new CatchUp(new SdkConfig.Builder().timeouts);
 
   @Test
   void goesFromIdleToLive() {
@@ -58,7 +58,6 @@ class Section7CatchUpTest {
     assertThat(on(new PageJudged(HONEST, number(256), true)))
         .containsExactly(syncing(256, 300), new AskPage(HONEST, number(257)));
     assertThat(on(new PageJudged(HONEST, number(300), true))).contains(live(300));
-    assertThat(state).isInstanceOf(CatchUpState.Live.class);
     assertThat(on(new LocalAdvanced(number(301)))).containsExactly(live(301));
   }
 
@@ -91,7 +90,6 @@ class Section7CatchUpTest {
         .contains(new AskPage(LIAR, number(11)));
     assertThat(on(new PageJudged(LIAR, number(10), true)))
         .contains(new ReportGap(number(10), number(1_000_000)), live(10));
-    assertThat(state).isInstanceOf(CatchUpState.Live.class);
   }
 
   @Test
@@ -158,7 +156,7 @@ class Section7CatchUpTest {
   @Test
   void isNotLiveBecauseItsOnlyHelperFailed() {
     for (var failure : List.of(new PageFailed(HONEST, number(256)), new PeerLeft(HONEST))) {
-      state = CatchUpState.initial();
+      state = new CatchUp(new SdkConfig.Builder().timeouts);
       join(HONEST);
       on(new ExecutionSynced(number(0)));
       on(new HeadAnswered(HONEST, number(5000)));
@@ -195,7 +193,7 @@ class Section7CatchUpTest {
   @Test
   void noMoreDoesOneWhoSendsEmptyPagesOrNoneWhileGossipGoesOn() {
     for (var answers : List.of(true, false)) {
-      state = CatchUpState.initial();
+      state = new CatchUp(new SdkConfig.Builder().timeouts);
       join(HONEST, LIAR);
       on(new ExecutionSynced(number(5)));
       var last = new ArrayList<HeadSyncStatus>();
@@ -336,9 +334,7 @@ class Section7CatchUpTest {
   void neverStandsStill(long seed) {
     var random = new Random(seed);
     var peers = List.of(peer(1), peer(2), peer(3), peer(4));
-    var timers = new TreeMap<Long, Boolean>();
-    for (var effect : on(new ExecutionSynced(number(0))))
-      if (effect instanceof StartTimer started) timers.put(started.timer(), true);
+    on(new ExecutionSynced(number(0)));
     for (var i = 0; i < 5000; i++) {
       var some = peers.get(random.nextInt(4));
       var height = number(random.nextInt(1000));
@@ -355,23 +351,24 @@ class Section7CatchUpTest {
                     : new PageNotJudged(some, height);
             case 6 -> new LocalAdvanced(height);
             case 7 -> new Reorganised(height);
-            default -> new TimerFired(random.nextLong(timers.size() + 2L));
+            default -> new TimerFired(random.nextLong(history.size() + 2L));
           };
-      for (var effect : on(event))
-        if (effect instanceof StartTimer started) timers.put(started.timer(), true);
-      if (state instanceof CatchUpState.Running running) {
-        var waitsForAPage = running instanceof CatchUpState.Syncing s && s.asked().isPresent();
-        assertThat(waitsForAPage || timers.containsKey(running.timer()))
-            .as("something will wake it: %s", running)
-            .isTrue();
-      }
+      on(event);
+      if (random.nextInt(4) > 0) continue;
+      var wakeUp =
+          awaited() instanceof StartTimer started
+              ? new TimerFired(started.timer())
+              : new PageFailed(asked(), height);
+      assertThat(on(wakeUp))
+          .as("the last timer or page wakes it")
+          .anyMatch(it -> it instanceof AskPage || it instanceof StartTimer);
     }
   }
 
   private List<CatchUpEffect> on(CatchUpEvent event) {
-    var step = RULES.on(state, event);
-    state = step.state();
-    return step.effects();
+    var effects = state.on(event);
+    history.addAll(effects);
+    return effects;
   }
 
   private void join(PeerId... peers) {
@@ -379,7 +376,14 @@ class Section7CatchUpTest {
   }
 
   private PeerId asked() {
-    return ((CatchUpState.Syncing) state).asked().orElseThrow();
+    return ((AskPage) awaited()).peer();
+  }
+
+  private CatchUpEffect awaited() {
+    return history.reversed().stream()
+        .filter(it -> it instanceof AskPage || it instanceof StartTimer)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static StartTimer timer(List<CatchUpEffect> effects) {
@@ -405,6 +409,6 @@ class Section7CatchUpTest {
   private static PeerId peer(int seed) {
     var bytes = new byte[32];
     bytes[0] = (byte) seed;
-    return Identity.ed25519(Bytes.wrap(bytes)).peerId();
+    return new Identity(KeyType.ED25519, ByteString.copyFrom(bytes)).peerId();
   }
 }

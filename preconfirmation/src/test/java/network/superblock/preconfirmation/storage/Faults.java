@@ -75,7 +75,7 @@ public final class Faults {
       throws Throwable {
     if (method.isDefault()) return InvocationHandler.invokeDefault(in(storage), method, arguments);
     var fate =
-        armed && !method.getName().equals("close")
+        armed && !method.getName().equals("hasSeen")
             ? choice.of(calls.incrementAndGet(), method.getName())
             : Fate.WELL;
     if (fate == Fate.NOT_DONE) throw failure(method);

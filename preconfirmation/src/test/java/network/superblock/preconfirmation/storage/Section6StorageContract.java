@@ -8,6 +8,7 @@ import static network.superblock.preconfirmation.Samples.txList;
 import static network.superblock.preconfirmation.SdkConfig.Caches.LIST_OVERHEAD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.MessageId;
 import network.superblock.preconfirmation.Samples;
 import network.superblock.preconfirmation.SdkConfig;
@@ -47,10 +47,11 @@ public abstract class Section6StorageContract {
     var blocks = known(chain(5));
     for (var block : blocks) {
       var head = PreconfHead.of(block.preconfirmation());
-      assertThat(storage.storeCommitment(block)).isEqualTo(new Keeping.Kept(head, false));
+      assertThat(storage.storeCommitment(block)).isEqualTo(new CommitmentWrite.Kept(head, false));
       assertThat(storage.head()).isEqualTo(head);
     }
-    assertThat(storage.storeCommitment(blocks.getFirst())).isEqualTo(new Keeping.KeptBefore(false));
+    assertThat(storage.storeCommitment(blocks.getFirst()))
+        .isEqualTo(new CommitmentWrite.KeptBefore(false));
     assertThat(storage.commitment(blocks.get(2).hash())).contains(blocks.get(2));
     assertThat(storage.commitment(hash(1))).isEmpty();
     assertThat(storage.commitments(UInt256.of(2), 2)).containsExactly(blocks.get(1), blocks.get(2));
@@ -77,7 +78,7 @@ public abstract class Section6StorageContract {
     var second = Samples.WINDOW_END + 12;
     var anew = rebuilt(2, old.get(0), second);
     assertThat(storage.storeCommitment(anew))
-        .isEqualTo(new Keeping.Kept(PreconfHead.of(anew.preconfirmation()), false));
+        .isEqualTo(new CommitmentWrite.Kept(PreconfHead.of(anew.preconfirmation()), false));
     assertThat(storage.head()).isEqualTo(PreconfHead.of(anew.preconfirmation()));
     assertThat(storage.commitments(UInt256.ZERO, 10)).containsExactly(old.get(0), anew);
     assertThat(storage.commitments(UInt256.of(3), 10)).as("of no chain any more").isEmpty();
@@ -105,8 +106,8 @@ public abstract class Section6StorageContract {
     storage.storeCommitment(first);
     storage.storeCommitment(other);
     assertThat(storage.missingTxLists(10)).containsExactly(txList(1).hash());
-    assertThat(storage.storeTxList(txList(1), NOW)).isEqualTo(ListKeeping.KEPT);
-    assertThat(storage.storeTxList(txList(1), NOW)).isEqualTo(ListKeeping.KEPT_BEFORE);
+    assertThat(storage.storeTxList(txList(1), NOW)).isEqualTo(TxListWrite.KEPT);
+    assertThat(storage.storeTxList(txList(1), NOW)).isEqualTo(TxListWrite.KEPT_BEFORE);
     assertThat(storage.missingTxLists(10)).isEmpty();
     assertThat(storage.allFrom(UInt256.of(1))).containsExactly(first, other);
     var both = Set.of(first.hash(), other.hash());
@@ -135,31 +136,32 @@ public abstract class Section6StorageContract {
   void staysWithinItsBytesAndGivesUpUnnamedListsFirst() {
     var storage = open();
     var half = RawTxList.MAX_TXLIST / 2;
-    var unnamed = RawTxList.of(Bytes.wrap(filled(half, 1)));
-    var named = RawTxList.of(Bytes.wrap(filled(half, 2)));
-    assertThat(storage.storeTxList(unnamed, NOW)).isEqualTo(ListKeeping.KEPT);
+    var unnamed = RawTxList.of(ByteString.copyFrom(filled(half, 1)));
+    var named = RawTxList.of(ByteString.copyFrom(filled(half, 2)));
+    assertThat(storage.storeTxList(unnamed, NOW)).isEqualTo(TxListWrite.KEPT);
     storage.storeCommitment(naming(1, named));
-    assertThat(storage.storeTxList(named, NOW)).isEqualTo(ListKeeping.KEPT);
-    var third = RawTxList.of(Bytes.wrap(filled(half, 3)));
+    assertThat(storage.storeTxList(named, NOW)).isEqualTo(TxListWrite.KEPT);
+    var third = RawTxList.of(ByteString.copyFrom(filled(half, 3)));
     storage.storeCommitment(naming(2, third));
-    assertThat(storage.storeTxList(third, NOW)).isEqualTo(ListKeeping.KEPT);
+    assertThat(storage.storeTxList(third, NOW)).isEqualTo(TxListWrite.KEPT);
     assertThat(storage.txList(unnamed.hash())).isEmpty();
-    var fourth = RawTxList.of(Bytes.wrap(filled(half, 4)));
+    var fourth = RawTxList.of(ByteString.copyFrom(filled(half, 4)));
     storage.storeCommitment(naming(3, fourth));
-    assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(ListKeeping.NO_ROOM);
+    assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(TxListWrite.NO_ROOM);
     assertThat(storage.size().txListBytes()).isEqualTo(ROOM);
     assertThat(storage.missingTxLists(10)).containsExactly(fourth.hash());
     storage.prune(UInt256.of(2), NOW);
-    assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(ListKeeping.KEPT);
+    assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(TxListWrite.KEPT);
   }
 
   @Test
   void tinyListsTakeRoomToo() {
     var storage = open();
-    for (var i = 0; i < 3; i++) storage.storeTxList(RawTxList.of(Bytes.wrap(filled(1, i))), NOW);
+    for (var i = 0; i < 3; i++)
+      storage.storeTxList(RawTxList.of(ByteString.copyFrom(filled(1, i))), NOW);
     assertThat(storage.size()).isEqualTo(new StorageSize(0, 3, 3 * (1 + LIST_OVERHEAD), 0));
-    var largest = RawTxList.of(Bytes.wrap(filled(RawTxList.MAX_TXLIST, 4)));
-    assertThat(storage.storeTxList(largest, NOW)).isEqualTo(ListKeeping.KEPT);
+    var largest = RawTxList.of(ByteString.copyFrom(filled(RawTxList.MAX_TXLIST, 4)));
+    assertThat(storage.storeTxList(largest, NOW)).isEqualTo(TxListWrite.KEPT);
     assertThat(storage.size())
         .isEqualTo(new StorageSize(0, 1, RawTxList.MAX_TXLIST + LIST_OVERHEAD, 0));
   }
@@ -199,18 +201,18 @@ public abstract class Section6StorageContract {
     assertThat(storage.head()).isEqualTo(PreconfHead.NONE);
     assertThat(storage.confirmedTip()).isEmpty();
     var head = new PreconfHead(UInt256.of(Long.MAX_VALUE).next(), UInt256.of(5));
-    storage.setHead(head);
+    storage.rewind(new Rewind(Set.of(), Map.of(), NOW, head));
     assertThat(storage.head()).isEqualTo(head);
     for (var tip :
         List.of(ConfirmedTip.at(3), new ConfirmedTip(UInt256.of(4), Optional.of(hash(4))))) {
       storage.setConfirmedTip(tip);
       assertThat(storage.confirmedTip()).contains(tip);
     }
-    var id = MessageId.of("a", Bytes.utf8("x"));
+    var id = MessageId.of("a", ByteString.copyFromUtf8("x"));
     assertThat(storage.hasSeen(id, NOW)).isFalse();
     storage.markSeen(id, NOW.plusSeconds(120));
     assertThat(storage.hasSeen(id, NOW.plusSeconds(119))).isTrue();
-    assertThat(storage.hasSeen(MessageId.of("b", Bytes.utf8("x")), NOW)).isFalse();
+    assertThat(storage.hasSeen(MessageId.of("b", ByteString.copyFromUtf8("x")), NOW)).isFalse();
     assertThat(storage.hasSeen(id, NOW.plusSeconds(120))).isFalse();
     storage.pruneSeen(NOW.plusSeconds(121));
     assertThat(storage.hasSeen(id, NOW)).isFalse();
@@ -261,13 +263,13 @@ public abstract class Section6StorageContract {
     var two = known(signed(preconfirmation(1, hash(8)), Samples.KEY));
     storage.storeCommitment(one);
     assertThat(storage.storeCommitment(two, Optional.of(txList(1))))
-        .isEqualTo(new Keeping.Contradicts(one.signed()));
+        .isEqualTo(new CommitmentWrite.Contradicts(one.signed()));
     assertThat(storage.commitment(two.hash())).isEmpty();
     assertThat(storage.txList(txList(1).hash())).isEmpty();
     storage.prune(UInt256.of(9), Instant.ofEpochSecond(Samples.WINDOW_END - 1));
-    assertThat(storage.storeCommitment(two)).isInstanceOf(Keeping.Contradicts.class);
+    assertThat(storage.storeCommitment(two)).isInstanceOf(CommitmentWrite.Contradicts.class);
     storage.prune(UInt256.of(9), Instant.ofEpochSecond(Samples.WINDOW_END));
-    assertThat(storage.storeCommitment(two)).isInstanceOf(Keeping.Kept.class);
+    assertThat(storage.storeCommitment(two)).isInstanceOf(CommitmentWrite.Kept.class);
     var proof = new Equivocation(one.promise(), one.signed(), two.signed());
     storage.addEvidence(proof);
     storage.addEvidence(proof);
@@ -277,22 +279,22 @@ public abstract class Section6StorageContract {
   @Test
   void keepsACommitmentWithItsListOrNeither() {
     var storage = open();
-    var full = RawTxList.of(Bytes.wrap(filled(RawTxList.MAX_TXLIST - 100, 1)));
+    var full = RawTxList.of(ByteString.copyFrom(filled(RawTxList.MAX_TXLIST - 100, 1)));
     var first = naming(1, full);
     assertThat(storage.storeCommitment(first, Optional.of(full)))
-        .isEqualTo(new Keeping.Kept(PreconfHead.of(first.preconfirmation()), true));
+        .isEqualTo(new CommitmentWrite.Kept(PreconfHead.of(first.preconfirmation()), true));
     assertThat(storage.storeCommitment(first, Optional.of(full)))
-        .isEqualTo(new Keeping.KeptBefore(false));
+        .isEqualTo(new CommitmentWrite.KeptBefore(false));
     assertThat(storage.txList(full.hash())).contains(full.txList());
     assertThat(storage.size())
         .isEqualTo(new StorageSize(1, 1, full.txList().size() + LIST_OVERHEAD, 0));
-    var large = RawTxList.of(Bytes.wrap(filled(200, 2)));
+    var large = RawTxList.of(ByteString.copyFrom(filled(200, 2)));
     assertThat(storage.storeCommitment(naming(2, large), Optional.of(large)))
-        .isEqualTo(new Keeping.NoRoom());
+        .isEqualTo(new CommitmentWrite.NoRoom());
     assertThat(storage.allFrom(UInt256.ZERO)).containsExactly(first);
     assertThat(storage.missingTxLists(10)).isEmpty();
     assertThat(storage.storeCommitment(naming(3, txList(1)), Optional.of(txList(1))))
-        .isInstanceOf(Keeping.Kept.class);
+        .isInstanceOf(CommitmentWrite.Kept.class);
     assertThat(storage.missingTxLists(10)).isEmpty();
   }
 

@@ -1,11 +1,11 @@
 package network.superblock.sequencer.preconfirmation;
 
+import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.zip.DeflaterOutputStream;
-import network.superblock.libp2p.wire.Bytes;
 import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
@@ -63,6 +63,6 @@ record PromisedBlock(L2Block block, BlockHeader header, RawTxList txList) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return RawTxList.of(Bytes.wrap(out.toByteArray()));
+    return RawTxList.of(ByteString.copyFrom(out.toByteArray()));
   }
 }

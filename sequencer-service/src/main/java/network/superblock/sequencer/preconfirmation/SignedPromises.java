@@ -1,5 +1,6 @@
 package network.superblock.sequencer.preconfirmation;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -128,8 +129,7 @@ final class SignedPromises implements BlockPromises {
   private void note(Preconfirmation.Commitment commitment) {
     try {
       var promise =
-          SignedCommitment.decode(
-                  network.superblock.libp2p.wire.Bytes.wrap(commitment.signed().toArray()))
+          SignedCommitment.decode(ByteString.copyFrom(commitment.signed().toArray()))
               .preconfirmation();
       made.putIfAbsent(promise.blockNumber(), promise.hash());
     } catch (IllegalArgumentException _) {
@@ -160,8 +160,8 @@ final class SignedPromises implements BlockPromises {
 
   /** The list first: whoever has the commitment looks for it. One block after the other. */
   private void send(BlockNumber number, RawTxList list, SignedCommitment signed) {
-    var txList = new Preconfirmation.TxList(chain, list.hash(), copy(list.txList().unsafeArray()));
-    var commitment = new Preconfirmation.Commitment(chain, copy(signed.encode().unsafeArray()));
+    var txList = new Preconfirmation.TxList(chain, list.hash(), copy(list.txList().toByteArray()));
+    var commitment = new Preconfirmation.Commitment(chain, copy(signed.encode().toByteArray()));
     // Not on the producer's own thread, which must not wait for its own work.
     Executor thread = task -> Thread.ofVirtual().start(task);
     sent =

@@ -1,0 +1,20 @@
+package network.superblock.libp2p.wire;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Drops its least recently used entry when it is full, so that peers cannot fill the heap. */
+public final class LruMap<K, V> extends LinkedHashMap<K, V> {
+
+  private final int capacity;
+
+  public LruMap(int capacity) {
+    super(16, 0.75f, true);
+    this.capacity = capacity;
+  }
+
+  @Override
+  protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+    return size() > capacity;
+  }
+}

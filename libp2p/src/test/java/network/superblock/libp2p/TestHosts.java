@@ -1,0 +1,27 @@
+package network.superblock.libp2p;
+
+import java.time.Duration;
+import network.superblock.libp2p.gossip.GossipConfig;
+import network.superblock.libp2p.gossip.MessageIdScheme;
+import network.superblock.libp2p.gossip.SignaturePolicy;
+import network.superblock.libp2p.reqresp.RequestProtocol;
+
+/** Settings for the hosts of tests. */
+public final class TestHosts {
+
+  private TestHosts() {}
+
+  public static HostConfig with(HostConfig host, GossipConfig gossip) {
+    return new HostConfig(host.listen(), host.announce(), host.staticPeers(), host.swarm(), gossip);
+  }
+
+  public static GossipConfig budgets(long reassembly, long outbound) {
+    return new GossipConfig(
+        SignaturePolicy.STRICT_SIGN, MessageIdScheme.KONA, 0, reassembly, outbound);
+  }
+
+  public static RequestProtocol protocol(String name, int maxRequest, int maxResponse, int rate) {
+    var time = Duration.ofSeconds(10);
+    return new RequestProtocol(name, maxRequest, maxResponse, time, rate, time);
+  }
+}

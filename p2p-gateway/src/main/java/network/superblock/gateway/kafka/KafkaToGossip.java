@@ -1,0 +1,146 @@
+package network.superblock.gateway.kafka;
+
+import com.google.protobuf.ByteString;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import network.superblock.preconfirmation.PreconfirmationSdk;
+import network.superblock.preconfirmation.SdkException;
+import network.superblock.preconfirmation.ssz.MalformedSszException;
+import network.superblock.preconfirmation.ssz.RawTxList;
+import network.superblock.preconfirmation.ssz.SignedCommitment;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.runtime.failpoint.Failpoints;
+import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.lifecycle.OutageLog;
+import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.wire.Sender;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.util.retry.Retry;
+
+/** Publishes what one chain's sequencer writes to Kafka. Publishing a record twice does no harm. */
+final class KafkaToGossip {
+
+  private static final Logger log = LoggerFactory.getLogger(KafkaToGossip.class);
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Set<String> TEMPORARY = Set.of("missing_parent", "missing_schedule");
+  private static final Set<String> LATE = Set.of("too_late", "stale");
+
+  private final PreconfirmationSdk sdk;
+  private final boolean publishes;
+  private final KnownRecords known;
+  private final MeterRegistry meters;
+  private final InstantSource clock;
+  private final OutageLog outage;
+
+  KafkaToGossip(
+      PreconfirmationSdk sdk,
+      boolean publishes,
+      KnownRecords known,
+      MeterRegistry meters,
+      InstantSource clock) {
+    this.sdk = sdk;
+    this.publishes = publishes;
+    this.known = known;
+    this.meters = meters;
+    this.clock = clock;
+    this.outage = new OutageLog(log, "chain " + sdk.config().chain() + " is published again");
+  }
+
+  /** Returns whether there was a commitment to publish. */
+  boolean receive(List<Received> records) throws InterruptedException {
+    var ids = new ArrayList<Hash32>();
+    var lists = new LinkedHashMap<Hash32, RawTxList>();
+    var commitments = new ArrayList<SignedCommitment>();
+    for (var record : records) {
+      // Other gateways write only what the network has already.
+      var isOurs = publishes && record.sender() instanceof Sender.Sequencer;
+      try {
+        switch ((Preconfirmation) record.message()) {
+          case Preconfirmation.Commitment(_, var bytes) -> {
+            var signed = SignedCommitment.decode(ByteString.copyFrom(bytes.toArray()));
+            ids.add(KnownRecords.idOf(signed));
+            if (isOurs) commitments.add(signed);
+          }
+          case Preconfirmation.TxList(_, var hash, var bytes) -> {
+            var list = new RawTxList(hash, ByteString.copyFrom(bytes.toArray()));
+            if (!list.matches()) throw new MalformedSszException("the list has another hash");
+            ids.add(hash);
+            if (isOurs) lists.put(hash, list);
+          }
+        }
+        if (!isOurs) count("noted", 1);
+      } catch (MalformedSszException e) {
+        log.warn("skipped offset {} from {}: {}", record.offset(), record.sender(), e.getMessage());
+        count("malformed", 1);
+      }
+    }
+    // Note them first, or a copy from a peer would be written to Kafka again.
+    known.add(ids);
+    Failpoints.reach("p2p-gateway.records-noted");
+    for (var signed : commitments)
+      publish(signed, lists.remove(signed.preconfirmation().rawTxListHash()));
+    for (var list : lists.values()) count(outcomeOf("a list", sdk.publish(list)), 1);
+    return !commitments.isEmpty();
+  }
+
+  private void publish(SignedCommitment signed, @Nullable RawTxList list)
+      throws InterruptedException {
+    var attempts =
+        Mono.fromFuture(() -> list == null ? sdk.publish(signed) : sdk.publish(signed, list))
+            .retryWhen(
+                Retry.fixedDelay(Long.MAX_VALUE, PAUSE).filter(e -> mayBecomeValid(signed, e)));
+    var outcome = outcomeOf("block " + signed.preconfirmation().blockNumber(), attempts.toFuture());
+    if (outcome.equals("published")) outage.worked();
+    count(outcome, list == null ? 1 : 2);
+  }
+
+  /** L1 may settle the missing parent, or the schedule may come back, before the slot ends. */
+  private boolean mayBecomeValid(SignedCommitment signed, Throwable failure) {
+    var left =
+        signed.preconfirmation().submissionWindowEnd().saturated()
+            - clock.instant().getEpochSecond();
+    return failure instanceof SdkException.Validation e
+        && TEMPORARY.contains(e.reason())
+        && left > 0
+        && left <= LONGEST_WAIT.toSeconds();
+  }
+
+  /** Late and unheard commitments stay stored, and peers can ask for them. */
+  private String outcomeOf(String item, Future<?> publishing) throws InterruptedException {
+    try {
+      publishing.get();
+      return "published";
+    } catch (ExecutionException failure) {
+      var message = "cannot publish " + item + " of chain " + sdk.config().chain();
+      log.debug(message, failure);
+      return switch (failure.getCause()) {
+        case SdkException.Validation e when LATE.contains(e.reason()) -> "late";
+        case SdkException.Timeout _ -> "late";
+        case SdkException.MissingPeer _ -> "unheard";
+        case SdkException.Validation e -> {
+          outage.failed(message + ": " + e.reason());
+          yield "refused";
+        }
+        case SdkException.Backpressure _, SdkException.Storage _, SdkException.Network _ ->
+            throw new UnavailableException(message, failure);
+        case null, default -> throw new IllegalStateException(message, failure);
+      };
+    }
+  }
+
+  private void count(String outcome, int records) {
+    meters.counter("p2p_kafka_read", "outcome", outcome).increment(records);
+  }
+}

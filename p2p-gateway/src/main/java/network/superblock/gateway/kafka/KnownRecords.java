@@ -1,0 +1,70 @@
+package network.superblock.gateway.kafka;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.gateway.postgres.KafkaRecordRepository;
+import network.superblock.libp2p.wire.LruMap;
+import network.superblock.preconfirmation.ssz.SignedCommitment;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.hash.Keccak256;
+import network.superblock.runtime.postgres.JsonRows;
+
+/** Remembers which commitments and lists of one chain are in Kafka. Its methods block. */
+final class KnownRecords {
+
+  private final ChainId chain;
+  private final Optional<KafkaRecordRepository> table;
+  private final Duration retention;
+  private final InstantSource clock;
+  private final Map<Hash32, Instant> recent;
+  private Instant nextPruning = Instant.MIN;
+
+  /** Without a table it has only its cache, which is then larger. */
+  KnownRecords(
+      ChainId chain,
+      Optional<KafkaRecordRepository> table,
+      Duration retention,
+      InstantSource clock) {
+    this.chain = chain;
+    this.table = table;
+    this.retention = retention;
+    this.clock = clock;
+    this.recent = new LruMap<>(table.isPresent() ? 1024 : 100_000);
+  }
+
+  /** Covers the signature, so that a forged copy cannot hide the real commitment. */
+  static Hash32 idOf(SignedCommitment signed) {
+    return Hash32.of(Keccak256.hash(signed.encode().toByteArray()));
+  }
+
+  synchronized void add(Collection<Hash32> ids) {
+    var now = clock.instant();
+    var fresh = new JsonRows(uncached(ids));
+    table.ifPresent(it -> fresh.ifAny(rows -> it.add(chain, rows, now)).blockLast());
+    ids.forEach(id -> recent.putIfAbsent(id, now));
+    if (now.isBefore(nextPruning)) return;
+    recent.values().removeIf(now.minus(retention)::isAfter);
+    table.ifPresent(it -> it.prune(chain, now.minus(retention)).block());
+    nextPruning = now.plus(Duration.ofHours(1));
+  }
+
+  /** Returns the ids that are not known, in their order. */
+  synchronized List<Hash32> unknown(Collection<Hash32> ids) {
+    var unknown = new ArrayList<>(uncached(ids));
+    if (unknown.isEmpty() || table.isEmpty()) return unknown;
+    for (var row : table.get().among(chain, new JsonRows(ids)).toIterable())
+      unknown.remove(row.id());
+    return unknown;
+  }
+
+  private List<Hash32> uncached(Collection<Hash32> ids) {
+    return ids.stream().filter(id -> !recent.containsKey(id)).toList();
+  }
+}

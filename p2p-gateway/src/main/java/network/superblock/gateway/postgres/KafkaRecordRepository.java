@@ -1,0 +1,33 @@
+package network.superblock.gateway.postgres;
+
+import java.time.Instant;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.runtime.postgres.JsonRows;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Holds the ids of the commitments and lists that are in Kafka. */
+public interface KafkaRecordRepository extends Repository<KafkaRecordRepository.IdRow, Hash32> {
+
+  record IdRow(Hash32 id) {}
+
+  @Query(
+      """
+      INSERT INTO kafka_record SELECT :chain, value::bytea, :now FROM jsonb_array_elements_text(:ids)
+      ON CONFLICT DO NOTHING
+      """)
+  Mono<Void> add(ChainId chain, JsonRows ids, Instant now);
+
+  @Query(
+      """
+      SELECT id FROM kafka_record
+      WHERE chain_id = :chain AND id IN (SELECT jsonb_array_elements_text(:ids)::bytea)
+      """)
+  Flux<IdRow> among(ChainId chain, JsonRows ids);
+
+  @Query("DELETE FROM kafka_record WHERE chain_id = :chain AND noted_at < :before")
+  Mono<Void> prune(ChainId chain, Instant before);
+}

@@ -1,0 +1,376 @@
+package network.superblock.gateway.postgres;
+
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.superblock.gateway.postgres.PendingRepository.PendingRow;
+import network.superblock.gateway.postgres.TxListRepository.TxListRow;
+import network.superblock.libp2p.wire.LruMap;
+import network.superblock.preconfirmation.MessageId;
+import network.superblock.preconfirmation.SdkConfig;
+import network.superblock.preconfirmation.SdkException;
+import network.superblock.preconfirmation.ssz.PreconfHead;
+import network.superblock.preconfirmation.ssz.RawTxList;
+import network.superblock.preconfirmation.ssz.UInt256;
+import network.superblock.preconfirmation.storage.CommitmentWrite;
+import network.superblock.preconfirmation.storage.ConfirmedTip;
+import network.superblock.preconfirmation.storage.Equivocation;
+import network.superblock.preconfirmation.storage.KnownCommitment;
+import network.superblock.preconfirmation.storage.PendingCommitment;
+import network.superblock.preconfirmation.storage.PreconfirmationStorage;
+import network.superblock.preconfirmation.storage.Rewind;
+import network.superblock.preconfirmation.storage.StorageSize;
+import network.superblock.preconfirmation.storage.TxListWrite;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.runtime.postgres.JsonRows;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Stores one chain in Postgres. Changes that belong together are one statement. Only this object
+ * writes the chain, so it caches what every block needs, and reloads that after any failure.
+ */
+public final class PostgresStorage implements PreconfirmationStorage {
+
+  private static final Logger log = LoggerFactory.getLogger(PostgresStorage.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int MAX_SEEN = 20_000;
+
+  private final CommitmentRepository commitments;
+  private final TxListRepository lists;
+  private final PendingRepository pending;
+  private final ChainId chain;
+  private final SdkConfig.Caches limits;
+  private final Map<Hash32, Instant> seen = Collections.synchronizedMap(new LruMap<>(MAX_SEEN));
+  private volatile @Nullable ChainCache cache;
+
+  /** The storage's lock guards these fields. */
+  private final class ChainCache {
+    final CommitmentRepository.ChainRow loaded = one(commitments.state(chain));
+    PreconfHead head = loaded.head();
+    long count = loaded.commitments();
+    long listBytes = one(lists.totals(chain)).charge();
+    boolean mayHavePending = true;
+    boolean mayLackLists = true;
+    Optional<KnownCommitment> newest = Optional.empty();
+    Hash32 storedList = Hash32.ZERO;
+  }
+
+  /** {@code repositories} finds the gateway's repositories. The schema must be migrated. */
+  public PostgresStorage(BeanFactory repositories, ChainId chain, SdkConfig.Caches limits) {
+    this.commitments = repositories.getBean(CommitmentRepository.class);
+    this.lists = repositories.getBean(TxListRepository.class);
+    this.pending = repositories.getBean(PendingRepository.class);
+    this.chain = chain;
+    this.limits = limits;
+    run(commitments.addChain(chain));
+    all(commitments.seen(chain, MAX_SEEN))
+        .reversed()
+        .forEach(row -> seen.put(row.id(), row.until()));
+  }
+
+  @Override
+  public synchronized CommitmentWrite storeCommitment(
+      KnownCommitment known, Optional<RawTxList> list) {
+    var newList = list.filter(it -> !hasList(it.hash()));
+    if (newList.isPresent() && !makeRoom(newList.get())) return new CommitmentWrite.NoRoom();
+    var state = cache();
+    var promised = known.preconfirmation();
+    var row =
+        one(
+            commitments.insert(
+                chain,
+                known.hash(),
+                known.blockNumber(),
+                promised.submissionWindowEnd(),
+                known.signer(),
+                known.signed(),
+                promised.namesTxList() ? promised.rawTxListHash() : null,
+                newList.map(PostgresStorage::body).orElse(Bytes.EMPTY)));
+    if (!row.boundTo().preconfirmation().equals(promised))
+      return new CommitmentWrite.Contradicts(row.boundTo());
+    if (!row.added()) {
+      newList.ifPresent(it -> storeTxList(it, Instant.EPOCH));
+      return new CommitmentWrite.KeptBefore(newList.isPresent());
+    }
+    if (row.raised()) state.head = PreconfHead.of(promised);
+    state.newest = Optional.of(known);
+    state.mayLackLists |= row.lacksList();
+    state.listBytes += newList.map(PostgresStorage::charge).orElse(0);
+    if (++state.count > limits.commitments()) deleteLowestBlock();
+    return new CommitmentWrite.Kept(state.head, newList.isPresent());
+  }
+
+  private void deleteLowestBlock() {
+    try {
+      var lowest = one(commitments.from(chain, UInt256.ZERO, 1).next());
+      deleteBelow(lowest.blockNumber().next(), Instant.EPOCH);
+    } catch (SdkException.Storage e) {
+      log.debug("more than {} commitments stay for a while", limits.commitments(), e);
+    }
+  }
+
+  @Override
+  public synchronized Optional<KnownCommitment> commitment(Hash32 hash) {
+    var cached = cache().newest.filter(known -> known.hash().equals(hash));
+    return cached.or(() -> run(commitments.find(chain, hash)));
+  }
+
+  @Override
+  public List<KnownCommitment> commitments(UInt256 from, int most) {
+    var head = head().blockNumber();
+    if (latestBelow(head.next()).filter(it -> it.blockNumber().equals(head)).isEmpty())
+      return all(commitments.latestOfEach(chain, from, most));
+    // Walking down from the head is slow, and only a fork needs it.
+    var page = all(commitments.from(chain, from, most + 1));
+    if (page.stream().map(KnownCommitment::blockNumber).distinct().count() < page.size())
+      return all(commitments.ancestorsOfHead(chain, from, most));
+    return page.stream().filter(it -> !it.blockNumber().isAfter(head)).limit(most).toList();
+  }
+
+  @Override
+  public List<KnownCommitment> allFrom(UInt256 from) {
+    return all(commitments.from(chain, from, Integer.MAX_VALUE));
+  }
+
+  @Override
+  public Optional<KnownCommitment> latestBelow(UInt256 blockNumber) {
+    return run(commitments.latestBelow(chain, blockNumber));
+  }
+
+  @Override
+  public synchronized void rewind(Rewind rewind) {
+    var rows = new ArrayList<Map<String, ?>>();
+    rewind.gone().forEach(hash -> rows.add(Map.of("hash", hash)));
+    rewind.waiting().forEach((hash, missing) -> rows.add(Map.of("hash", hash, "missing", missing)));
+    var head = rewind.head().blockNumber();
+    var end = rewind.head().submissionWindowEnd();
+    run(commitments.rewind(chain, new JsonRows(rows), rewind.since(), head, end));
+    cache = null;
+  }
+
+  @Override
+  public synchronized TxListWrite storeTxList(RawTxList list, Instant now) {
+    if (hasList(list.hash())) return TxListWrite.KEPT_BEFORE;
+    if (!makeRoom(list)) return TxListWrite.NO_ROOM;
+    cache().listBytes += charge(list);
+    run(lists.insert(chain, list.hash(), body(list), now));
+    return TxListWrite.KEPT;
+  }
+
+  /** All empty blocks name the same list. */
+  private boolean hasList(Hash32 hash) {
+    var isStored = cache().storedList.equals(hash) || one(lists.hasBody(chain, hash));
+    if (isStored) cache().storedList = hash;
+    return isStored;
+  }
+
+  /** Evicts nothing if that would not be enough. */
+  private boolean makeRoom(RawTxList list) {
+    var most = limits.txListBytes() - charge(list);
+    if (cache().listBytes <= most) return true;
+    if (cache().listBytes - one(lists.unnamed(chain)).charge() > most) return false;
+    while (cache().listBytes > most)
+      if (!deleteLists(lists.evictOldestUnnamed(chain))) return false;
+    return true;
+  }
+
+  private boolean deleteLists(Mono<TxListRepository.ListTotals> deletion) {
+    var state = cache();
+    var freed = one(deletion).charge();
+    state.storedList = Hash32.ZERO;
+    state.listBytes -= freed;
+    return freed > 0;
+  }
+
+  @Override
+  public Optional<ByteString> txList(Hash32 hash) {
+    return run(lists.find(chain, hash))
+        .map(TxListRow::body)
+        .map(it -> ByteString.copyFrom(it.toArray()));
+  }
+
+  @Override
+  public synchronized List<Hash32> missingTxLists(int most) {
+    if (!cache().mayLackLists) return List.of();
+    var missing = all(lists.missing(chain, most).map(TxListRow::hash));
+    cache().mayLackLists = !missing.isEmpty();
+    return missing;
+  }
+
+  @Override
+  public synchronized PreconfHead head() {
+    return cache().head;
+  }
+
+  @Override
+  public synchronized Optional<ConfirmedTip> confirmedTip() {
+    var row = cache().loaded;
+    return Optional.ofNullable(row.tipNumber())
+        .map(number -> new ConfirmedTip(number, Optional.ofNullable(row.tipHash())));
+  }
+
+  @Override
+  public synchronized void setConfirmedTip(ConfirmedTip tip) {
+    run(commitments.setTip(chain, tip.blockNumber(), tip.preconfirmation().orElse(null)));
+    cache = null;
+  }
+
+  @Override
+  public boolean hasSeen(MessageId id, Instant now) {
+    return now.isBefore(seen.getOrDefault(id.hash(), Instant.MIN));
+  }
+
+  @Override
+  public void markSeen(MessageId id, Instant until) {
+    run(commitments.markSeen(chain, id.hash(), until));
+    seen.put(id.hash(), until);
+  }
+
+  @Override
+  public void pruneSeen(Instant now) {
+    seen.values().removeIf(until -> !now.isBefore(until));
+    run(commitments.pruneSeen(chain, now));
+  }
+
+  @Override
+  public synchronized void addPending(PendingCommitment waiting) {
+    var known = waiting.commitment();
+    var row =
+        Map.of(
+            "hash",
+            known.hash(),
+            "parent",
+            known.parent(),
+            "block_number",
+            known.blockNumber().value(),
+            "signer",
+            known.signer(),
+            "missing",
+            waiting.missing(),
+            "peer",
+            waiting.peer(),
+            "since",
+            waiting.since());
+    cache().mayHavePending = true;
+    run(pending.insert(chain, new JsonRows(List.of(row)), known.signed()));
+    run(pending.keepNewest(chain, waiting.peer(), limits.pendingPerPeer()));
+    run(pending.keepNewest(chain, null, limits.pending()));
+  }
+
+  @Override
+  public List<PendingCommitment> pendingChildren(Hash32 parent) {
+    return waiting(() -> pending.children(chain, parent));
+  }
+
+  @Override
+  public List<PendingCommitment> pendingReady(int most) {
+    return waiting(() -> pending.ready(chain, most));
+  }
+
+  @Override
+  public List<PendingCommitment> pendingSchedule(int skipped, int most) {
+    return waiting(() -> pending.withoutSchedule(chain, skipped, most));
+  }
+
+  private synchronized List<PendingCommitment> waiting(Supplier<Flux<PendingRow>> query) {
+    if (!cache().mayHavePending) return List.of();
+    return all(
+        query
+            .get()
+            .map(it -> new PendingCommitment(it.known(), it.missing(), it.peer(), it.since())));
+  }
+
+  @Override
+  public void removePending(KnownCommitment known) {
+    run(pending.remove(chain, known.hash(), known.signer()));
+  }
+
+  @Override
+  public synchronized void prunePending(Optional<UInt256> upTo, Instant since) {
+    if (!cache().mayHavePending) return;
+    run(pending.prune(chain, upTo.orElse(null), since));
+    cache().mayHavePending = one(pending.size(chain)) > 0;
+  }
+
+  @Override
+  public void addEvidence(Equivocation proof) {
+    var key = proof.promise();
+    run(
+        commitments.addEvidence(
+            chain,
+            key.signer(),
+            key.windowEnd(),
+            key.blockNumber(),
+            proof.first(),
+            proof.second()));
+  }
+
+  @Override
+  public List<Equivocation> evidence(int most) {
+    var rows = commitments.evidence(chain, most);
+    return all(rows.map(row -> new Equivocation(row.promise(), row.first(), row.second())));
+  }
+
+  @Override
+  public synchronized void prune(UInt256 below, Instant now) {
+    deleteBelow(below, now.minus(limits.pendingTtl()));
+    run(commitments.deletePromises(chain, below, now.getEpochSecond()));
+  }
+
+  private void deleteBelow(UInt256 below, Instant unnamedBefore) {
+    cache().newest = Optional.empty();
+    cache().count -= one(commitments.deleteBelow(chain, below));
+    deleteLists(lists.prune(chain, unnamedBefore));
+  }
+
+  @Override
+  public synchronized StorageSize size() {
+    var stored = one(lists.totals(chain)).lists();
+    return new StorageSize(cache().count, stored, cache().listBytes, one(pending.size(chain)));
+  }
+
+  private ChainCache cache() {
+    var current = Objects.requireNonNullElseGet(cache, ChainCache::new);
+    cache = current;
+    return current;
+  }
+
+  private <T> Optional<T> run(Mono<T> statement) {
+    try {
+      return statement.blockOptional(TIMEOUT);
+    } catch (RuntimeException e) {
+      cache = null;
+      throw new SdkException.Storage("Postgres cannot be used", e);
+    }
+  }
+
+  private <T> T one(Mono<T> query) {
+    return run(query).orElseThrow();
+  }
+
+  private <T> List<T> all(Flux<T> query) {
+    return one(query.collectList());
+  }
+
+  private static Bytes body(RawTxList list) {
+    return Bytes.of(list.txList().toByteArray());
+  }
+
+  private static int charge(RawTxList list) {
+    return list.txList().size() + SdkConfig.Caches.LIST_OVERHEAD;
+  }
+}

@@ -1,0 +1,113 @@
+package network.superblock.preconfirmation;
+
+import static network.superblock.preconfirmation.SdkMetrics.label;
+
+import com.google.protobuf.ByteString;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import network.superblock.libp2p.gossip.Gossip;
+import network.superblock.libp2p.gossip.Published;
+import network.superblock.preconfirmation.SdkEvent.Origin;
+import network.superblock.preconfirmation.ssz.RawTxList;
+import network.superblock.preconfirmation.ssz.SignedCommitment;
+import network.superblock.preconfirmation.validation.TxListRules;
+import network.superblock.preconfirmation.validation.ValidationOutcome;
+import network.superblock.preconfirmation.validation.ValidationReason;
+
+/**
+ * Validates and stores a message before it sends it, so the node cannot contradict itself even
+ * after a crash. A message that reached no peer stays stored. See preconfirmation section 8.
+ */
+record GossipPublisher(
+    SdkConfig config,
+    Gossip gossip,
+    GossipValidator validator,
+    CommitmentImporter importer,
+    WriterThread writer,
+    SdkMetrics metrics) {
+
+  CompletableFuture<PublishReceipt> publish(
+      Optional<SignedCommitment> signed, Optional<RawTxList> list) {
+    return store(signed, list)
+        .thenAccept(GossipPublisher::requireStored)
+        .thenCompose(_ -> send(signed, list));
+  }
+
+  private CompletableFuture<ValidationOutcome> store(
+      Optional<SignedCommitment> signed, Optional<RawTxList> list) {
+    var outcome = list.map(TxListRules::judge).orElse(ValidationOutcome.valid());
+    var named = signed.map(it -> it.preconfirmation().rawTxListHash());
+    if (named.isPresent() && list.isPresent() && !named.get().equals(list.get().hash()))
+      outcome = ValidationOutcome.invalid(ValidationReason.TXLIST_HASH_MISMATCH);
+    if (!outcome.isValid()) return CompletableFuture.completedFuture(outcome);
+    if (signed.isEmpty())
+      return writer.submit(() -> importer.txList(list.orElseThrow(), Origin.LOCAL));
+    return validator.prepare(signed.get(), it -> importer.publish(it, list)).get();
+  }
+
+  private static void requireStored(ValidationOutcome outcome) {
+    var reason = outcome.reason();
+    if (outcome.isValid() || reason == ValidationReason.DUPLICATE) return;
+    if (reason == ValidationReason.BACKPRESSURE)
+      throw new SdkException.Backpressure("no room for the list");
+    throw new SdkException.Validation(
+        reason.label(),
+        reason == ValidationReason.TOO_LATE ? "kept, but its slot is over" : "not published");
+  }
+
+  /** Sends the list first, because a peer that has the commitment looks for it. */
+  private CompletableFuture<PublishReceipt> send(
+      Optional<SignedCommitment> signed, Optional<RawTxList> list) {
+    var topics = config.protocols();
+    var first = list.map(it -> new Publication(topics.txListTopic(), it.encode()));
+    var second = signed.map(it -> new Publication(topics.commitmentTopic(), it.encode()));
+    var peers = CompletableFuture.completedFuture(Integer.MAX_VALUE);
+    for (var next : Stream.concat(first.stream(), second.stream()).toList())
+      peers =
+          peers.thenCompose(least -> attempt(next, signed, 1).thenApply(n -> Math.min(least, n)));
+    return peers.thenApply(
+        n -> new PublishReceipt(first.map(Publication::id), second.map(Publication::id), n));
+  }
+
+  private CompletionStage<Integer> attempt(
+      Publication message, Optional<SignedCommitment> signed, int attempt) {
+    var topic = message.topic();
+    if (signed.isPresent() && importer.isOver(signed.get().preconfirmation()))
+      throw new SdkException.Timeout("the slot ended before a peer got " + topic);
+    return gossip
+        .publish(topic, message.payload())
+        .exceptionally(failure -> {
+          throw new SdkException.Network("gossip is closed to " + topic, failure);
+        })
+        .thenCompose(sent -> {
+          count(message, sent);
+          if (!sent.recipients().isEmpty())
+            return CompletableFuture.completedFuture(sent.recipients().size());
+          if (attempt >= config.timeouts().publishAttempts())
+            throw sent.saturated().isEmpty()
+                ? new SdkException.MissingPeer("no peer listens to " + topic)
+                : new SdkException.Backpressure("the queues of all peers are full: " + topic);
+          var pause = config.timeouts().publishRetry().toNanos();
+          return new CompletableFuture<Integer>()
+              .completeOnTimeout(attempt + 1, pause, TimeUnit.NANOSECONDS)
+              .thenCompose(next -> attempt(message, signed, next));
+        });
+  }
+
+  private void count(Publication message, Published sent) {
+    var failure = sent.saturated().isEmpty() ? "no_peers" : "saturated";
+    var outcome = sent.recipients().isEmpty() ? failure : "sent";
+    metrics.count(SdkMetrics.GOSSIP_PUBLISH, "topic", label(message.topic()), "outcome", outcome);
+    var bytes = (double) message.payload().size() * sent.recipients().size();
+    metrics.meters().counter(SdkMetrics.BYTES, "direction", "out").increment(bytes);
+  }
+
+  private record Publication(String topic, ByteString payload) {
+    MessageId id() {
+      return MessageId.of(topic, payload);
+    }
+  }
+}
