@@ -190,7 +190,6 @@ public final class ServicePlan {
         .with("superblock.l1.url", ports.of(Use.L1).http())
         .with("superblock.l1.chain-id", Chains.L1_CHAIN)
         .with("superblock.l1.registry", ChainSetup.ON_L1.registry())
-        .with("superblock.l1.settlement", ChainSetup.ON_L1.settlement())
-        .with("superblock.l1.poll", "PT1S");
+        .with("superblock.l1.settlement", ChainSetup.ON_L1.settlement());
   }
 }

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -160,7 +161,7 @@ class GatewaysAndJsPeersTest {
 
   private static void heardBy(JsPeer peer, int number) {
     for (var data : List.of(Promises.list(number - 1).encode(), block(number).encode())) {
-      var digest = TestBytes.hex(Sha256.of(data));
+      var digest = HexFormat.of().formatHex(Sha256.of(data.toByteArray()));
       peer.await("message", event -> event.get("digest").asString().equals(digest));
     }
   }

@@ -30,9 +30,7 @@ import network.superblock.protocol.Hash32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Validates, stores and links commitments and lists. Runs only on the writer thread.
- */
+/** Validates, stores and links commitments and lists. Runs only on the writer thread. */
 final class CommitmentImporter {
 
   private static final Logger log = LoggerFactory.getLogger(CommitmentImporter.class);
@@ -84,16 +82,16 @@ final class CommitmentImporter {
         : outcome;
   }
 
-  /**
-   * Forwards a duplicate, because the stored copy may have come with a malleated signature.
-   */
+  /** Forwards a duplicate, because the stored copy may have come with a malleated signature. */
   private ValidationOutcome known(SignerRecovery.Signed recovered, KnownCommitment known) {
     var maySend = !recovered.malleated() && judge(known).equals(ValidationOutcome.valid());
     return maySend ? carriedOn(ValidationReason.DUPLICATE) : ignored(ValidationReason.DUPLICATE);
   }
 
   /**
-   * Stores our own commitment and its list if every peer would accept them. A late commitment is stored too, because the next one needs it as its parent. */
+   * Stores our own commitment and its list if every peer would accept them. A late commitment is
+   * stored too, because the next one needs it as its parent.
+   */
   ValidationOutcome publish(SignerRecovery.Signed recovered, Optional<RawTxList> list) {
     if (recovered.malleated()) return ignored(ValidationReason.MALLEATED);
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
@@ -148,9 +146,7 @@ final class CommitmentImporter {
     return rewind.head();
   }
 
-  /**
-   * Prunes old data and retries pending commitments. The next run repeats a failed one.
-   */
+  /** Prunes old data and retries pending commitments. The next run repeats a failed one. */
   void housekeep() {
     try {
       prune();
@@ -229,9 +225,7 @@ final class CommitmentImporter {
     events.publish(new SdkEvent.CommitmentPending(known, reason));
   }
 
-  /**
-   * Imports the waiting descendants of a commitment. Housekeeping goes on after a failure.
-   */
+  /** Imports the waiting descendants of a commitment. Housekeeping goes on after a failure. */
   private void release(Hash32 parent) {
     var parents = new ArrayDeque<Hash32>();
     parents.add(parent);

@@ -5,9 +5,7 @@ import java.nio.charset.StandardCharsets;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
 
-/**
- * Names a message for deduplication: keccak256 of its topic, a zero byte and its payload.
- */
+/** Names a message for deduplication: keccak256 of its topic, a zero byte and its payload. */
 public record MessageId(Hash32 hash) {
 
   public static MessageId of(String topic, ByteString payload) {

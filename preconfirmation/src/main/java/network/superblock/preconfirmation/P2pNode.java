@@ -18,9 +18,7 @@ import network.superblock.libp2p.peer.PeerId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A libp2p host that scores and bans peers for any number of chains. Close it after them.
- */
+/** A libp2p host that scores and bans peers for any number of chains. Close it after them. */
 public final class P2pNode implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(P2pNode.class);

@@ -188,9 +188,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     }
   }
 
-  /**
-   * Completes only if an error ends the writer thread. Close the node then and start another.
-   */
+  /** Completes only if an error ends the writer thread. Close the node then and start another. */
   public CompletableFuture<SdkException.Join> broken() {
     return writer.broken();
   }

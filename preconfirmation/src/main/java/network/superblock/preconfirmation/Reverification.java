@@ -18,9 +18,7 @@ import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.ValidationReason;
 import network.superblock.protocol.Hash32;
 
-/**
- * Validates stored commitments again after a reorg. It only reads, and returns one write.
- */
+/** Validates stored commitments again after a reorg. It only reads, and returns one write. */
 final class Reverification {
 
   private final CommitmentRules rules;

@@ -40,8 +40,6 @@ public sealed interface SdkCommand<R> {
   /** The execution node is in sync with its chain: catch up from now on. */
   record StartCatchUp() implements SdkCommand<HeadSyncStatus> {}
 
-  /**
-   * Validates again from this block on. Send {@link UpdateHead} first if the tip went back.
-   */
+  /** Validates again from this block on. Send {@link UpdateHead} first if the tip went back. */
   record NoticeReorg(UInt256 from) implements SdkCommand<UInt256> {}
 }

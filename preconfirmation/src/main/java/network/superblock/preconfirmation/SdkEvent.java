@@ -12,7 +12,8 @@ import network.superblock.protocol.Hash32;
 public sealed interface SdkEvent {
 
   /**
-   * A commitment is valid and stored. Parents come first. A reorg can repeat the event, and a storage failure can lose it.
+   * A commitment is valid and stored. Parents come first. A reorg can repeat the event, and a
+   * storage failure can lose it.
    */
   record CommitmentAccepted(KnownCommitment commitment, Origin origin) implements SdkEvent {}
 
@@ -35,9 +36,7 @@ public sealed interface SdkEvent {
   /** Catch-up went on. */
   record SyncChanged(HeadSyncStatus status) implements SdkEvent {}
 
-  /**
-   * Peers claim blocks up to {@code remote}, but none serves the one after {@code local}.
-   */
+  /** Peers claim blocks up to {@code remote}, but none serves the one after {@code local}. */
   record GapFound(UInt256 local, UInt256 remote) implements SdkEvent {}
 
   /** L1 reorganised: promises from this block on are judged again. */

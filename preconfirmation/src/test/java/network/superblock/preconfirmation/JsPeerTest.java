@@ -1,6 +1,5 @@
 package network.superblock.preconfirmation;
 
-import java.util.HexFormat;
 import static network.superblock.preconfirmation.Samples.chain;
 import static network.superblock.preconfirmation.Samples.txList;
 import static network.superblock.preconfirmation.TestNode.eventually;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import network.superblock.libp2p.interop.JsPeer;

@@ -34,7 +34,17 @@ final class Narrator implements AutoCloseable {
   /** Starts with the records written since {@code begin}. The topics must exist. */
   Narrator(Instant begin, String kafka, Terminal terminal) {
     this.terminal = terminal;
-    var settings = Map.<String, Object>of("bootstrap.servers", kafka, "client.id", "narrator");
+    // It fetches once a second, which is enough for a human reader.
+    var settings =
+        Map.<String, Object>of(
+            "bootstrap.servers",
+            kafka,
+            "client.id",
+            "narrator",
+            "fetch.min.bytes",
+            64 << 10,
+            "fetch.max.wait.ms",
+            1000);
     var bytes = new ByteArrayDeserializer();
     this.consumer = new KafkaConsumer<>(settings, bytes, bytes);
     seek(begin);

@@ -21,7 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a schedule over HTTP and follows its events. It reads the whole schedule again after each interruption, and keeps the known turns meanwhile.
+ * Reads a schedule over HTTP and follows its events. It reads the whole schedule again after each
+ * interruption, and keeps the known turns meanwhile.
  */
 public final class FollowedLookahead implements Lookahead, AutoCloseable {
 

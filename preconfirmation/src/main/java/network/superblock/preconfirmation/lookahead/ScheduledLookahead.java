@@ -4,9 +4,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.protocol.Address;
 
-/**
- * A schedule that its caller fills turn by turn. A time between the turns is unknown.
- */
+/** A schedule that its caller fills turn by turn. A time between the turns is unknown. */
 public final class ScheduledLookahead implements Lookahead {
 
   private final ConcurrentSkipListMap<Long, Slot> slots = new ConcurrentSkipListMap<>();

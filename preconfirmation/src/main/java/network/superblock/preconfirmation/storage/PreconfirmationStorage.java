@@ -11,7 +11,9 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.protocol.Hash32;
 
 /**
- * Stores one chain. Its methods block; one thread writes and any may read. Each write but pruning is atomic, and durable when it returns. A write that throws {@code SdkException.Storage} may have happened, and is safe to repeat. See preconfirmation section 6.
+ * Stores one chain. Its methods block; one thread writes and any may read. Each write but pruning
+ * is atomic, and durable when it returns. A write that throws {@code SdkException.Storage} may have
+ * happened, and is safe to repeat. See preconfirmation section 6.
  */
 public interface PreconfirmationStorage {
 
@@ -29,9 +31,7 @@ public interface PreconfirmationStorage {
 
   Optional<KnownCommitment> commitment(Hash32 hash);
 
-  /**
-   * Returns the head's ancestors from a block on, in order.
-   */
+  /** Returns the head's ancestors from a block on, in order. */
   List<KnownCommitment> commitments(UInt256 from, int most);
 
   /** Every commitment from a block on, by number and slot: parents before their children. */
@@ -95,9 +95,7 @@ public interface PreconfirmationStorage {
   /** Evidence, the latest first. */
   List<Equivocation> evidence(int most);
 
-  /**
-   * Deletes commitments below a block, and unused lists. A promise binds until its slot ends.
-   */
+  /** Deletes commitments below a block, and unused lists. A promise binds until its slot ends. */
   void prune(UInt256 below, Instant now);
 
   /** Forgets message ids whose time is over. */

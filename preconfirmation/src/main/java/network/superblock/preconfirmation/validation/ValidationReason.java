@@ -2,9 +2,7 @@ package network.superblock.preconfirmation.validation;
 
 import java.util.Locale;
 
-/**
- * The labels of preconfirmation section 5.
- */
+/** The labels of preconfirmation section 5. */
 public enum ValidationReason {
   NONE,
   DECODE,

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,6 +35,10 @@ import org.springframework.kafka.core.MicrometerConsumerListener;
 public final class TopicClients {
 
   private static final int PIPELINED = 5;
+  private static final Map<String, ?> NO_RESET = Map.of("auto.offset.reset", "none");
+  private static final Map<String, ?> FROM_OLDEST = Map.of("auto.offset.reset", "earliest");
+  private static final Map<String, ?> BATCHED =
+      Map.of("auto.offset.reset", "none", "fetch.min.bytes", 64 << 10, "fetch.max.wait.ms", 2000);
 
   private final EnvelopeSigner signer;
   private final ClientSettings settings;
@@ -86,7 +91,7 @@ public final class TopicClients {
   }
 
   TopicReader read(String purpose, OffsetRange range, Receiver receiver) {
-    return start(purpose, range, "earliest", record -> decoder.decode(record, keys), receiver);
+    return start(purpose, range, FROM_OLDEST, record -> decoder.decode(record, keys), receiver);
   }
 
   /** Reads only a chain's partition of each topic. It may hold records of other chains too. */
@@ -112,7 +117,7 @@ public final class TopicClients {
    */
   public TopicReader readSlots(String purpose, SlotPlace from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, receiver, changed -> keys = changed, false);
-    return start(purpose, broker.slotRange(from), "none", filter::decode, filter);
+    return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
   }
 
   /**
@@ -121,7 +126,13 @@ public final class TopicClients {
    */
   public TopicReader readOwnSlots(String purpose, SlotPlace from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, receiver, changed -> keys = changed, true);
-    return start(purpose, broker.slotRange(from), "none", filter::decode, filter);
+    return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
+  }
+
+  /** Works like {@link #readSlots}, but up to two seconds later, which saves processor time. */
+  public TopicReader readSlotsInBatches(String purpose, SlotPlace from, SlotReceiver receiver) {
+    var filter = new SlotFilter(from, decoder, receiver, changed -> keys = changed, false);
+    return start(purpose, broker.slotRange(from), BATCHED, filter::decode, filter);
   }
 
   /** Opens a plain consumer of the slot topic, which neither verifies nor drops records. */
@@ -161,11 +172,11 @@ public final class TopicClients {
   private TopicReader start(
       String purpose,
       OffsetRange range,
-      String offsetReset,
+      Map<String, ?> overrides,
       Function<ConsumerRecord<byte[], byte[]>, Optional<Received>> decode,
       Receiver receiver) {
     var consumer = settings.consumer(purpose);
-    consumer.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, offsetReset);
+    consumer.putAll(overrides);
     var consumers = new DefaultKafkaConsumerFactory<byte[], byte[]>(consumer);
     consumers.addListener(new MicrometerConsumerListener<>(meters));
     var name = settings.clientId(purpose);

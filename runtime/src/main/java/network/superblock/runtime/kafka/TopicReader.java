@@ -46,7 +46,7 @@ import org.springframework.kafka.support.TopicPartitionOffset;
 public final class TopicReader implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(TopicReader.class);
-  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration PAUSE = Duration.ofMillis(500);
   private static final int GRACE_SECONDS = 2;
 
   /** Each partition's first offset, and its end when the reader was opened. */
@@ -95,7 +95,6 @@ public final class TopicReader implements AutoCloseable {
     });
     var properties = new ContainerProperties(starts.toArray(TopicPartitionOffset[]::new));
     properties.setAckMode(AckMode.MANUAL);
-    properties.setPollTimeout(POLL.toMillis());
     properties.setAuthExceptionRetryInterval(Duration.ofSeconds(10));
     return properties;
   }
@@ -214,7 +213,7 @@ public final class TopicReader implements AutoCloseable {
           outage.failed(name + " waits, because a topic has lost its last records: " + e);
           // Seeking drops the leader epoch, which would make the client refuse the offset for ever.
           e.offsetOutOfRangePartitions().forEach(consumer::seek);
-          LockSupport.parkNanos(POLL.toNanos());
+          LockSupport.parkNanos(PAUSE.toNanos());
         }
         // Retention has deleted records that the receiver still needs.
         case InvalidOffsetException _ -> fail(thrown);

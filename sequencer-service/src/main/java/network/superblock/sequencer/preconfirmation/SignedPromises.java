@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -19,6 +20,7 @@ import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockVerdict;
@@ -52,6 +54,7 @@ final class SignedPromises implements BlockPromises {
   private final Signer signer;
   private final TopicWriter writer;
   private final Map<Hash32, L2Block> blocks = new Recent<>();
+  private final Map<Hash32, Slot> listSlots = new Recent<>();
 
   /** Accepted blocks without a promise so far. A verdict may be read before its block. */
   private final Map<Hash32, BlockVerdict> accepted = new Recent<>();
@@ -153,29 +156,33 @@ final class SignedPromises implements BlockPromises {
     if (mayHaveLost.getAndSet(false)) lastWrites.forEach(Runnable::run);
     var number = block.number();
     var list = promised.txList();
-    lastWrites.add(() -> send(number, list, signed));
-    lastWrites.getLast().run();
+    // All empty blocks have the same list, so it is written once in a slot.
+    var isRepeated = block.slot().equals(listSlots.put(list.hash(), block.slot()));
+    send(number, Optional.of(list).filter(_ -> !isRepeated), signed);
+    lastWrites.add(() -> send(number, Optional.of(list), signed));
     if (lastWrites.size() > SENT_AGAIN) lastWrites.removeFirst();
   }
 
   /** The list first: whoever has the commitment looks for it. One block after the other. */
-  private void send(BlockNumber number, RawTxList list, SignedCommitment signed) {
-    var txList = new Preconfirmation.TxList(chain, list.hash(), copy(list.txList().toByteArray()));
-    var commitment = new Preconfirmation.Commitment(chain, copy(signed.encode().toByteArray()));
+  private void send(BlockNumber number, Optional<RawTxList> list, SignedCommitment signed) {
+    var commitment = new Preconfirmation.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
     // Not on the producer's own thread, which must not wait for its own work.
     Executor thread = task -> Thread.ofVirtual().start(task);
+    if (list.isPresent()) {
+      var txList =
+          new Preconfirmation.TxList(
+              chain, list.get().hash(), Bytes.of(list.get().txList().toByteArray()));
+      sent =
+          sent.thenComposeAsync(
+              _ -> writer.append(Outgoing.of(Topic.PRECONF_TXLIST, txList)), thread);
+    }
     sent =
-        sent.thenComposeAsync(_ -> writer.append(Outgoing.of(Topic.PRECONF_TXLIST, txList)), thread)
-            .thenComposeAsync(
+        sent.thenComposeAsync(
                 _ -> writer.append(Outgoing.of(Topic.PRECONF_COMMITMENT, commitment)), thread)
             .handle((_, failure) -> {
               if (failure != null && !mayHaveLost.getAndSet(true))
                 log.warn("will send the promise of block {} again: {}", number, Reason.of(failure));
               return null;
             });
-  }
-
-  private static Bytes copy(byte[] bytes) {
-    return Bytes.of(bytes);
   }
 }
