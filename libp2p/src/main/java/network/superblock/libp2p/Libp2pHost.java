@@ -14,9 +14,9 @@ import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.ping.Ping;
-import network.superblock.libp2p.reqresp.Answer;
 import network.superblock.libp2p.reqresp.OutboundExchange;
 import network.superblock.libp2p.reqresp.RequestProtocol;
+import network.superblock.libp2p.reqresp.RequestResult;
 import network.superblock.libp2p.reqresp.RequestServer;
 import network.superblock.libp2p.reqresp.Responder;
 import network.superblock.libp2p.swarm.Connection;
@@ -132,11 +132,12 @@ public final class Libp2pHost implements AutoCloseable {
   }
 
   /** Asks a connected peer. Never completes exceptionally: failures are answers. */
-  public CompletionStage<Answer> request(
+  public CompletionStage<RequestResult> request(
       PeerId peer, RequestProtocol protocol, ByteString request) {
     if (request.size() > protocol.maxRequest())
       throw new IllegalArgumentException("request of " + request.size() + " bytes");
-    var notConnected = new Answer.Failed(Answer.Reason.NOT_CONNECTED, "not connected");
+    var notConnected =
+        new RequestResult.Failed(RequestResult.RequestFailure.NOT_CONNECTED, "not connected");
     return swarm
         .connection(peer)
         .map(connection -> new OutboundExchange(connection, protocol, request).start())

@@ -19,7 +19,7 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.ping.Ping;
 import network.superblock.libp2p.proto.GossipMessage;
 import network.superblock.libp2p.proto.Rpc;
-import network.superblock.libp2p.reqresp.Answer;
+import network.superblock.libp2p.reqresp.RequestResult;
 import network.superblock.libp2p.swarm.Connection;
 import network.superblock.libp2p.swarm.StreamOpener;
 import network.superblock.libp2p.swarm.Swarm;
@@ -124,7 +124,7 @@ class AdversaryTest {
     }
     var answer = honest.request(host.peerId(), echo, ByteString.copyFromUtf8("hello"));
     assertThat(answer.toCompletableFuture().join())
-        .isEqualTo(new Answer.Received(ByteString.copyFromUtf8("hello")));
+        .isEqualTo(new RequestResult.Received(ByteString.copyFromUtf8("hello")));
   }
 
   @Test

@@ -24,8 +24,8 @@ import network.superblock.libp2p.gossip.Verdict;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.reqresp.Answer;
 import network.superblock.libp2p.reqresp.RequestProtocol;
+import network.superblock.libp2p.reqresp.RequestResult;
 import network.superblock.libp2p.swarm.SwarmConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class HostTest {
             .toList();
     for (var i = 0; i < 500; i++) {
       assertThat(answers.get(i))
-          .isEqualTo(new Answer.Received(ByteString.copyFromUtf8("request " + i)));
+          .isEqualTo(new RequestResult.Received(ByteString.copyFromUtf8("request " + i)));
     }
   }
 
@@ -65,11 +65,12 @@ class HostTest {
     var client = connected(server);
     var limited = TestHosts.protocol("/echo/1", 1024, 3 << 20, 8);
     server.serve(limited, (_, request) -> Optional.of(request));
-    var reasons = new ArrayList<Answer>();
+    var reasons = new ArrayList<RequestResult>();
     for (var i = 0; i < 10; i++)
       reasons.add(ask(client, server, limited, ByteString.copyFromUtf8("x")));
-    assertThat(reasons.subList(0, 8)).allMatch(Answer.Received.class::isInstance);
-    assertThat(reasons.subList(8, 10)).allMatch(a -> isFailure(a, Answer.Reason.DROPPED));
+    assertThat(reasons.subList(0, 8)).allMatch(RequestResult.Received.class::isInstance);
+    assertThat(reasons.subList(8, 10))
+        .allMatch(a -> isFailure(a, RequestResult.RequestFailure.DROPPED));
   }
 
   @Test
@@ -79,7 +80,7 @@ class HostTest {
     server.serve(ECHO, (_, _) -> Optional.of(ByteString.copyFrom(new byte[100_000])));
     var narrow = TestHosts.protocol("/echo/1", 1024, 1000, 8);
     assertThat(ask(client, server, narrow, ByteString.EMPTY))
-        .matches(answer -> isFailure(answer, Answer.Reason.INVALID));
+        .matches(answer -> isFailure(answer, RequestResult.RequestFailure.INVALID));
   }
 
   @Test
@@ -89,7 +90,7 @@ class HostTest {
     server.serve(ECHO, (_, request) -> Optional.of(request));
     var wide = TestHosts.protocol("/echo/1", 1 << 20, 1 << 20, 8);
     assertThat(ask(client, server, wide, ByteString.copyFrom(new byte[2000])))
-        .matches(answer -> isFailure(answer, Answer.Reason.DROPPED));
+        .matches(answer -> isFailure(answer, RequestResult.RequestFailure.DROPPED));
     assertThatThrownBy(() -> ask(client, server, ECHO, ByteString.copyFrom(new byte[2000])))
         .isInstanceOf(IllegalArgumentException.class);
   }
@@ -108,7 +109,7 @@ class HostTest {
     var impatient =
         new RequestProtocol(ECHO.name(), 1024, 1024, Duration.ofMillis(50), 8, ECHO.window());
     assertThat(ask(client, server, impatient, ByteString.EMPTY))
-        .matches(answer -> isFailure(answer, Answer.Reason.TIMEOUT));
+        .matches(answer -> isFailure(answer, RequestResult.RequestFailure.TIMEOUT));
     release.countDown();
   }
 
@@ -128,8 +129,9 @@ class HostTest {
     var answer = client.request(server.peerId(), ECHO, ByteString.EMPTY).toCompletableFuture();
     awaitUninterruptibly(asked);
     server.close();
-    assertThat(answer.join()).matches(a -> isFailure(a, Answer.Reason.DROPPED));
-    assertThat(ask(client, server, ECHO, ByteString.EMPTY)).isInstanceOf(Answer.Failed.class);
+    assertThat(answer.join()).matches(a -> isFailure(a, RequestResult.RequestFailure.DROPPED));
+    assertThat(ask(client, server, ECHO, ByteString.EMPTY))
+        .isInstanceOf(RequestResult.Failed.class);
     never.countDown();
   }
 
@@ -249,7 +251,7 @@ class HostTest {
       }
     }
     assertThat(ask(client, server, ECHO, ByteString.copyFromUtf8("fine")))
-        .isEqualTo(new Answer.Received(ByteString.copyFromUtf8("fine")));
+        .isEqualTo(new RequestResult.Received(ByteString.copyFromUtf8("fine")));
     assertThat(server.peers()).hasSize(1);
   }
 
@@ -280,13 +282,13 @@ class HostTest {
     return client;
   }
 
-  private static Answer ask(
+  private static RequestResult ask(
       Libp2pHost client, Libp2pHost server, RequestProtocol protocol, ByteString request) {
     return client.request(server.peerId(), protocol, request).toCompletableFuture().join();
   }
 
-  private static boolean isFailure(Answer answer, Answer.Reason reason) {
-    return answer instanceof Answer.Failed failed && failed.reason() == reason;
+  private static boolean isFailure(RequestResult answer, RequestResult.RequestFailure reason) {
+    return answer instanceof RequestResult.Failed failed && failed.reason() == reason;
   }
 
   private static boolean isConnected(Libp2pHost host, PeerId peer) {

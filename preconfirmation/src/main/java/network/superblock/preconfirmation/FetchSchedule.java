@@ -20,16 +20,16 @@ final class FetchSchedule {
   static final int MOST = 4096;
 
   /** Lists that no peer has must not starve the others. */
-  private static final Comparator<Attempt> BY_TRIES =
-      Comparator.comparingInt(Attempt::count).thenComparingLong(Attempt::number);
+  private static final Comparator<FetchAttempt> BY_TRIES =
+      Comparator.comparingInt(FetchAttempt::count).thenComparingLong(FetchAttempt::number);
 
-  private static final Comparator<Attempt> BY_TIME =
-      Comparator.comparing(Attempt::next).thenComparingLong(Attempt::number);
+  private static final Comparator<FetchAttempt> BY_TIME =
+      Comparator.comparing(FetchAttempt::next).thenComparingLong(FetchAttempt::number);
 
   private final SdkConfig.Timeouts timeouts;
-  private final Map<Hash32, Attempt> attempts = new LinkedHashMap<>();
-  private final NavigableSet<Attempt> waiting = new TreeSet<>(BY_TIME);
-  private final NavigableSet<Attempt> ready = new TreeSet<>(BY_TRIES);
+  private final Map<Hash32, FetchAttempt> attempts = new LinkedHashMap<>();
+  private final NavigableSet<FetchAttempt> waiting = new TreeSet<>(BY_TIME);
+  private final NavigableSet<FetchAttempt> ready = new TreeSet<>(BY_TRIES);
   private long numbered;
   private int running;
   private boolean wasFull;
@@ -39,10 +39,10 @@ final class FetchSchedule {
    *
    * @param number of the list, in the order in which they were missed
    */
-  private record Attempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
+  private record FetchAttempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
 
   /** One question: {@code attempt} counts from 0, for the choice of a peer. */
-  record Due(Hash32 hash, int attempt) {}
+  record DueList(Hash32 hash, int attempt) {}
 
   FetchSchedule(SdkConfig.Timeouts timeouts) {
     this.timeouts = timeouts;
@@ -61,19 +61,21 @@ final class FetchSchedule {
     // Lists that did not fit last time are old, so gossip will not bring them.
     var next = wasFull ? now : now.plus(patience);
     for (var hash : missing)
-      if (!attempts.containsKey(hash)) put(new Attempt(hash, numbered++, 0, next, false));
+      if (!attempts.containsKey(hash)) put(new FetchAttempt(hash, numbered++, 0, next, false));
     wasFull = missing.size() >= MOST;
   }
 
   /** Returns the lists to ask for now, with at most {@code most} requests open. */
-  synchronized List<Due> due(Instant now, int most) {
+  synchronized List<DueList> due(Instant now, int most) {
     while (!waiting.isEmpty() && !now.isBefore(waiting.first().next()))
       ready.add(waiting.removeFirst());
-    var due = new ArrayList<Due>();
+    var due = new ArrayList<DueList>();
     while (running < most && !ready.isEmpty()) {
       var attempt = ready.removeFirst();
-      due.add(new Due(attempt.hash(), attempt.count()));
-      put(new Attempt(attempt.hash(), attempt.number(), attempt.count() + 1, attempt.next(), true));
+      due.add(new DueList(attempt.hash(), attempt.count()));
+      put(
+          new FetchAttempt(
+              attempt.hash(), attempt.number(), attempt.count() + 1, attempt.next(), true));
     }
     return due;
   }
@@ -83,7 +85,7 @@ final class FetchSchedule {
     if (attempt == null) return;
     found(hash);
     var next = now.plus(timeouts.backOff(Math.max(attempt.count() - 1, 0)));
-    put(new Attempt(hash, attempt.number(), attempt.count(), next, false));
+    put(new FetchAttempt(hash, attempt.number(), attempt.count(), next, false));
   }
 
   synchronized void found(Hash32 hash) {
@@ -94,7 +96,7 @@ final class FetchSchedule {
     ready.remove(gone);
   }
 
-  private void put(Attempt attempt) {
+  private void put(FetchAttempt attempt) {
     attempts.put(attempt.hash(), attempt);
     if (attempt.running()) running++;
     else waiting.add(attempt);

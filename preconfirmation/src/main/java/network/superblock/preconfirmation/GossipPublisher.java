@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.superblock.libp2p.gossip.Gossip;
-import network.superblock.libp2p.gossip.Published;
+import network.superblock.libp2p.gossip.PublishResult;
 import network.superblock.preconfirmation.SdkEvent.Origin;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
@@ -62,18 +62,18 @@ record GossipPublisher(
   private CompletableFuture<PublishReceipt> send(
       Optional<SignedCommitment> signed, Optional<RawTxList> list) {
     var topics = config.protocols();
-    var first = list.map(it -> new Publication(topics.txListTopic(), it.encode()));
-    var second = signed.map(it -> new Publication(topics.commitmentTopic(), it.encode()));
+    var first = list.map(it -> new TopicPayload(topics.txListTopic(), it.encode()));
+    var second = signed.map(it -> new TopicPayload(topics.commitmentTopic(), it.encode()));
     var peers = CompletableFuture.completedFuture(Integer.MAX_VALUE);
     for (var next : Stream.concat(first.stream(), second.stream()).toList())
       peers =
           peers.thenCompose(least -> attempt(next, signed, 1).thenApply(n -> Math.min(least, n)));
     return peers.thenApply(
-        n -> new PublishReceipt(first.map(Publication::id), second.map(Publication::id), n));
+        n -> new PublishReceipt(first.map(TopicPayload::id), second.map(TopicPayload::id), n));
   }
 
   private CompletionStage<Integer> attempt(
-      Publication message, Optional<SignedCommitment> signed, int attempt) {
+      TopicPayload message, Optional<SignedCommitment> signed, int attempt) {
     var topic = message.topic();
     if (signed.isPresent() && importer.isOver(signed.get().preconfirmation()))
       throw new SdkException.Timeout("the slot ended before a peer got " + topic);
@@ -97,7 +97,7 @@ record GossipPublisher(
         });
   }
 
-  private void count(Publication message, Published sent) {
+  private void count(TopicPayload message, PublishResult sent) {
     var failure = sent.saturated().isEmpty() ? "no_peers" : "saturated";
     var outcome = sent.recipients().isEmpty() ? failure : "sent";
     metrics.count(SdkMetrics.GOSSIP_PUBLISH, "topic", label(message.topic()), "outcome", outcome);
@@ -105,7 +105,7 @@ record GossipPublisher(
     metrics.meters().counter(SdkMetrics.BYTES, "direction", "out").increment(bytes);
   }
 
-  private record Publication(String topic, ByteString payload) {
+  private record TopicPayload(String topic, ByteString payload) {
     MessageId id() {
       return MessageId.of(topic, payload);
     }

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.reqresp.Answer;
 import network.superblock.libp2p.reqresp.RequestProtocol;
+import network.superblock.libp2p.reqresp.RequestResult;
 import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.CommitmentsRequest;
 import network.superblock.preconfirmation.ssz.HeadRequest;
@@ -90,12 +90,13 @@ final class PeerRequests {
     var latency = Timer.start();
     var answer = node.host().request(peer, protocol, request).toCompletableFuture().join();
     latency.stop(metrics.meters().timer(SdkMetrics.REQUEST_LATENCY, "protocol", name));
-    var outcome = answer instanceof Answer.Failed failed ? label(failed.reason()) : "received";
+    var outcome =
+        answer instanceof RequestResult.Failed failed ? label(failed.reason()) : "received";
     metrics.count(SdkMetrics.REQUESTS, "protocol", name, "outcome", outcome);
     try {
       return switch (answer) {
-        case Answer.Received(var body) -> read.apply(body);
-        case Answer.Failed(var reason, var detail) -> throw failure(peer, reason, detail);
+        case RequestResult.Received(var body) -> read.apply(body);
+        case RequestResult.Failed(var reason, var detail) -> throw failure(peer, reason, detail);
       };
     } catch (MalformedSszException e) {
       node.failed(peer);
@@ -103,7 +104,7 @@ final class PeerRequests {
     }
   }
 
-  private SdkException failure(PeerId peer, Answer.Reason reason, String detail) {
+  private SdkException failure(PeerId peer, RequestResult.RequestFailure reason, String detail) {
     return switch (reason) {
       case NOT_CONNECTED -> new SdkException.MissingPeer("not connected: " + peer);
       case TIMEOUT -> new SdkException.Timeout(detail);

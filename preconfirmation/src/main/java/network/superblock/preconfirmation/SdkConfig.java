@@ -148,7 +148,7 @@ public record SdkConfig(
             /* pending= */ 4096,
             /* pendingPerPeer= */ 512,
             /* pendingTtl= */ Duration.ofMinutes(10),
-            /* seenTtl= */ Duration.ofSeconds(120));
+            /* seenTtl= */ Duration.ofMinutes(2));
     public Timeouts timeouts =
         new Timeouts(
             /* request= */ Duration.ofSeconds(10),

@@ -29,7 +29,7 @@ import network.superblock.libp2p.Libp2pHost;
 import network.superblock.libp2p.gossip.Verdict;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PeerId;
-import network.superblock.libp2p.reqresp.Answer;
+import network.superblock.libp2p.reqresp.RequestResult;
 import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.RawTxList;
@@ -196,7 +196,7 @@ class BadPeersTest {
         assertThat(
                 bad.request(node.id(), PROTOCOLS.head(), ByteString.copyFromUtf8("garbage " + i)))
             .succeedsWithin(Duration.ofSeconds(30))
-            .isInstanceOf(Answer.Failed.class);
+            .isInstanceOf(RequestResult.Failed.class);
       now.updateAndGet(time -> time.plusSeconds(10));
     }
     assertThat(conductOf(node, bad.peerId())).isBetween(-10.0, -5.0);

@@ -66,7 +66,7 @@ class FetchScheduleTest {
     assertThat(schedule.due(now, FetchSchedule.MOST)).hasSize(1);
   }
 
-  private List<FetchSchedule.Due> due(List<Hash32> missing) {
+  private List<FetchSchedule.DueList> due(List<Hash32> missing) {
     schedule.miss(missing, now, FIRST);
     return schedule.due(now, 8);
   }

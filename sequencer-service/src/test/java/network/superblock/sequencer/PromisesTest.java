@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
-import network.superblock.preconfirmation.signature.Recovery;
+import network.superblock.preconfirmation.signature.SignerRecovery;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.wire.Role;
@@ -37,7 +37,7 @@ class PromisesTest {
         assertThat(made.get(i).commitment().slasherAddress()).isEqualTo(TestNetwork.SLASHER);
         assertThat(new CommitmentSignatures(SigningDomain.DEFAULT).recover(made.get(i)))
             .isInstanceOfSatisfying(
-                Recovery.Signed.class,
+                SignerRecovery.Signed.class,
                 signed ->
                     assertThat(signed.signer()).isEqualTo(TestNetwork.signerOf(rollup.chain())));
         reader.awaitList(promised.rawTxListHash());

@@ -34,8 +34,9 @@ final class CommitmentChain {
 
   /** Returns the default settings without their rate limits. */
   static SdkConfig config() {
-    return SdkConfig.forChain(CHAIN, SLASHER)
-        .withPace(new SdkConfig.Pace(1 << 20, 1 << 20, Duration.ofSeconds(10)));
+    var settings = new SdkConfig.Builder();
+    settings.pace = new SdkConfig.Pace(1 << 20, 1 << 20, Duration.ofSeconds(10));
+    return settings.build(CHAIN, SLASHER);
   }
 
   List<SignedCommitment> next(int count) {

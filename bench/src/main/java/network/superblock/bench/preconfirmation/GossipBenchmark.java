@@ -7,8 +7,8 @@ import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
+import network.superblock.preconfirmation.EventSubscription;
 import network.superblock.preconfirmation.SdkEvent;
-import network.superblock.preconfirmation.Subscription;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 
 /**
@@ -52,7 +52,7 @@ public final class GossipBenchmark implements Benchmark {
             "ms"));
   }
 
-  private static long send(LocalNode from, SignedCommitment commitment, Subscription events)
+  private static long send(LocalNode from, SignedCommitment commitment, EventSubscription events)
       throws InterruptedException {
     Thread.sleep(PAUSE);
     var begin = System.nanoTime();

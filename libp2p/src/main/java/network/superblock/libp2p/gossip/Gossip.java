@@ -47,7 +47,7 @@ public final class Gossip implements AutoCloseable {
   private final GossipRouter router;
   private final ScheduledThreadPoolExecutor actor;
   private final SerialExecutor inbox;
-  private final Map<String, Validation> validations = new ConcurrentHashMap<>();
+  private final Map<String, TopicValidator> validations = new ConcurrentHashMap<>();
   private final Map<PeerId, GossipLink> links = new ConcurrentHashMap<>();
 
   private final Swarm swarm;
@@ -55,7 +55,7 @@ public final class Gossip implements AutoCloseable {
   private final SortedSet<PeerId> saturated = new TreeSet<>();
 
   /** A topic's validator, and the lane on which it is asked. */
-  private record Validation(Validator validator, SerialExecutor lane) {}
+  private record TopicValidator(Validator validator, SerialExecutor lane) {}
 
   /** Serves the gossip protocols of the swarm; validators run on {@code validation}. */
   public Gossip(Swarm swarm, GossipConfig config, InstantSource clock, Executor validation) {
@@ -87,7 +87,7 @@ public final class Gossip implements AutoCloseable {
    * @throws IllegalStateException when the topic is subscribed already
    */
   public void subscribe(String topic, Validator validator) {
-    var added = new Validation(validator, new SerialExecutor(validation));
+    var added = new TopicValidator(validator, new SerialExecutor(validation));
     if (validations.putIfAbsent(topic, added) != null) {
       throw new IllegalStateException("subscribed already: " + topic);
     }
@@ -105,7 +105,7 @@ public final class Gossip implements AutoCloseable {
    *
    * @throws IllegalArgumentException when the message does not fit into a frame
    */
-  public CompletionStage<Published> publish(String topic, ByteString data) {
+  public CompletionStage<PublishResult> publish(String topic, ByteString data) {
     if (data.size() > GossipConfig.MAX_RPC_BYTES - 1024) {
       throw new IllegalArgumentException("message of " + data.size() + " bytes");
     }
@@ -115,7 +115,7 @@ public final class Gossip implements AutoCloseable {
           (GossipEffect.Authored) step(new GossipEvent.MessageAuthored(topic, data)).getLast();
       var queued = new TreeSet<>(authored.recipients());
       queued.removeAll(saturated);
-      return new Published(authored.id(), queued, new TreeSet<>(saturated));
+      return new PublishResult(authored.id(), queued, new TreeSet<>(saturated));
     });
   }
 

@@ -18,13 +18,13 @@ final class GossipRouter {
 
   private final RouterState state;
   private final Meshes meshes;
-  private final Dissemination dissemination;
+  private final MessageRelay relay;
   private final LazyGossip gossip;
 
   GossipRouter(GossipConfig config, MessageSigner signer, Random random, long now) {
     this.state = new RouterState(config, random, now);
     this.meshes = new Meshes(state);
-    this.dissemination = new Dissemination(state, signer);
+    this.relay = new MessageRelay(state, signer);
     this.gossip = new LazyGossip(state);
   }
 
@@ -37,8 +37,8 @@ final class GossipRouter {
       case GossipEvent.RpcReceived e -> receive(e.peer(), e.rpc());
       case GossipEvent.TopicJoined e -> meshes.join(e.topic());
       case GossipEvent.TopicLeft e -> meshes.leave(e.topic());
-      case GossipEvent.MessageAuthored e -> dissemination.author(e.topic(), e.data());
-      case GossipEvent.MessageJudged e -> dissemination.judge(e.id(), e.verdict());
+      case GossipEvent.MessageAuthored e -> relay.author(e.topic(), e.data());
+      case GossipEvent.MessageJudged e -> relay.judge(e.id(), e.verdict());
       case GossipEvent.ApplicationScored e -> state.scores.application(e.peer(), e.score());
       case GossipEvent.HeartbeatDue _ -> heartbeat();
     }
@@ -51,8 +51,7 @@ final class GossipRouter {
     var mesh = new TreeMap<String, SortedSet<PeerId>>();
     state.mesh.forEach(
         (topic, peers) -> mesh.put(topic, Collections.unmodifiableSortedSet(new TreeSet<>(peers))));
-    return new GossipStats(
-        scores, mesh, dissemination.invalid, dissemination.accepted, dissemination.pending.size());
+    return new GossipStats(scores, mesh, relay.invalid, relay.accepted, relay.pending.size());
   }
 
   private void agree(GossipEvent.VersionAgreed agreed) {
@@ -68,7 +67,7 @@ final class GossipRouter {
     for (var message : rpc.getPublishList()) {
       // Asked each time: one RPC may hold thousands of forgeries.
       if (state.scores.isGraylisted(peer)) return;
-      dissemination.receive(peer, message);
+      relay.receive(peer, message);
     }
     var control = rpc.getControl();
     control.getIHaveList().forEach(have -> gossip.onIHave(peer, sender, have));
@@ -85,7 +84,7 @@ final class GossipRouter {
   private void heartbeat() {
     gossip.penaliseBrokenPromises();
     state.scores.decay(state.now);
-    dissemination.heartbeat();
+    relay.heartbeat();
     meshes.heartbeat();
     state.mesh.forEach(gossip::advertise);
     state.fanout.forEach((topic, fanout) -> gossip.advertise(topic, fanout.peers));

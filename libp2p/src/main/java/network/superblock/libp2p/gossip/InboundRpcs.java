@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Reads the stream on which a peer gossips. The window is opened again only when the router has
  * dealt with what came, so that a peer cannot fill the router's queue.
  */
-final class InboundRpcs implements StreamListener, ReassemblyBudget.Receiver {
+final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceiver {
 
   private static final Logger log = LoggerFactory.getLogger(InboundRpcs.class);
 
@@ -30,7 +30,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.Receiver {
 
   /** Takes an RPC, and runs {@code done} when the router is through with it. */
   @FunctionalInterface
-  interface Sink {
+  interface RpcSink {
     void accept(Connection from, Rpc rpc, Runnable done);
   }
 
@@ -38,11 +38,12 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.Receiver {
   private final YamuxStream stream;
   private final FrameAssembler frames = new FrameAssembler(GossipConfig.MAX_RPC_BYTES);
   private final ReassemblyBudget reassembly;
-  private final Sink sink;
+  private final RpcSink sink;
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicInteger dealtWith = new AtomicInteger();
 
-  InboundRpcs(Connection connection, YamuxStream stream, ReassemblyBudget reassembly, Sink sink) {
+  InboundRpcs(
+      Connection connection, YamuxStream stream, ReassemblyBudget reassembly, RpcSink sink) {
     this.connection = connection;
     this.stream = stream;
 

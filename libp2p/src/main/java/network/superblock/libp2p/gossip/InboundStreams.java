@@ -21,13 +21,13 @@ final class InboundStreams implements StreamHandler, SwarmListener {
   private static final int MORE_WINDOW = 768 * 1024;
 
   private final ReassemblyBudget reassembly;
-  private final InboundRpcs.Sink sink;
-  private final Map<Connection, Latest> latest = new ConcurrentHashMap<>();
+  private final InboundRpcs.RpcSink sink;
+  private final Map<Connection, LatestStream> latest = new ConcurrentHashMap<>();
 
   /** A connection's stream; {@code number} counts from 1. */
-  private record Latest(YamuxStream stream, int number) {}
+  private record LatestStream(YamuxStream stream, int number) {}
 
-  InboundStreams(ReassemblyBudget reassembly, InboundRpcs.Sink sink) {
+  InboundStreams(ReassemblyBudget reassembly, InboundRpcs.RpcSink sink) {
 
     this.reassembly = reassembly;
     this.sink = sink;
@@ -41,7 +41,7 @@ final class InboundStreams implements StreamHandler, SwarmListener {
       connection.close();
       throw new ProtocolViolation("gossip streams opened again and again");
     }
-    latest.put(connection, new Latest(stream, number));
+    latest.put(connection, new LatestStream(stream, number));
     if (replaced != null) replaced.stream().reset();
     stream.growWindow(MORE_WINDOW);
     return new InboundRpcs(connection, stream, reassembly, sink);

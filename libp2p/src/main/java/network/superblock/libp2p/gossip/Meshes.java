@@ -29,17 +29,17 @@ final class Meshes {
   private static final int OPPORTUNISTIC_PEERS = 2;
   private static final double OPPORTUNISTIC_THRESHOLD = 0.5;
   private static final int MAX_TOPICS = 128;
-  private static final Duration FANOUT_TTL = Duration.ofSeconds(60);
-  private static final Duration PRUNE_BACK_OFF = Duration.ofSeconds(60);
+  private static final Duration FANOUT_TTL = Duration.ofMinutes(1);
+  private static final Duration PRUNE_BACK_OFF = Duration.ofMinutes(1);
   private static final Duration UNSUBSCRIBE_BACK_OFF = Duration.ofSeconds(10);
   private static final Duration GRAFT_FLOOD = Duration.ofSeconds(10);
   private static final long MAX_BACK_OFF_SECONDS = 3600;
 
   private final RouterState state;
-  private final Map<Membership, PruneBackOff> backOffs = new HashMap<>();
+  private final Map<TopicPeer, PruneBackOff> backOffs = new HashMap<>();
   private long heartbeats;
 
-  private record Membership(PeerId peer, String topic) {}
+  private record TopicPeer(PeerId peer, String topic) {}
 
   private record PruneBackOff(long from, long until) {}
 
@@ -193,12 +193,11 @@ final class Meshes {
 
   private void startBackOff(PeerId peer, String topic, Duration length) {
     var fresh = new PruneBackOff(state.now, state.now + length.toNanos());
-    backOffs.merge(
-        new Membership(peer, topic), fresh, (a, b) -> a.until() - b.until() >= 0 ? a : b);
+    backOffs.merge(new TopicPeer(peer, topic), fresh, (a, b) -> a.until() - b.until() >= 0 ? a : b);
   }
 
   private Optional<PruneBackOff> backOff(PeerId peer, String topic) {
-    return Optional.ofNullable(backOffs.get(new Membership(peer, topic)))
+    return Optional.ofNullable(backOffs.get(new TopicPeer(peer, topic)))
         .filter(backOff -> state.now - backOff.until() < 0);
   }
 

@@ -19,12 +19,13 @@ final class MessageCache {
   private final int advertised;
   private final long budget;
   // The oldest first.
-  private final LinkedHashMap<ByteString, Entry> entries = new LinkedHashMap<>();
+  private final LinkedHashMap<ByteString, CachedMessage> entries = new LinkedHashMap<>();
   private long beat;
   private long bytes;
 
   /** A message, the heartbeat in which it came, and how often each peer has asked for it. */
-  private record Entry(ByteString id, GossipMessage message, long beat, Map<PeerId, Integer> sent) {
+  private record CachedMessage(
+      ByteString id, GossipMessage message, long beat, Map<PeerId, Integer> sent) {
 
     int size() {
       return message.getData().size() + OVERHEAD;
@@ -42,7 +43,7 @@ final class MessageCache {
   }
 
   void put(ByteString id, GossipMessage message) {
-    var entry = new Entry(id, message, beat, new HashMap<>());
+    var entry = new CachedMessage(id, message, beat, new HashMap<>());
     if (entries.putIfAbsent(id, entry) != null) return;
     bytes += entry.size();
     while (bytes > budget) removeOldest();
@@ -60,7 +61,7 @@ final class MessageCache {
     return entries.sequencedValues().reversed().stream()
         .takeWhile(entry -> beat - entry.beat() < advertised)
         .filter(entry -> entry.message().getTopic().equals(topic))
-        .map(Entry::id)
+        .map(CachedMessage::id)
         .toList();
   }
 

@@ -19,13 +19,14 @@ final class PendingMessages {
   /** One peer may not use more than this share of the budget. */
   private static final int PEER_SHARE = 4;
 
-  private final LinkedHashMap<LocalId, Pending> pending = new LinkedHashMap<>();
+  private final LinkedHashMap<LocalId, HeldMessage> pending = new LinkedHashMap<>();
   private final Map<PeerId, Integer> countBySource = new LinkedHashMap<>();
   private final Map<PeerId, Long> bytesBySource = new LinkedHashMap<>();
   private long bytes;
 
   /** A message, the peer that brought it first, and all that brought it since. */
-  record Pending(GossipMessage message, PeerId source, SortedSet<PeerId> carriers, long since) {}
+  record HeldMessage(
+      GossipMessage message, PeerId source, SortedSet<PeerId> carriers, long since) {}
 
   int size() {
     return pending.size();
@@ -41,7 +42,7 @@ final class PendingMessages {
   void add(LocalId id, GossipMessage message, PeerId source, long now) {
     var carriers = new TreeSet<PeerId>();
     carriers.add(source);
-    pending.put(id, new Pending(message, source, carriers, now));
+    pending.put(id, new HeldMessage(message, source, carriers, now));
     count(source, 1, message.getData().size());
   }
 
@@ -50,7 +51,7 @@ final class PendingMessages {
     if (held != null) held.carriers().add(peer);
   }
 
-  Optional<Pending> remove(LocalId id) {
+  Optional<HeldMessage> remove(LocalId id) {
     var held = Optional.ofNullable(pending.remove(id));
     held.ifPresent(gone -> count(gone.source(), -1, -gone.message().getData().size()));
     return held;

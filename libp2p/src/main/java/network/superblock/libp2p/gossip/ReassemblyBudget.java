@@ -11,14 +11,14 @@ import java.util.Optional;
 final class ReassemblyBudget {
 
   /** Puts a frame together. */
-  interface Receiver {
+  interface FrameReceiver {
     /** Drops the frame and its sender. Any thread may call it, also twice. */
     void giveUp(String reason);
   }
 
   private final long budget;
   // Their sizes, in the order in which they began.
-  private final Map<Receiver, Integer> frames = new LinkedHashMap<>();
+  private final Map<FrameReceiver, Integer> frames = new LinkedHashMap<>();
   private long bytes;
 
   ReassemblyBudget(long budget) {
@@ -26,17 +26,17 @@ final class ReassemblyBudget {
   }
 
   /** The receiver's frame takes so many bytes by now; this may end the receiver. */
-  void hold(Receiver receiver, int size) {
+  void hold(FrameReceiver receiver, int size) {
     held(receiver, size).ifPresent(oldest -> oldest.giveUp("too many incomplete frames"));
   }
 
   /** The receiver's frame is whole or lost. */
-  synchronized void release(Receiver receiver) {
+  synchronized void release(FrameReceiver receiver) {
     var gone = frames.remove(receiver);
     if (gone != null) bytes -= gone;
   }
 
-  private synchronized Optional<Receiver> held(Receiver receiver, int size) {
+  private synchronized Optional<FrameReceiver> held(FrameReceiver receiver, int size) {
     var before = frames.put(receiver, size);
     bytes += size - (before == null ? 0 : before);
     return bytes <= budget ? Optional.empty() : frames.keySet().stream().findFirst();

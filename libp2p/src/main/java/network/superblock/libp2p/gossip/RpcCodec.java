@@ -3,7 +3,7 @@ package network.superblock.libp2p.gossip;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.Type;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import network.superblock.libp2p.proto.Rpc;
@@ -39,12 +39,13 @@ final class RpcCodec {
         continue;
       }
       var length = in.readRawVarint32();
-      if (field.getType() == Type.MESSAGE) {
+      if (field.getType() == FieldDescriptor.Type.MESSAGE) {
         var outer = in.pushLimit(length);
         elements += 1 + countElements(in, field.getMessageType());
         in.popLimit(outer);
       } else {
-        if (length > MAX_TOPIC_OR_ID && (field.isRepeated() || field.getType() == Type.STRING))
+        if (length > MAX_TOPIC_OR_ID
+            && (field.isRepeated() || field.getType() == FieldDescriptor.Type.STRING))
           throw new ProtocolViolation("a topic or a message id is too long");
         if (field.isRepeated()) elements++;
         in.skipRawBytes(length);

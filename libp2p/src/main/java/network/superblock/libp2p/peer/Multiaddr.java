@@ -11,13 +11,13 @@ import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.wire.Varint;
 
 /** A peer's address, such as {@code /ip4/127.0.0.1/tcp/9000/p2p/12D3KooW…}. */
-public record Multiaddr(List<Part> parts) {
+public record Multiaddr(List<AddressPart> parts) {
 
   private static final int MAX_PARTS = 16;
   private static final int MAX_SIZE = 1024;
 
   /** One protocol of an address and its value in binary form. */
-  public record Part(AddressProtocol protocol, ByteString value) {
+  public record AddressPart(AddressProtocol protocol, ByteString value) {
 
     @Override
     public String toString() {
@@ -41,11 +41,11 @@ public record Multiaddr(List<Part> parts) {
     try {
       var words = text.split("/", -1);
       if (!words[0].isEmpty()) throw new ProtocolViolation("it must start with a slash");
-      var parts = new ArrayList<Part>();
+      var parts = new ArrayList<AddressPart>();
       for (var i = 1; i < words.length; i++) {
         var protocol = AddressProtocol.ofLabel(words[i]);
         var value = protocol.isBare() ? "" : i + 1 < words.length ? words[++i] : "";
-        parts.add(new Part(protocol, protocol.fromText(value)));
+        parts.add(new AddressPart(protocol, protocol.fromText(value)));
       }
       return new Multiaddr(parts);
     } catch (ProtocolViolation e) {
@@ -62,11 +62,11 @@ public record Multiaddr(List<Part> parts) {
   public static Multiaddr fromBytes(ByteString bytes) {
     if (bytes.size() > MAX_SIZE) throw new ProtocolViolation("multiaddr is too long");
     var in = Unpooled.wrappedBuffer(bytes.toByteArray());
-    var parts = new ArrayList<Part>();
+    var parts = new ArrayList<AddressPart>();
     while (in.isReadable()) {
       if (parts.size() == MAX_PARTS) throw new ProtocolViolation("multiaddr has too many parts");
       var protocol = AddressProtocol.ofCode(Varint.read(in));
-      parts.add(new Part(protocol, protocol.read(in)));
+      parts.add(new AddressPart(protocol, protocol.read(in)));
     }
     return new Multiaddr(parts);
   }
@@ -74,9 +74,9 @@ public record Multiaddr(List<Part> parts) {
   /** A TCP address, without the peer. */
   public static Multiaddr tcp(InetSocketAddress address) {
     var ip = ByteString.copyFrom(address.getAddress().getAddress());
-    var host = new Part(ip.size() == 4 ? AddressProtocol.IP4 : AddressProtocol.IP6, ip);
+    var host = new AddressPart(ip.size() == 4 ? AddressProtocol.IP4 : AddressProtocol.IP6, ip);
     var port = AddressProtocol.TCP.fromText(Integer.toString(address.getPort()));
-    return new Multiaddr(List.of(host, new Part(AddressProtocol.TCP, port)));
+    return new Multiaddr(List.of(host, new AddressPart(AddressProtocol.TCP, port)));
   }
 
   public ByteString toBytes() {
@@ -117,6 +117,6 @@ public record Multiaddr(List<Part> parts) {
 
   @Override
   public String toString() {
-    return parts.stream().map(Part::toString).collect(Collectors.joining());
+    return parts.stream().map(AddressPart::toString).collect(Collectors.joining());
   }
 }

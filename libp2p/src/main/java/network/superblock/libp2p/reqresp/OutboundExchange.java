@@ -22,7 +22,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   private final RequestProtocol protocol;
   private final ByteString request;
   private final FrameAssembler frames;
-  private final CompletableFuture<Answer> result = new CompletableFuture<>();
+  private final CompletableFuture<RequestResult> result = new CompletableFuture<>();
   private Future<?> timeout = CompletableFuture.completedFuture(null);
   private boolean isWide;
 
@@ -34,7 +34,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   }
 
   /** Sends the request. The result never fails: a failure is an answer too. */
-  public CompletableFuture<Answer> start() {
+  public CompletableFuture<RequestResult> start() {
     connection.open(List.of(protocol.name()), this);
     return result;
   }
@@ -47,7 +47,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   }
 
   private void expire(YamuxStream stream) {
-    end(Answer.Reason.TIMEOUT, "no answer within " + protocol.timeout());
+    end(RequestResult.RequestFailure.TIMEOUT, "no answer within " + protocol.timeout());
     stream.reset();
   }
 
@@ -59,7 +59,9 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   @Override
   public void failed(Throwable cause) {
     var reason =
-        cause instanceof NoCommonProtocol ? Answer.Reason.UNSUPPORTED : Answer.Reason.DROPPED;
+        cause instanceof NoCommonProtocol
+            ? RequestResult.RequestFailure.UNSUPPORTED
+            : RequestResult.RequestFailure.DROPPED;
     end(reason, String.valueOf(cause.getMessage()));
   }
 
@@ -73,22 +75,22 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
         widen(from);
         return;
       }
-      result.complete(new Answer.Received(answer.get()));
+      result.complete(new RequestResult.Received(answer.get()));
       if (bytes.isReadable()) from.reset();
     } catch (ProtocolViolation e) {
-      end(Answer.Reason.INVALID, String.valueOf(e.getMessage()));
+      end(RequestResult.RequestFailure.INVALID, String.valueOf(e.getMessage()));
       from.reset();
     }
   }
 
   @Override
   public void remoteClosed(YamuxStream from) {
-    end(Answer.Reason.DROPPED, "closed without an answer");
+    end(RequestResult.RequestFailure.DROPPED, "closed without an answer");
   }
 
   @Override
   public void aborted(YamuxStream from) {
-    end(Answer.Reason.DROPPED, "reset without an answer");
+    end(RequestResult.RequestFailure.DROPPED, "reset without an answer");
   }
 
   /** Grows the window only for large answers, because each growth costs a frame. */
@@ -99,8 +101,8 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   }
 
   /** The peer has nothing more to say. Says nothing new when the answer is there. */
-  private void end(Answer.Reason reason, String detail) {
+  private void end(RequestResult.RequestFailure reason, String detail) {
     timeout.cancel(false);
-    result.complete(new Answer.Failed(reason, detail));
+    result.complete(new RequestResult.Failed(reason, detail));
   }
 }

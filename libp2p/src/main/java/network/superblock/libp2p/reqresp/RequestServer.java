@@ -40,7 +40,7 @@ public final class RequestServer implements StreamHandler {
   @Override
   public StreamListener accept(Connection connection, YamuxStream stream, String name) {
     var _ = connection.schedule(protocol.timeout(), stream::reset);
-    return new Exchange(connection.peer());
+    return new InboundExchange(connection.peer());
   }
 
   /** Only whole requests within the rate take a permit, so one peer cannot shut out the others. */
@@ -71,14 +71,14 @@ public final class RequestServer implements StreamHandler {
   }
 
   /** The answer does not wait for the peer's half-close, and a half-close does not cancel it. */
-  private final class Exchange implements StreamListener {
+  private final class InboundExchange implements StreamListener {
 
     private final PeerId peer;
     private final FrameAssembler frames = new FrameAssembler(protocol.maxRequest());
     private boolean asked;
     private boolean hasPermit;
 
-    Exchange(PeerId peer) {
+    InboundExchange(PeerId peer) {
       this.peer = peer;
     }
 

@@ -9,7 +9,7 @@ import network.superblock.libp2p.wire.ProtocolViolation;
  *
  * @param length bytes of body for {@code DATA}; else a window's growth, a ping's token or a reason
  */
-record FrameHeader(Type type, int flags, int stream, long length) {
+record FrameHeader(FrameType type, int flags, int stream, long length) {
 
   static final int SIZE = 12;
   static final int SYN = 1;
@@ -17,7 +17,7 @@ record FrameHeader(Type type, int flags, int stream, long length) {
   static final int FIN = 4;
   static final int RST = 8;
 
-  enum Type {
+  enum FrameType {
     DATA,
     WINDOW_UPDATE,
     PING,
@@ -25,7 +25,7 @@ record FrameHeader(Type type, int flags, int stream, long length) {
   }
 
   /** A type's position is its code on the wire. */
-  private static final List<Type> TYPES = List.of(Type.values());
+  private static final List<FrameType> TYPES = List.of(FrameType.values());
 
   static FrameHeader read(ByteBuf in) {
     if (in.readByte() != 0) throw new ProtocolViolation("unknown yamux version");

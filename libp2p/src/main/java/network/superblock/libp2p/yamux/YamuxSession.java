@@ -31,7 +31,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private static final int GOODBYE_SECONDS = 5;
   private static final int NORMAL = 0;
   private static final int PROTOCOL_ERROR = 1;
-  private static final FrameHeader NO_FRAME = new FrameHeader(FrameHeader.Type.DATA, 0, 0, 0);
+  private static final FrameHeader NO_FRAME = new FrameHeader(FrameHeader.FrameType.DATA, 0, 0, 0);
 
   private final Channel channel;
   private final YamuxLimits limits;
@@ -161,7 +161,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private void onPing(FrameHeader header) {
     if (!header.has(FrameHeader.SYN) || !channel.isWritable()) return;
     send(
-        new FrameHeader(FrameHeader.Type.PING, FrameHeader.ACK, 0, header.length()),
+        new FrameHeader(FrameHeader.FrameType.PING, FrameHeader.ACK, 0, header.length()),
         Unpooled.EMPTY_BUFFER);
     flush();
   }
@@ -180,13 +180,13 @@ public final class YamuxSession extends ByteToMessageDecoder {
       stream.ifPresent(this::forget);
       stream.ifPresent(YamuxStream::abort);
     }
-    if (header.type() == FrameHeader.Type.DATA && header.length() > 0) {
+    if (header.type() == FrameHeader.FrameType.DATA && header.length() > 0) {
       if (header.length() > MAX_RECEIVED_BODY) throw new ProtocolViolation("yamux frame too large");
       if (!header.has(FrameHeader.RST)) stream.ifPresent(s -> s.expectBody(header.length()));
       bodyLeft = header.length();
       return;
     }
-    if (header.type() == FrameHeader.Type.WINDOW_UPDATE) {
+    if (header.type() == FrameHeader.FrameType.WINDOW_UPDATE) {
       stream.ifPresent(s -> s.windowGrew(header.length()));
       stream.ifPresent(this::flush);
     }
@@ -246,7 +246,9 @@ public final class YamuxSession extends ByteToMessageDecoder {
   }
 
   void sendWindow(int id, int flags, long growth) {
-    send(new FrameHeader(FrameHeader.Type.WINDOW_UPDATE, flags, id, growth), Unpooled.EMPTY_BUFFER);
+    send(
+        new FrameHeader(FrameHeader.FrameType.WINDOW_UPDATE, flags, id, growth),
+        Unpooled.EMPTY_BUFFER);
     flush();
   }
 
@@ -312,11 +314,13 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private void sendFrom(YamuxStream stream) {
     if (stream.canSend()) {
       var piece = stream.take(MAX_SENT_BODY);
-      send(new FrameHeader(FrameHeader.Type.DATA, 0, stream.id(), piece.readableBytes()), piece);
+      send(
+          new FrameHeader(FrameHeader.FrameType.DATA, 0, stream.id(), piece.readableBytes()),
+          piece);
       if (stream.canSend() || stream.mustFinish()) ready.add(stream);
       else if (stream.queuedBytes() == 0) stream.drained();
     } else if (stream.mustFinish()) {
-      var end = new FrameHeader(FrameHeader.Type.DATA, FrameHeader.FIN, stream.id(), 0);
+      var end = new FrameHeader(FrameHeader.FrameType.DATA, FrameHeader.FIN, stream.id(), 0);
       send(end, Unpooled.EMPTY_BUFFER);
       stream.finished();
     }
@@ -331,7 +335,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private void goAway(int reason) {
     goingAway = true;
     if (!channel.isActive()) return;
-    send(new FrameHeader(FrameHeader.Type.GO_AWAY, 0, 0, reason), Unpooled.EMPTY_BUFFER);
+    send(new FrameHeader(FrameHeader.FrameType.GO_AWAY, 0, 0, reason), Unpooled.EMPTY_BUFFER);
     channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     // A peer that does not read would never get the goodbye, and so could never be thrown out.
     var late = channel.eventLoop().schedule(this::closeChannel, GOODBYE_SECONDS, TimeUnit.SECONDS);

@@ -10,8 +10,8 @@ class ReassemblyTest {
 
   private final ReassemblyBudget reassembly = new ReassemblyBudget(100);
   private final List<String> thrownOut = new ArrayList<>();
-  private final ReassemblyBudget.Receiver hoarder = receiver("hoarder");
-  private final ReassemblyBudget.Receiver honest = receiver("honest");
+  private final ReassemblyBudget.FrameReceiver hoarder = receiver("hoarder");
+  private final ReassemblyBudget.FrameReceiver honest = receiver("honest");
 
   @Test
   void theFirstToBeginGoesNotWhoTipsTheBudget() {
@@ -35,7 +35,7 @@ class ReassemblyTest {
     assertThat(thrownOut).containsExactly("hoarder");
   }
 
-  private ReassemblyBudget.Receiver receiver(String name) {
+  private ReassemblyBudget.FrameReceiver receiver(String name) {
     return _ -> thrownOut.add(name);
   }
 }

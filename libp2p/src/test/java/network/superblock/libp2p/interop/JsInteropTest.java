@@ -23,8 +23,8 @@ import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.peer.Sha256;
-import network.superblock.libp2p.reqresp.Answer;
 import network.superblock.libp2p.reqresp.RequestProtocol;
+import network.superblock.libp2p.reqresp.RequestResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,7 +106,7 @@ class JsInteropTest {
       var request = random(size);
       var answer = host.request(js.id(), ECHO, request).toCompletableFuture().join();
       assertThat(answer)
-          .isEqualTo(new Answer.Received(ByteString.copyFromUtf8("echo:").concat(request)));
+          .isEqualTo(new RequestResult.Received(ByteString.copyFromUtf8("echo:").concat(request)));
       var answered =
           js.run(
               "request",
@@ -122,8 +122,9 @@ class JsInteropTest {
     var unknown = TestHosts.protocol("/unknown/1", 10, 10, 8);
     assertThat(host.request(js.id(), unknown, ByteString.EMPTY).toCompletableFuture().join())
         .isInstanceOfSatisfying(
-            Answer.Failed.class,
-            failed -> assertThat(failed.reason()).isEqualTo(Answer.Reason.UNSUPPORTED));
+            RequestResult.Failed.class,
+            failed ->
+                assertThat(failed.reason()).isEqualTo(RequestResult.RequestFailure.UNSUPPORTED));
   }
 
   @Test

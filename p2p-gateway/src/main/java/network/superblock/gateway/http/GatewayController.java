@@ -158,7 +158,7 @@ class GatewayController {
 
   @GetMapping("/events")
   @Operation(summary = "Stream the events of all chains")
-  Flux<ServerSentEvent<GatewayNews>> events(
+  Flux<ServerSentEvent<GatewayEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var from = EventStreams.lastEventId(lastEventId, events.recent().lastId());
     return streams.after(from, events.recent(), events.news());

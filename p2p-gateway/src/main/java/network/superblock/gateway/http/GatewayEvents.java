@@ -17,7 +17,7 @@ final class GatewayEvents {
 
   private static final int KEPT = 4_096;
 
-  private final RecentEvents<GatewayNews> recent = new RecentEvents<>(KEPT);
+  private final RecentEvents<GatewayEvent> recent = new RecentEvents<>(KEPT);
   private final News news = new News();
   private final AtomicLong last;
 
@@ -27,7 +27,7 @@ final class GatewayEvents {
     gateway.listen(this::add);
   }
 
-  RecentEvents<GatewayNews> recent() {
+  RecentEvents<GatewayEvent> recent() {
     return recent;
   }
 
@@ -39,7 +39,7 @@ final class GatewayEvents {
     // Peers could flood the buffer with these events.
     if (event instanceof SdkEvent.RequestServed) return;
     var type = event.getClass().getSimpleName();
-    var told = new GatewayNews(chain, commitmentOf(event), event.toString());
+    var told = new GatewayEvent(chain, commitmentOf(event), event.toString());
     recent.add(new StreamEvent<>(last.incrementAndGet(), type, told));
     news.tell();
   }

@@ -41,10 +41,10 @@ final class FinalBlocks {
   private record Closed(
       Hash32 superblock, SortedMap<ChainId, BlockNumber> heads, SlotPlace after) {}
 
-  private record Final(long number, Hash32 hash, long offset) {}
+  private record FinalSuperblock(long number, Hash32 hash, long offset) {}
 
   private final TreeMap<Long, Closed> waiting = new TreeMap<>();
-  private Optional<Final> newest = Optional.empty();
+  private Optional<FinalSuperblock> newest = Optional.empty();
 
   Optional<FinalityChange> read(SlotEntry entry) {
     return switch (entry.record()) {
@@ -72,7 +72,8 @@ final class FinalBlocks {
 
   /** A superblock is final on L1, as the record at {@code offset} tells. */
   Optional<FinalityChange> read(SuperblockStatus.Finalized superblock, long offset) {
-    newest = Optional.of(new Final(superblock.number().value(), superblock.hash(), offset));
+    newest =
+        Optional.of(new FinalSuperblock(superblock.number().value(), superblock.hash(), offset));
     return decide();
   }
 

@@ -13,12 +13,12 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param lastEventId the last event that it takes into account; none where there are no events
  */
-record ScheduleDocument(Optional<String> lastEventId, List<Entry> turns) {
+record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /** A turn without a signer is vacant. */
-  record Entry(long start, long end, Optional<Address> signer) {}
+  record TurnEntry(long start, long end, Optional<Address> signer) {}
 
   /**
    * Reads all of it or nothing.
@@ -29,7 +29,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<Entry> turns) {
     var document = tree(json);
     var turns = document.path("turns");
     if (!turns.isArray()) throw new IllegalArgumentException("it has no list of \"turns\"");
-    var entries = new ArrayList<Entry>();
+    var entries = new ArrayList<TurnEntry>();
     for (var turn : turns) {
       try {
         entries.add(entry(turn));
@@ -57,15 +57,15 @@ record ScheduleDocument(Optional<String> lastEventId, List<Entry> turns) {
     }
   }
 
-  private static Entry entry(JsonNode turn) {
+  private static TurnEntry entry(JsonNode turn) {
     var start = seconds(turn, "start");
     var end = seconds(turn, "end");
     if (end <= start) throw new IllegalArgumentException("it ends before it starts");
     var signer = turn.path("signer");
-    if (signer.isNull()) return new Entry(start, end, Optional.empty());
+    if (signer.isNull()) return new TurnEntry(start, end, Optional.empty());
     if (!signer.isString())
       throw new IllegalArgumentException("it needs a \"signer\", an address or null");
-    return new Entry(start, end, Optional.of(Address.fromHex(signer.stringValue())));
+    return new TurnEntry(start, end, Optional.of(Address.fromHex(signer.stringValue())));
   }
 
   private static long seconds(JsonNode turn, String name) {

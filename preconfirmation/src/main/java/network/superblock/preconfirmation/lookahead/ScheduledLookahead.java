@@ -7,10 +7,10 @@ import network.superblock.protocol.Address;
 /** A schedule that its caller fills turn by turn. A time between the turns is unknown. */
 public final class ScheduledLookahead implements Lookahead {
 
-  private final ConcurrentSkipListMap<Long, Slot> slots = new ConcurrentSkipListMap<>();
+  private final ConcurrentSkipListMap<Long, ScheduledTurn> slots = new ConcurrentSkipListMap<>();
   private final int most;
 
-  private record Slot(long end, Turn turn) {}
+  private record ScheduledTurn(long end, Turn turn) {}
 
   /** Keeps the last {@code most} slots. */
   public ScheduledLookahead(int most) {
@@ -24,12 +24,12 @@ public final class ScheduledLookahead implements Lookahead {
    * @param start of the slot, {@code end} its end, both seconds since 1970
    */
   public void learn(long start, long end, Address signer) {
-    learn(start, new Slot(end, new Turn.Known(signer, UInt256.of(Math.max(end, 0)))));
+    learn(start, new ScheduledTurn(end, new Turn.Known(signer, UInt256.of(Math.max(end, 0)))));
   }
 
   /** Learns that nobody may promise a block of this time. */
   public void learnVacant(long start, long end) {
-    learn(start, new Slot(end, new Turn.Impossible()));
+    learn(start, new ScheduledTurn(end, new Turn.Impossible()));
   }
 
   /** Returns the Unix time at which the last slot ends, or zero. */
@@ -47,7 +47,7 @@ public final class ScheduledLookahead implements Lookahead {
         : new Turn.Unknown();
   }
 
-  private void learn(long start, Slot slot) {
+  private void learn(long start, ScheduledTurn slot) {
     if (start < 0 || slot.end() <= start)
       throw new IllegalArgumentException("a slot must last, from 1970 on");
     slots.put(start, slot);

@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -40,7 +40,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
 
   private final SdkConfig.Caches caches;
   private final Map<Hash32, KnownCommitment> commitments = new HashMap<>();
-  private final NavigableMap<UInt256, SortedSet<KnownCommitment>> byNumber = new TreeMap<>();
+  private final NavigableMap<UInt256, NavigableSet<KnownCommitment>> byNumber = new TreeMap<>();
   private final MemoryTxLists txLists;
   private final Map<SignedHash, PendingCommitment> pending = new LinkedHashMap<>();
   private final Map<MessageId, Instant> seen = new LruMap<>(MOST_SEEN);
@@ -91,13 +91,13 @@ public final class MemoryStorage implements PreconfirmationStorage {
   @Override
   public synchronized List<KnownCommitment> commitments(UInt256 from, int most) {
     var page = byNumber.tailMap(from, true).values().stream().limit(most).toList();
-    var last = Optional.ofNullable(byNumber.get(head.blockNumber())).map(SortedSet::last);
-    if (last.isEmpty()) return page.stream().map(SortedSet::last).toList();
+    var last = Optional.ofNullable(byNumber.get(head.blockNumber())).map(NavigableSet::last);
+    if (last.isEmpty()) return page.stream().map(NavigableSet::last).toList();
     // Each block of the chain has one promise: where there is no other, it is the chain's.
     if (page.stream().anyMatch(ofOneNumber -> ofOneNumber.size() > 1))
       return chainTo(last.get(), from).stream().limit(most).toList();
     return page.stream()
-        .map(SortedSet::last)
+        .map(NavigableSet::last)
         .filter(known -> !known.blockNumber().isAfter(head.blockNumber()))
         .toList();
   }
@@ -115,7 +115,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
 
   @Override
   public synchronized List<KnownCommitment> allFrom(UInt256 from) {
-    return byNumber.tailMap(from, true).values().stream().flatMap(SortedSet::stream).toList();
+    return byNumber.tailMap(from, true).values().stream().flatMap(NavigableSet::stream).toList();
   }
 
   @Override

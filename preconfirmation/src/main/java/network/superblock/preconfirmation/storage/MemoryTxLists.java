@@ -22,12 +22,12 @@ final class MemoryTxLists {
 
   private final long capacity;
   private final Duration unnamedTtl;
-  private final Map<Hash32, Entry> entries = new LinkedHashMap<>();
+  private final Map<Hash32, StoredList> entries = new LinkedHashMap<>();
   private final NavigableSet<MissingList> missing =
       new TreeSet<>(Comparator.comparing(MissingList::block).thenComparing(MissingList::hash));
   private long bytes;
 
-  private static final class Entry {
+  private static final class StoredList {
     int references;
     UInt256 lowestBlock = UInt256.ZERO;
     Instant unnamedSince = Instant.EPOCH;
@@ -47,7 +47,7 @@ final class MemoryTxLists {
   }
 
   void refer(Hash32 hash, UInt256 block) {
-    var entry = entries.computeIfAbsent(hash, _ -> new Entry());
+    var entry = entries.computeIfAbsent(hash, _ -> new StoredList());
     if (entry.references++ > 0 && block.compareTo(entry.lowestBlock) >= 0) return;
     missing.remove(new MissingList(entry.lowestBlock, hash));
     entry.lowestBlock = block;
@@ -79,7 +79,7 @@ final class MemoryTxLists {
     if (known != null && known.body != null) return TxListWrite.KEPT_BEFORE;
     if (!makeRoom(txList.txList().size() + SdkConfig.Caches.LIST_OVERHEAD))
       return TxListWrite.NO_ROOM;
-    var entry = entries.computeIfAbsent(txList.hash(), _ -> new Entry());
+    var entry = entries.computeIfAbsent(txList.hash(), _ -> new StoredList());
     entry.body = txList.txList();
     entry.unnamedSince = now;
     missing.remove(new MissingList(entry.lowestBlock, txList.hash()));

@@ -77,7 +77,7 @@ public final class ProtocolConverters {
     return ConverterBuilder.reading(Long.class, type, read).andWriting(write);
   }
 
-  private static <T> Object binary(
+  public static <T> ConverterBuilder binary(
       Class<T> type, Function<Bytes, T> read, Function<T, Bytes> write) {
     return ConverterBuilder.reading(ByteBuffer.class, type, column -> read.apply(bytes(column)))
         .andWriting(value -> ByteBuffer.wrap(write.apply(value).toArray()));

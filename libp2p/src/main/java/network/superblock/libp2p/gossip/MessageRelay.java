@@ -8,9 +8,9 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.GossipMessage;
 
 /** The way of a message: received or authored, judged, forwarded. */
-final class Dissemination {
+final class MessageRelay {
 
-  private static final Duration SEEN_TTL = Duration.ofSeconds(120);
+  private static final Duration SEEN_TTL = Duration.ofMinutes(2);
   private static final int I_DONT_WANT_FROM_BYTES = 1000;
 
   private final RouterState state;
@@ -19,7 +19,7 @@ final class Dissemination {
   long invalid;
   long accepted;
 
-  Dissemination(RouterState state, MessageSigner signer) {
+  MessageRelay(RouterState state, MessageSigner signer) {
     this.state = state;
     this.signer = signer;
   }
@@ -80,7 +80,7 @@ final class Dissemination {
     state.effects.add(new GossipEffect.Judge(id, received));
   }
 
-  private void accept(LocalId id, PendingMessages.Pending held) {
+  private void accept(LocalId id, PendingMessages.HeldMessage held) {
     accepted++;
     state.scores.delivered(held.source(), id.topic());
     state.cache.put(id.id(), held.message());

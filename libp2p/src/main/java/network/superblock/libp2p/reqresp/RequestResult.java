@@ -3,16 +3,16 @@ package network.superblock.libp2p.reqresp;
 import com.google.protobuf.ByteString;
 
 /** The result of a request. */
-public sealed interface Answer {
+public sealed interface RequestResult {
 
   /** The peer's response. */
-  record Received(ByteString body) implements Answer {}
+  record Received(ByteString body) implements RequestResult {}
 
   /** No response; {@code detail} is for the log. */
-  record Failed(Reason reason, String detail) implements Answer {}
+  record Failed(RequestFailure reason, String detail) implements RequestResult {}
 
   /** Why there is no response. */
-  enum Reason {
+  enum RequestFailure {
     /** No connection to the peer. */
     NOT_CONNECTED,
     /** The peer does not speak the protocol. */

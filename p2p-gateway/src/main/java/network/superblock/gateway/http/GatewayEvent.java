@@ -11,4 +11,4 @@ import org.jspecify.annotations.Nullable;
  * @param detail the event in words, for people
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record GatewayNews(ChainId chainId, @Nullable CommitmentView commitment, String detail) {}
+public record GatewayEvent(ChainId chainId, @Nullable CommitmentView commitment, String detail) {}

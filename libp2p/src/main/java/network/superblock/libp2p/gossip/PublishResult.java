@@ -10,4 +10,5 @@ import network.superblock.libp2p.peer.PeerId;
  * @param recipients the peers it was queued for; none when no peer listens to the topic
  * @param saturated the peers it was not sent to, because too much waits for them already
  */
-public record Published(ByteString id, SortedSet<PeerId> recipients, SortedSet<PeerId> saturated) {}
+public record PublishResult(
+    ByteString id, SortedSet<PeerId> recipients, SortedSet<PeerId> saturated) {}
