@@ -36,12 +36,15 @@ public final class RecordedMetrics {
 
   /** Expects that, of the alerts whose names match, exactly these fire at the last scrape. */
   public void expect(String names, String... firing) {
+    expectAmong("alertname=~'" + names + "'", firing);
+  }
+
+  /** Works like {@link #expect}, for the alerts that match PromQL label matchers. */
+  void expectAmong(String matchers, String... firing) {
     expectations.add(
         Map.of(
             "expr",
-            "group by (alertname, replica) (ALERTS{alertstate='firing',alertname=~'"
-                + names
-                + "'})",
+            "group by (alertname, replica) (ALERTS{alertstate='firing'," + matchers + "})",
             "eval_time",
             5 * (scrapes.size() - 1) + "s",
             "exp_samples",

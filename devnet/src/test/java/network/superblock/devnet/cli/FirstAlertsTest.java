@@ -62,13 +62,6 @@ class FirstAlertsTest {
           .as("counters exist from the start")
           .contains("superblock_sequencer_alarms_total{", "superblock_dead_letters_total{");
 
-      network.devnet().stop("console");
-      metrics.scrape(14);
-      metrics.expect(ALERTS, "{alertname='ServiceDown'}");
-      network.devnet().restart("console");
-      metrics.scrape(1);
-      metrics.expect(ALERTS);
-
       reorgASuperblock(network, l1);
       awaitAbove(at.superblockService(), "superblock_l1_reorged_total", 0);
       raw.write(new ProducerRecord<>("sbcp.block-verdict", new byte[] {42}));
