@@ -19,6 +19,7 @@ import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.PayloadStatus;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,25 +71,32 @@ final class VerifyingClient implements AutoCloseable {
   /** Empty when nobody waits for an answer any more. */
   private Optional<PayloadStatus> untilAnswered(
       L2Block block, Function<Payload, PayloadStatus> question) {
-    for (var failures = 1; !tasks.isShutdown(); failures++) {
-      try {
-        var status = question.apply(payload(block));
-        if (!(status instanceof PayloadStatus.Syncing(var remedy))) {
-          answered();
-          return Optional.of(status);
-        }
-        silent(remedy);
-        giveParentsOf(block);
-      } catch (RuntimeException e) {
-        silent(Reason.of(e));
-      }
-      try {
-        Thread.sleep(BackOff.DEFAULT.after(failures));
-      } catch (InterruptedException _) {
-        return Optional.empty();
-      }
+    try {
+      return Optional.of(
+          BackOff.DEFAULT.retry(
+              "the verifying client of chain " + chain,
+              _ -> !tasks.isShutdown(),
+              () -> ask(block, question)));
+    } catch (InterruptedException | RuntimeException _) {
+      // Only closing ends the attempts.
+      return Optional.empty();
     }
-    return Optional.empty();
+  }
+
+  private PayloadStatus ask(L2Block block, Function<Payload, PayloadStatus> question) {
+    try {
+      var status = question.apply(payload(block));
+      if (status instanceof PayloadStatus.Syncing(var remedy)) {
+        trouble = Optional.of(remedy);
+        giveParentsOf(block);
+        throw new UnavailableException(remedy);
+      }
+      trouble = Optional.empty();
+      return status;
+    } catch (RuntimeException e) {
+      trouble = Optional.of(Reason.of(e));
+      throw e;
+    }
   }
 
   /** A client that lost its last blocks, or is new, gets them from the archive, oldest first. */
@@ -107,20 +115,6 @@ final class VerifyingClient implements AutoCloseable {
 
   private Optional<L2Block> parentOf(L2Block block) {
     return archive.find(chain, block.parentHash());
-  }
-
-  private void answered() {
-    if (trouble.isPresent()) log.info("chain {}: the verifying client answers again", chain);
-    trouble = Optional.empty();
-  }
-
-  private void silent(String reason) {
-    if (trouble.isEmpty())
-      log.error(
-          "chain {}: the verifying client gives no verdict, so no block is accepted: {}",
-          chain,
-          reason);
-    trouble = Optional.of(reason);
   }
 
   private static Payload payload(L2Block block) {
