@@ -31,6 +31,7 @@ import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.leadership.Leader;
+import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
