@@ -24,13 +24,15 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
   record InsertRow(SignedCommitment boundTo, boolean added, boolean raised, boolean lacksList) {}
 
   record ChainRow(
-      @Embedded.Empty PreconfHead head,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) PreconfHead head,
       @Nullable UInt256 tipNumber,
       @Nullable Hash32 tipHash,
       long commitments) {}
 
   record EvidenceRow(
-      @Embedded.Empty PromiseKey promise, SignedCommitment first, SignedCommitment second) {}
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) PromiseKey promise,
+      SignedCommitment first,
+      SignedCommitment second) {}
 
   record SeenRow(Hash32 id, Instant until) {}
 

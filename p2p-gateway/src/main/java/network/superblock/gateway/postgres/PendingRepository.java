@@ -20,7 +20,10 @@ import reactor.core.publisher.Mono;
 interface PendingRepository extends Repository<PendingRepository.PendingRow, Long> {
 
   record PendingRow(
-      @Embedded.Empty KnownCommitment known, Missing missing, String peer, Instant since) {}
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) KnownCommitment known,
+      Missing missing,
+      String peer,
+      Instant since) {}
 
   @Query(
       """
