@@ -15,7 +15,8 @@
   <description>The whole network on one machine, of real parts; also the acceptance tests.</description>
 
   <properties>
-    <devnet.forks>2</devnet.forks>
+    <!-- A machine with spare cores can run several test networks at a time. -->
+    <devnet.forks>1</devnet.forks>
   </properties>
 
   <dependencies>
@@ -92,7 +93,7 @@
   <build>
     <finalName>devnet</finalName>
     <plugins>
-      <!-- The tests of a suite share a network. Two JVMs run at a time, because the tests mostly wait for slots. -->
+      <!-- The tests of a suite share a network. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
