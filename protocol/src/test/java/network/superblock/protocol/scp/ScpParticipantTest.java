@@ -60,8 +60,6 @@ class ScpParticipantTest {
   private static final MailboxMessage PING2 = message(A, B, "PING2", "cc");
   private static final MailboxMessage PONG2 = message(B, A, "PONG2", "dd");
 
-  private static final Event HEAD_MOVES = s -> Step.to(ScpParticipant.again(s));
-
   private interface Event
       extends Function<ParticipantState.Running, Step<ParticipantState, CircMessage>> {}
 
@@ -135,20 +133,21 @@ class ScpParticipantTest {
   void executesAgainOnANewHeadAndSendsNothingTwice() {
     started()
         .when(missing(PONG, PING))
-        .when(HEAD_MOVES)
+        .when(ScpParticipantTest::headMoves)
         .where(executes())
         .when(missing(PONG, PING))
         .thenNothing()
         .when(arrival(PONG))
         .when(succeeded(new Written(PING), new Consumed(PONG)))
-        .when(HEAD_MOVES)
+        .when(ScpParticipantTest::headMoves)
         .where(executes(PONG));
   }
 
   @Test
   void refusesToTakeBackWhatItHasSent() {
     var other = message(A, B, "PING", "ee");
-    var sent = started().when(succeeded(new Written(PING))).when(HEAD_MOVES).state();
+    var sent =
+        started().when(succeeded(new Written(PING))).when(ScpParticipantTest::headMoves).state();
     assertRefused(sent, succeeded(new Written(other)), HEAD_MOVED);
     assertRefused(sent, missing(PONG, other), HEAD_MOVED);
     assertRefused(sent, succeeded(), HEAD_MOVED);
@@ -263,5 +262,9 @@ class ScpParticipantTest {
 
   private static Event ended(SimulationResult result) {
     return s -> ScpParticipant.executed(s, result);
+  }
+
+  private static Step<ParticipantState, CircMessage> headMoves(ParticipantState.Running leg) {
+    return Step.to(ScpParticipant.again(leg));
   }
 }

@@ -1,5 +1,7 @@
 package network.superblock.slot.metrics;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -97,7 +99,7 @@ public final class RollupMetrics implements SlotObserver {
                 MultiGauge.Row.of(
                     Tags.of("chain", chain.toString()),
                     rollup.outstanding().keySet().stream()
-                        .map(ledger.unsettled()::get)
+                        .map(instance -> requireNonNull(ledger.unsettled().get(instance)))
                         .mapToInt(bundle -> bundle.ids().size())
                         .sum())));
     outstanding.register(rows, true);
