@@ -74,6 +74,11 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
+            <configuration>
+              <includes>
+                <include>network/**</include>
+              </includes>
+            </configuration>
           </execution>
         </executions>
       </plugin>
