@@ -38,7 +38,7 @@ import org.springframework.stereotype.Component;
  * the same on every replica. Confined to the replica's thread.
  */
 @Component
-public final class RollupMetrics implements SlotObserver {
+final class RollupMetrics implements SlotObserver {
 
   private final MeterRegistry meters;
   private final InstantSource clock;
@@ -49,7 +49,7 @@ public final class RollupMetrics implements SlotObserver {
   /** An instance that is being voted on, and when the last vote so far came. */
   private record Voting(Instant started, Optional<Instant> last) {}
 
-  public RollupMetrics(MeterRegistry meters, InstantSource clock) {
+  RollupMetrics(MeterRegistry meters, InstantSource clock) {
     this.meters = meters;
     this.clock = clock;
     this.outstanding =

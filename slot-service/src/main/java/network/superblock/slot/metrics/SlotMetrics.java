@@ -35,7 +35,7 @@ import org.springframework.stereotype.Component;
  * thread.
  */
 @Component
-public final class SlotMetrics implements SlotObserver {
+final class SlotMetrics implements SlotObserver {
 
   private final MeterRegistry meters;
   private final SlotSchedule schedule;
@@ -51,7 +51,7 @@ public final class SlotMetrics implements SlotObserver {
   /** A state of the protocol, and since when the slot has stood in it. */
   private record Phase(String state, Instant since) {}
 
-  public SlotMetrics(MeterRegistry meters, SlotSchedule schedule) {
+  SlotMetrics(MeterRegistry meters, SlotSchedule schedule) {
     this.meters = meters;
     this.schedule = schedule;
     this.slot = gauge("superblock.slot.number");
