@@ -7,23 +7,26 @@ import java.util.concurrent.TimeoutException;
 import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.superblock.Announcements.Announcement;
+import network.superblock.superblock.postgres.AnnouncementStore;
+import network.superblock.superblock.postgres.AnnouncementStore.Announcement;
 import network.superblock.wire.Topic;
+import org.springframework.stereotype.Component;
 
 /**
  * Writes what was stored into the topic, in order. A crash between the topic's acknowledgement and
  * ours makes it write some again: every message says what it is about, so that its readers take it
  * once. Confined to one thread.
  */
+@Component
 final class Announcer {
 
   private static final int AT_A_TIME = 256;
   private static final int PATIENCE_SECONDS = 40;
 
-  private final Announcements announcements;
+  private final AnnouncementStore announcements;
   private final TopicWriter topic;
 
-  Announcer(Announcements announcements, TopicWriter topic) {
+  Announcer(AnnouncementStore announcements, TopicWriter topic) {
     this.announcements = announcements;
     this.topic = topic;
   }

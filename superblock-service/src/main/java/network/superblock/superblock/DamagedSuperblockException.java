@@ -1,8 +1,9 @@
 package network.superblock.superblock;
 
 import network.superblock.protocol.SuperblockNumber;
+import org.springframework.core.NestedExceptionUtils;
 
-/** What is kept of a superblock is not what this service writes; only people can put it right. */
+/** A superblock's rows cannot be read. Only an operator can repair them. */
 public final class DamagedSuperblockException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -13,7 +14,9 @@ public final class DamagedSuperblockException extends RuntimeException {
   public DamagedSuperblockException(SuperblockNumber number, RuntimeException cause) {
     super("superblock " + number + " cannot be read", cause);
     this.number = number.value();
-    this.reason = "what is kept of it does not read: " + cause.getMessage();
+    this.reason =
+        "what is kept of it does not read: "
+            + NestedExceptionUtils.getMostSpecificCause(cause).getMessage();
   }
 
   /** For people. */

@@ -2,7 +2,7 @@ package network.superblock.superblock;
 
 import java.util.Arrays;
 
-/** What can happen to superblocks; the names are API facts. */
+/** The types of events. Their names are part of the API. */
 public enum EventType {
   QUEUED("superblock-queued"),
   REFUSED("superblock-refused"),

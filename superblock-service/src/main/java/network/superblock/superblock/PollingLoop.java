@@ -1,143 +1,94 @@
 package network.superblock.superblock;
 
 import java.time.Duration;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import network.superblock.runtime.lifecycle.BackOff;
+import network.superblock.runtime.lifecycle.DependencyWatch;
 import network.superblock.runtime.lifecycle.Outage;
+import network.superblock.runtime.lifecycle.OutageLog;
 import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.lifecycle.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.health.contributor.Status;
 
 /**
- * Does one thing again and again on a thread of its own: at an interval, and at once when nudged. A
- * round that fails because something is away is followed by a longer pause; any other failure stops
- * the service.
+ * Repeats a task on its own thread, at an interval and whenever it is woken. After an outage it
+ * backs off. Any other failure stops the service.
  */
-final class PollingLoop implements AutoCloseable {
+final class PollingLoop {
 
   private static final Logger log = LoggerFactory.getLogger(PollingLoop.class);
+  // These take at least six seconds, in which a dependency's watch notices its outage.
+  private static final int FAILURES_BEFORE_WARNING = 6;
 
-  /** One round. May block; interrupted when the rounds end. */
-  @FunctionalInterface
-  interface Round {
-    void run() throws Exception;
+  interface Task {
+    void run() throws InterruptedException;
   }
 
   private final String name;
-  private final Duration interval;
-  private final Round round;
-  private final Consumer<String> onOutage;
-  private final ServiceStop serviceStop;
+  private final List<DependencyWatch> watches;
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final OutageLog outage;
   private final Thread thread;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-  private boolean nudged;
-  private boolean closed;
+  private volatile boolean closed;
+  private int failures;
+  private int unexplainedFailures;
 
-  private PollingLoop(
+  PollingLoop(
       String name,
       Duration interval,
-      Round round,
-      Consumer<String> onOutage,
+      Task task,
+      List<DependencyWatch> watches,
       ServiceStop serviceStop) {
     this.name = name;
-    this.interval = interval;
-    this.round = round;
-    this.onOutage = onOutage;
-    this.serviceStop = serviceStop;
-    this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
+    this.watches = watches;
+    this.outage = new OutageLog(log, name + " works again");
+    this.thread =
+        Thread.ofPlatform().daemon().name(name).start(() -> run(interval, task, serviceStop));
   }
 
-  /**
-   * Starts with a first round.
-   *
-   * @param name names the thread and what failed
-   * @param onOutage told why, whenever something is away
-   */
-  static PollingLoop start(
-      String name,
-      Duration interval,
-      Round round,
-      Consumer<String> onOutage,
-      ServiceStop serviceStop) {
-    var rounds = new PollingLoop(name, interval, round, onOutage, serviceStop);
-    rounds.thread.start();
-    return rounds;
+  void wake() {
+    wakeUps.release();
   }
 
-  /** Asks for a round now, or after the one at work. */
-  void nudge() {
-    lock.lock();
-    try {
-      nudged = true;
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /** Ends the round at work and returns when it is over. */
-  @Override
-  public void close() {
-    lock.lock();
-    try {
-      closed = true;
-    } finally {
-      lock.unlock();
-    }
+  void close() {
+    closed = true;
     Threads.stop(thread);
   }
 
-  private void run() {
-    var failures = 0;
+  private void run(Duration interval, Task task, ServiceStop serviceStop) {
     try {
-      while (true) {
-        failures = isDone(failures) ? 0 : failures + 1;
-        await(failures == 0 ? interval : BackOff.DEFAULT.after(failures), failures == 0);
+      while (!closed) {
+        wakeUps.drainPermits();
+        if (succeeds(task)) {
+          var _ = wakeUps.tryAcquire(interval.toNanos(), TimeUnit.NANOSECONDS);
+        } else Thread.sleep(BackOff.DEFAULT.after(++failures));
       }
-    } catch (InterruptedException _) {
-      // Closed.
-    } catch (Exception | Error e) {
-      if (!isClosed()) serviceStop.because(name + " failed", e);
+    } catch (InterruptedException | RuntimeException | Error e) {
+      if (!closed) serviceStop.because(name + " failed", e);
     }
   }
 
-  private boolean isDone(int failures) throws Exception {
+  private boolean succeeds(Task task) throws InterruptedException {
     try {
-      round.run();
-      if (failures > 0) log.info("{} goes on", name);
+      task.run();
+      failures = 0;
+      unexplainedFailures = 0;
+      outage.worked();
       return true;
-    } catch (Exception e) {
-      if (isClosed()) throw new InterruptedException();
-      if (!Outage.is(e)) throw e;
-      var reason = Reason.of(e);
-      if (failures == 0) log.warn("{} will try again: {}", name, reason);
-      onOutage.accept(reason);
+    } catch (RuntimeException e) {
+      if (closed || !Outage.is(e)) throw e;
+      if (failures == 0) log.info("{} will try again: {}", name, Reason.of(e));
+      // A watch warns of its own dependency's outage, and one warning is enough.
+      if (watches.stream().anyMatch(watch -> !watch.health().getStatus().equals(Status.UP)))
+        unexplainedFailures = 0;
+      else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING)
+        outage.failed(name + " keeps failing: " + Reason.of(e));
       return false;
-    }
-  }
-
-  private void await(Duration pause, boolean canBeNudged) throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      var left = pause.toNanos();
-      while (left > 0 && !(nudged && canBeNudged)) left = changed.awaitNanos(left);
-      nudged = false;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private boolean isClosed() {
-    lock.lock();
-    try {
-      return closed;
-    } finally {
-      lock.unlock();
     }
   }
 }

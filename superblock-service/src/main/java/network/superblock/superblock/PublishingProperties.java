@@ -5,7 +5,7 @@ import java.time.Duration;
 import network.superblock.runtime.settings.AccountKey;
 import network.superblock.runtime.settings.SignerProperties;
 import network.superblock.superblock.publishing.FeeRules;
-import network.superblock.superblock.publishing.LaneRules;
+import network.superblock.superblock.publishing.PublishingRules;
 import network.superblock.wire.signature.Signer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -50,12 +50,12 @@ public record PublishingProperties(
 
     if (!poll.isPositive() || !retention.isPositive())
       throw new IllegalArgumentException("poll and retention must be positive");
-    var _ = lane(maxBatch, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
+    var _ = rules(maxBatch, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
     var _ = new GasRules(maxGas, gasBufferPercent);
   }
 
-  LaneRules lane() {
-    return lane(maxBatch, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
+  PublishingRules rules() {
+    return rules(maxBatch, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
   }
 
   GasRules gas() {
@@ -74,16 +74,16 @@ public record PublishingProperties(
   /** Without the key. */
   @Override
   public String toString() {
-    return "PublishingProperties[" + lane() + ", " + gas() + "]";
+    return "PublishingProperties[" + rules() + ", " + gas() + "]";
   }
 
-  private static LaneRules lane(
+  private static PublishingRules rules(
       int maxBatch, int replaceAfter, int bumpPercent, long maxFee, long maxPriorityFee) {
     var fees =
         new FeeRules(
             Math.multiplyExact(maxFee, GWEI),
             Math.multiplyExact(maxPriorityFee, GWEI),
             bumpPercent);
-    return new LaneRules(maxBatch, replaceAfter, fees);
+    return new PublishingRules(maxBatch, replaceAfter, fees);
   }
 }

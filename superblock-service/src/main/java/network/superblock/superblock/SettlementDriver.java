@@ -1,8 +1,11 @@
 package network.superblock.superblock;
 
+import static org.awaitility.Awaitility.await;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
@@ -12,62 +15,79 @@ import network.superblock.superblock.PublishingStatus.Behind;
 import network.superblock.superblock.PublishingStatus.Halted;
 import network.superblock.superblock.PublishingStatus.Held;
 import network.superblock.superblock.PublishingStatus.Working;
-import network.superblock.superblock.SettlementStore.StoredAttempt;
 import network.superblock.superblock.l1.SettlementReader;
-import network.superblock.superblock.publishing.Change;
-import network.superblock.superblock.publishing.Change.RolledBack;
+import network.superblock.superblock.metrics.PublishingHealth;
+import network.superblock.superblock.metrics.SuperblockMetrics;
+import network.superblock.superblock.postgres.SettlementStore;
+import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
+import network.superblock.superblock.publishing.L1Change;
+import network.superblock.superblock.publishing.L1Change.RolledBack;
 import network.superblock.superblock.publishing.L1View;
 import network.superblock.superblock.publishing.Nonce;
-import network.superblock.superblock.publishing.PublishingLane;
-import network.superblock.superblock.publishing.Review.Agreed;
-import network.superblock.superblock.publishing.Review.Ahead;
-import network.superblock.superblock.publishing.Review.Disagreed;
+import network.superblock.superblock.publishing.PublishingPlanner;
+import network.superblock.superblock.publishing.ReviewResult.Agreed;
+import network.superblock.superblock.publishing.ReviewResult.Ahead;
+import network.superblock.superblock.publishing.ReviewResult.Disagreed;
 import network.superblock.superblock.publishing.SettlementGate;
 import network.superblock.superblock.publishing.SettlementReview;
-import network.superblock.superblock.publishing.Standing;
-import network.superblock.superblock.publishing.Standing.Anchor;
+import network.superblock.superblock.publishing.StoredSettlement;
+import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
  * Brings L1 and the stored superblocks together, one look at a time: first what L1 did, then what
  * to send. All that it acts on is stored. Confined to one thread.
  */
+@Component
 final class SettlementDriver {
 
   private static final Logger log = LoggerFactory.getLogger(SettlementDriver.class);
 
+  // While nothing changes, only one in this many polls compares everything.
+  private static final int POLLS_PER_IDLE_LOOK = 10;
+
   private final SettlementStore store;
   private final SettlementReader l1;
-  private final PublishingLane lane;
-  private final LaneSender sender;
-  private final Audit audit;
-  private final SuperblockObserver observer;
-  private PublishingStatus status = new PublishingStatus.Starting();
+  private final PublishingPlanner planner;
+  private final PublicationSender sender;
+  private final SuperblockAuditor audit;
+  private final SuperblockMetrics metrics;
+  private final PublishingHealth health;
+  private final AtomicInteger pollsToSkip = new AtomicInteger();
+  private boolean isAllFinal;
   private final OutageLog stuck = new OutageLog(log, "publishing works again");
   private Optional<L1View> previous = Optional.empty();
   private long seen = -1;
 
-  /** Whom the driver works with. */
-  record Outside(
+  SettlementDriver(
       SettlementStore store,
       SettlementReader l1,
-      LaneSender sender,
-      Audit audit,
-      SuperblockObserver observer) {}
+      PublicationSender sender,
+      SuperblockAuditor audit,
+      SuperblockMetrics metrics,
+      PublishingHealth health,
+      PublishingProperties settings) {
+    this.store = store;
+    this.l1 = l1;
+    this.sender = sender;
+    this.audit = audit;
+    this.metrics = metrics;
+    this.health = health;
+    this.planner = new PublishingPlanner(settings.rules());
+  }
 
-  SettlementDriver(Outside outside, PublishingLane lane) {
-    this.store = outside.store();
-    this.l1 = outside.l1();
-    this.sender = outside.sender();
-    this.audit = outside.audit();
-    this.observer = outside.observer();
-    this.lane = lane;
+  /** Makes the next look a full one. Any thread may call it. */
+  void superblockStored() {
+    pollsToSkip.set(0);
   }
 
   /** Looks at L1 once and does what follows from it. */
   void look() {
+    if (pollsToSkip.decrementAndGet() > 0 && isIdle()) return;
+    pollsToSkip.set(POLLS_PER_IDLE_LOOK);
     try {
       compare();
     } catch (DamagedSuperblockException e) {
@@ -76,15 +96,22 @@ final class SettlementDriver {
     }
   }
 
+  /** Finds out with one call that there is nothing to send and that L1 has no news for us. */
+  private boolean isIdle() {
+    if (!(health.status() instanceof Working working) || working.missing() > 0) return false;
+    var view = previous.orElseThrow();
+    return isAllFinal ? l1.head().equals(view.head()) : l1.latestBlock().equals(view.latest());
+  }
+
   private void compare() {
     var standing = await(store.standing());
     var view = view(standing);
     if (view.latest().number() > seen) {
-      observer.balance(l1.balance(view.latest()));
+      metrics.balance(l1.balance(view.latest()));
       store.saw(view.latest().number()).block();
       seen = view.latest().number();
     }
-    observer.looked(standing, view);
+    metrics.looked(standing, view);
     switch (SettlementReview.of(standing, view)) {
       case Agreed(var changes) -> agree(standing, view, changes);
       case Ahead(var changes, var unknown) -> {
@@ -101,7 +128,7 @@ final class SettlementDriver {
   }
 
   /** A single incomplete answer is no outage: the next one may come from another node. */
-  private L1View view(Standing standing) {
+  private L1View view(StoredSettlement standing) {
     var known = seen < 0 ? await(store.seen()) : seen;
     return Stream.generate(() -> l1.look(standing.followed(), known))
         .limit(3)
@@ -112,11 +139,11 @@ final class SettlementDriver {
                 "events are missing: L1's node is behind, or superblock.l1.deployed-at is too high"));
   }
 
-  private void agree(Standing standing, L1View view, List<Change> changes) {
+  private void agree(StoredSettlement standing, L1View view, List<L1Change> changes) {
     var rollBacks =
         changes.stream().filter(RolledBack.class::isInstance).map(RolledBack.class::cast).toList();
     for (var rollBack : rollBacks) {
-      var lastValid = new Anchor(rollBack.lastValid(), rollBack.lastValidHash());
+      var lastValid = new SuperblockRef(rollBack.lastValid(), rollBack.lastValidHash());
       if (!await(store.knows(lastValid))) {
         var reason = "L1 rolled back to %s, which is none that is kept".formatted(lastValid);
         report(halted(standing, view, rollBack.lastValid(), reason));
@@ -124,35 +151,38 @@ final class SettlementDriver {
       }
     }
     apply(changes);
-    // What they leave is another state, which L1 has to be compared with again.
+    // A rollback changes the stored state, so L1 must be compared with it again.
     if (!rollBacks.isEmpty()) {
       compare();
       return;
     }
     var fault = audit.run(view);
-    // Whatever stands on a superblock that is not what it was would have to be rolled back.
+    // A superblock on top of a faulty one would have to be rolled back.
     if (fault.isPresent()) report(refused(fault.get()));
     else publish(changes.isEmpty() ? standing : await(store.standing()), view);
   }
 
-  private void apply(List<Change> changes) {
+  private void apply(List<L1Change> changes) {
     var transactions = new HashSet<Hash32>();
     for (var applied : await(store.apply(changes))) {
-      if (!(applied.change() instanceof Change.Followed)) log.info("L1: {}", applied.change());
-      observer.applied(applied);
-      if (applied.change() instanceof Change.Included included
+      if (!(applied.change() instanceof L1Change.Followed)) log.info("L1: {}", applied.change());
+      metrics.applied(applied);
+      if (applied.change() instanceof L1Change.Included included
           && transactions.add(included.where().transaction()))
-        sender.receipt(included.where().transaction()).ifPresent(observer::mined);
+        sender.receipt(included.where().transaction()).ifPresent(metrics::mined);
     }
   }
 
-  private void publish(Standing standing, L1View view) {
+  private void publish(StoredSettlement standing, L1View view) {
     previous.ifPresent(before -> reportSpent(before, view));
     previous = Optional.of(view);
+    isAllFinal = standing.candidates().isEmpty();
+    metrics.looked(standing, view);
     var stored = attempt(view.nonce());
     var attempt = stored.map(each -> each.seenBy(l1.knows(each.transaction().hash())));
     var outcome =
-        lane.next(standing, view, attempt)
+        planner
+            .next(standing, view, attempt)
             .filter(_ -> !l1.hasPublishedSince(view))
             .flatMap(action -> sender.carryOut(action, stored, view));
     if (standing.gate() instanceof SettlementGate.Held(var rollBack)) report(new Held(rollBack));
@@ -164,9 +194,7 @@ final class SettlementDriver {
   }
 
   private Optional<StoredAttempt> attempt(Nonce nonce) {
-    return await(store.attempts(nonce)).stream()
-        .filter(each -> each.nonce().equals(nonce))
-        .findFirst();
+    return store.lastAttempt(nonce).blockOptional();
   }
 
   /** Reports a nonce that was spent by a transaction that published nothing. */
@@ -177,27 +205,28 @@ final class SettlementDriver {
     var receipt = attempt(nonce).flatMap(ours -> sender.receipt(ours.transaction().hash()));
     if (receipt.isPresent() && !receipt.get().succeeded()) {
       log.warn("our L1 transaction with nonce {} was reverted", nonce);
-      observer.mined(receipt.get());
+      metrics.mined(receipt.get());
     } else if (receipt.isEmpty() && now.rollBacks() == before.rollBacks())
       log.warn("an unknown transaction has spent nonce {}. {}", nonce, sender.keyIsShared());
   }
 
-  private static Working working(Standing standing, L1View view) {
+  private static Working working(StoredSettlement standing, L1View view) {
     var missing = standing.candidates().tailMap(view.head().number().next()).size();
     return new Working(view.head().number(), missing);
   }
 
-  private Halted refused(SettlementStore.Refusal refusal) {
+  private Halted refused(SuperblockFault refusal) {
     var lastValid = new SuperblockNumber(refusal.number().value() - 1);
     return new Halted(refusal.number(), lastValid, refusal.reason());
   }
 
-  private Halted halted(Standing standing, L1View view, SuperblockNumber at, String reason) {
+  private Halted halted(
+      StoredSettlement standing, L1View view, SuperblockNumber at, String reason) {
     return new Halted(at, lastAgreed(standing, view), reason);
   }
 
   /** The highest superblock that L1 and this service have in common: each names its parent. */
-  private SuperblockNumber lastAgreed(Standing standing, L1View view) {
+  private SuperblockNumber lastAgreed(StoredSettlement standing, L1View view) {
     var low = 0L;
     var high = Math.min(standing.highest().value(), view.head().number().value());
     while (low < high) {
@@ -214,7 +243,7 @@ final class SettlementDriver {
   }
 
   private void report(PublishingStatus now) {
-    if (!now.equals(status)) {
+    if (!now.equals(health.status())) {
       switch (now) {
         case Halted(var at, var lastValid, var reason) ->
             log.error(
@@ -232,9 +261,10 @@ final class SettlementDriver {
         case PublishingStatus.Starting _, PublishingStatus.Away _ ->
             log.debug("publishing: {}", now);
       }
-      status = now;
     }
-    observer.status(now);
+    metrics.status(now);
+    // The health changes last, so that the meters already explain it.
+    health.status(now);
   }
 
   private static <T> T await(Mono<T> mono) {

@@ -15,50 +15,52 @@ import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
 import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.superblock.SlotStore.Kept;
+import network.superblock.runtime.kafka.TopicClients;
+import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.superblock.assembly.ClosedSlot;
 import network.superblock.superblock.assembly.SlotCheck;
+import network.superblock.superblock.metrics.SuperblockMetrics;
+import network.superblock.superblock.postgres.SlotStore;
+import network.superblock.superblock.postgres.SlotStore.SlotResult;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
 
 /**
  * Reads the slot topic and keeps what each slot came to. The place that is kept lies in front of
  * the last slot's start, whose ledger says where settlement stands. Confined to the reader's
  * thread.
  */
+@Component
 final class SlotFollower implements SlotReceiver {
 
   private static final Logger log = LoggerFactory.getLogger(SlotFollower.class);
 
   private final SlotStore store;
-  private final SuperblockObserver observer;
-  private final Runnable onCaughtUp;
-
-  /** Empty after a restart, until the slot's start is read again. */
+  private final SuperblockMetrics metrics;
+  private final TopicClients topics;
+  private Runnable onSuperblock = () -> {};
+  // After a restart this is empty until the slot's start is read again.
   private Optional<SettledState> settled;
-
   private long rollBacks;
-  private SlotPlace lastStart;
-  private SlotPlace place;
+  private SlotPlace lastStart = SlotPlace.BEGINNING;
+  private SlotPlace place = SlotPlace.BEGINNING;
 
-  /**
-   * Reads on.
-   *
-   * @param from where the reading begins
-   * @param settled where settlement stands there, if that is known
-   */
   SlotFollower(
-      SlotPlace from,
-      Optional<SettledState> settled,
-      SlotStore store,
-      SuperblockObserver observer,
-      Runnable onCaughtUp) {
-    this.lastStart = from;
-    this.place = from;
-    this.settled = settled;
+      SlotStore store, SuperblockMetrics metrics, TopicClients topics, SettledState genesis) {
     this.store = store;
-    this.observer = observer;
-    this.onCaughtUp = onCaughtUp;
+    this.metrics = metrics;
+    this.topics = topics;
+    this.settled = Optional.of(genesis);
+  }
+
+  /** Starts reading, and calls the listener after it has stored a superblock. */
+  TopicReader start(SlotPlace from, Runnable listener) {
+    lastStart = from;
+    place = from;
+    onSuperblock = listener;
+    if (!from.equals(SlotPlace.BEGINNING)) settled = Optional.empty();
+    return topics.readSlots("slots", from, this);
   }
 
   @Override
@@ -69,11 +71,6 @@ final class SlotFollower implements SlotReceiver {
       read(entry);
       place = entry.after();
     }
-  }
-
-  @Override
-  public void caughtUp() {
-    onCaughtUp.run();
   }
 
   private void read(SlotEntry entry) {
@@ -101,24 +98,25 @@ final class SlotFollower implements SlotReceiver {
     var kept = store.keep(slot, lastStart).blockOptional().orElseThrow();
     if (slot instanceof ClosedSlot.Built built) settled = Optional.of(built.settled());
     report(slot, kept);
-    observer.kept(slot, kept);
+    metrics.kept(slot, kept);
+    if (slot instanceof ClosedSlot.Built) onSuperblock.run();
   }
 
-  private static void report(ClosedSlot slot, Kept kept) {
+  private static void report(ClosedSlot slot, SlotResult kept) {
     var number = slot.closed().slot();
     switch (kept) {
-      case Kept.Queued(var superblock) ->
+      case SlotResult.Queued(var superblock) ->
           log.info("slot {}: superblock {} is found valid", number, superblock);
-      case Kept.Outdated(var superblock) ->
+      case SlotResult.Outdated(var superblock) ->
           log.info("slot {}: superblock {} was rolled back before it came", number, superblock);
-      case Kept.Refused(var superblock, var reason, var lastValid) ->
+      case SlotResult.Refused(var superblock, var reason, var lastValid) ->
           log.error(
               "slot {}: superblock {} is refused: {}. Nothing after superblock {} is published",
               number,
               superblock,
               reason,
               lastValid);
-      case Kept.Passed _ -> log.debug("slot {}: nothing to publish", number);
+      case SlotResult.Passed _ -> log.debug("slot {}: nothing to publish", number);
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -166,6 +167,46 @@ class L1FaultsTest {
   }
 
   @Test
+  void logsOneWarningAndOneAllClearForAnOutage(CapturedOutput log) {
+    try (var line = new CutLine(l1.node().port().number())) {
+      line.mend();
+      restart(
+          Map.of(
+              "superblock.l1.url",
+              "http://127.0.0.1:" + line.port(),
+              "superblock.l1.timeout",
+              "10s"));
+      network.mineUntil(network.build().number(), "FINALIZED");
+      var before = log.getOut().length();
+
+      line.cut();
+      // The settlement loop would warn after six seconds if the outage were its own.
+      await()
+          .atMost(SOON)
+          .during(Duration.ofSeconds(10))
+          .until(this::settlement, status -> status.contains("AWAY"));
+      line.mend();
+      network.mineUntil(network.build().number(), "FINALIZED");
+      await().atMost(SOON).until(() -> log.getOut().substring(before).contains("l1 is back"));
+
+      var lines =
+          log.getOut()
+              .substring(before)
+              .lines()
+              .filter(text -> text.matches(".* (n\\.s|network\\.superblock)\\..*"))
+              .toList();
+      assertThat(lines)
+          .filteredOn(text -> text.contains("WARN"))
+          .singleElement()
+          .asString()
+          .contains("l1 cannot be used");
+      assertThat(lines)
+          .filteredOn(text -> text.matches(".*(is back|works again|goes on).*"))
+          .hasSize(1);
+    }
+  }
+
+  @Test
   void measuresItsBalanceAndSpending() {
     l1.call("anvil_setBalance", PUBLISHER, "0x6124fee993bc0000");
     l1.mine(1);
@@ -180,7 +221,7 @@ class L1FaultsTest {
   }
 
   @Test
-  void publishesWithAKeyInAnOutsideSigner() {
+  void publishesWithAKeyInAnOutsideSigner(CapturedOutput log) {
     try (var signer = new TestSigner(TestL1.PUBLISHER_KEY)) {
       signer.answerWith(_ -> "locked");
       restart(
@@ -194,6 +235,10 @@ class L1FaultsTest {
       var number = network.build().number();
       await().atMost(SOON).until(this::settlement, status -> status.contains("the signer at"));
 
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () -> assertThat(log.getAll()).containsPattern("WARN.*settlement keeps failing"));
       signer.answerWith(TestSigner.signing(TestL1.PUBLISHER_KEY));
       network.mineUntil(number, "FINALIZED");
     }
@@ -210,7 +255,8 @@ class L1FaultsTest {
   }
 
   private List<String> reorgs() {
-    return network.texts("SELECT id FROM superblock_event WHERE type = 'REORGED' ORDER BY id");
+    return network.texts(
+        "SELECT id FROM superblock_event WHERE type = 'superblock-reorged' ORDER BY id");
   }
 
   private double ether(String metric) {

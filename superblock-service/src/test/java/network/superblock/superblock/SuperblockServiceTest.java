@@ -356,9 +356,10 @@ class SuperblockServiceTest {
   }
 
   private List<ProtocolMessage> told(long number) {
+    // An earlier test may have rolled back another superblock with this number.
+    var hash = hash(network.superblock(number).get("hash"));
     return network.topics.announced().stream()
-        .filter(message ->
-            message instanceof SuperblockStatus status && status.number().value() == number)
+        .filter(message -> message instanceof SuperblockStatus status && status.hash().equals(hash))
         .toList();
   }
 

@@ -29,7 +29,8 @@ class WriteAheadTest {
           .containsExactly("QUEUED");
       assertThat(
               network.texts(
-                  "SELECT (next_offset > 0)::text FROM slot_place WHERE last_slot = " + slot))
+                  "SELECT (p.xmin = s.xmin)::text FROM topic_position p, superblock s WHERE slot = "
+                      + slot))
           .containsExactly("true");
       assertThat(onL1(network.texts(ATTEMPTS.formatted(slot)))).containsExactly(false);
       held.release();

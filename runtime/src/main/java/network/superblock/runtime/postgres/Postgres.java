@@ -20,7 +20,7 @@ final class Postgres implements Dependency {
   private final Flyway flyway;
   private final DatabaseClient database;
 
-  /** What a session of the pool says of itself. */
+  /** The state of one of the pool's sessions. */
   record Session(int id, boolean standby, boolean readOnly) {}
 
   Postgres(Flyway flyway, ConnectionFactory connections) {
@@ -38,7 +38,7 @@ final class Postgres implements Dependency {
     flyway.migrate();
   }
 
-  /** What answers every question but takes no writes is as good as away: each service writes. */
+  /** A read-only database counts as away, because every service writes. */
   @Override
   public void probe() {
     var session =

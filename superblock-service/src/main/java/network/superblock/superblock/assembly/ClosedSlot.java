@@ -17,7 +17,7 @@ public sealed interface ClosedSlot {
   /** It has a superblock. */
   sealed interface Built extends ClosedSlot {
 
-    /** What the record says. */
+    /** Returns the superblock as the record describes it. */
     Superblock superblock();
 
     /** Where settlement stands after it. */

@@ -16,7 +16,7 @@ public final class PublishedCheck {
   private PublishedCheck() {}
 
   /**
-   * What is wrong with a superblock on L1; empty if nothing is.
+   * Says what is wrong with a superblock on L1; empty if nothing is.
    *
    * @param parent the hash of the superblock before it, as it is kept; empty if there is none
    * @param onL1 what the contract holds under its number; empty while it stands in no block of L1

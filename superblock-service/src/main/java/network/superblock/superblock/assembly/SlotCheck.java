@@ -22,7 +22,7 @@ public final class SlotCheck {
   private SlotCheck() {}
 
   /**
-   * What {@code closed} is worth.
+   * Checks a slot's end.
    *
    * @param before where settlement stands before it; a retired rollup has no head there, since its
    *     mailbox need not agree with the others any more

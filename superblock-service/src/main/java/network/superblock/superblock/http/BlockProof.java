@@ -20,5 +20,5 @@ record BlockProof(
     SuperblockState status,
     Address settlement,
     Hash32 blocksRoot,
-    SuperblockReport.BlockReport block,
+    SuperblockReport.RollupBlock block,
     List<Hash32> proof) {}

@@ -2,7 +2,6 @@ package network.superblock.superblock.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
-import java.util.TreeMap;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -16,8 +15,13 @@ import network.superblock.runtime.http.Page;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemException;
 import network.superblock.runtime.http.ProblemType;
+import network.superblock.runtime.http.StreamEvent;
 import network.superblock.runtime.l1.L1Properties;
+import network.superblock.runtime.postgres.PrunedEvents;
 import network.superblock.superblock.SuperblockState;
+import network.superblock.superblock.http.SuperblockReport.Details;
+import network.superblock.superblock.http.SuperblockReport.RollupBlock;
+import network.superblock.superblock.postgres.ArchiveRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
@@ -35,13 +39,13 @@ import reactor.core.publisher.Mono;
 @RequestMapping("/api/v1/superblocks")
 class SuperblockController {
 
-  private final SuperblockArchive archive;
+  private final ArchiveRepository archive;
   private final EventStreams streams;
   private final News news;
   private final Address settlement;
 
   SuperblockController(
-      SuperblockArchive archive, EventStreams streams, News news, L1Properties l1) {
+      ArchiveRepository archive, EventStreams streams, News news, L1Properties l1) {
     this.archive = archive;
     this.streams = streams;
     this.news = news;
@@ -51,7 +55,7 @@ class SuperblockController {
   @GetMapping("/{id}")
   @Operation(summary = "A superblock by its number, its hash, or the latest")
   Mono<SuperblockReport> superblock(@PathVariable String id) {
-    return find(id).switchIfEmpty(Mono.error(() -> notFound(id)));
+    return find(id).switchIfEmpty(Mono.error(() -> notFound(id))).flatMap(this::report);
   }
 
   @GetMapping
@@ -61,7 +65,7 @@ class SuperblockController {
       @RequestParam(required = false) @Nullable String cursor) {
     var request = PageRequest.of(limit, cursor);
     return archive
-        .list(request)
+        .list(request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE), request.fetch())
         .collectList()
         .map(found -> Page.of(found, request, item -> Cursor.of(item.slot().value())));
   }
@@ -70,20 +74,24 @@ class SuperblockController {
   @Operation(summary = "The Merkle proof that the superblock holds the rollup's block")
   Mono<BlockProof> proof(@PathVariable String id, @PathVariable long chainId) {
     var chain = chain(chainId);
-    return superblock(id).map(superblock -> proof(superblock, chain));
+    return find(id)
+        .switchIfEmpty(Mono.error(() -> notFound(id)))
+        .zipWhen(
+            found -> archive.blocksOf(found.slot()).collectList(),
+            (found, blocks) -> proof(found, blocks, chain));
   }
 
   @GetMapping("/heads/{chainId}/{tag}")
   @Operation(summary = "A rollup's newest block that L1 has included (safe) or finalized")
   Mono<BlockRef> head(@PathVariable long chainId, @PathVariable String tag) {
-    var states =
+    var atLeast =
         switch (tag) {
-          case "safe" -> List.of(SuperblockState.INCLUDED, SuperblockState.FINALIZED);
-          case "finalized" -> List.of(SuperblockState.FINALIZED);
+          case "safe" -> SuperblockState.INCLUDED;
+          case "finalized" -> SuperblockState.FINALIZED;
           default -> throw ProblemType.INVALID_PARAMETER.exception("The tag is safe or finalized");
         };
     return archive
-        .head(chain(chainId), states)
+        .head(chain(chainId), atLeast)
         .switchIfEmpty(
             Mono.error(() ->
                 ProblemType.NOT_FOUND.exception(
@@ -99,11 +107,18 @@ class SuperblockController {
       @RequestParam(required = false) @Nullable String from) {
     if (from != null && !from.equals("now"))
       throw ProblemType.INVALID_PARAMETER.exception("from must be now; omit it to get all events");
+    var history =
+        PrunedEvents.guard(
+            archive.lastPrunedEventId(),
+            (id, limit) ->
+                archive
+                    .events(id, limit)
+                    .map(event -> new StreamEvent<>(event.id(), event.type(), event)));
     // A browser cannot name an event when it connects for the first time.
     var start = from == null ? Mono.just(0L) : archive.lastEventId();
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))
-        .flatMapMany(after -> streams.after(after, archive.events(), news));
+        .flatMapMany(after -> streams.after(after, history, news));
   }
 
   private static ChainId chain(long chainId) {
@@ -112,18 +127,22 @@ class SuperblockController {
     return new ChainId(chainId);
   }
 
-  private BlockProof proof(SuperblockReport superblock, ChainId chain) {
-    var blocks = new TreeMap<ChainId, BlockRef>();
-    for (var block : superblock.blocks())
-      blocks.put(block.chainId(), new BlockRef(block.number(), block.hash()));
-    var block =
-        superblock.blocks().stream()
-            .filter(each -> each.chainId().equals(chain))
-            .findFirst()
-            .orElseThrow(() ->
-                ProblemType.NOT_FOUND.exception(
-                    "Superblock %s holds no block of chain %s"
-                        .formatted(superblock.number(), chain)));
+  private Mono<SuperblockReport> report(Details superblock) {
+    var xts =
+        archive.xtsOf(superblock.slot()).map(ArchiveRepository.IncludedXt::xtId).collectList();
+    return archive
+        .blocksOf(superblock.slot())
+        .collectList()
+        .zipWith(xts, (blocks, ids) -> new SuperblockReport(superblock, blocks, ids));
+  }
+
+  private BlockProof proof(Details superblock, List<RollupBlock> all, ChainId chain) {
+    var blocks = RollupBlock.byChain(all);
+    var ref = blocks.get(chain);
+    if (ref == null)
+      throw ProblemType.NOT_FOUND.exception(
+          "Superblock %s holds no block of chain %s".formatted(superblock.number(), chain));
+    var block = new RollupBlock(chain, ref.number(), ref.hash());
     return new BlockProof(
         superblock.number(),
         superblock.hash(),
@@ -134,7 +153,7 @@ class SuperblockController {
         BlocksTree.of(blocks).proofOf(chain));
   }
 
-  private Mono<SuperblockReport> find(String id) {
+  private Mono<Details> find(String id) {
     if (id.equals("latest")) return archive.latest();
     try {
       return id.startsWith("0x")

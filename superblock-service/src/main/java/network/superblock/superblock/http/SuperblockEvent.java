@@ -1,27 +1,29 @@
 package network.superblock.superblock.http;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
-import java.util.Optional;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What happened; which parts there are follows from the type.
+ * An event of a superblock or a rollback. Its type decides which fields are present.
  *
  * @param rollBack the ordinal of a settlement rollback
  * @param reason why a superblock is not believed
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record SuperblockEvent(
+    @JsonIgnore long id,
     String type,
-    Optional<SuperblockNumber> number,
-    Optional<Hash32> hash,
-    Optional<Slot> slot,
-    Optional<Hash32> l1Transaction,
-    Optional<Long> l1BlockNumber,
-    Optional<Hash32> l1BlockHash,
-    Optional<Long> rollBack,
-    Optional<String> reason,
+    @Nullable SuperblockNumber number,
+    @Nullable Hash32 hash,
+    @Nullable Slot slot,
+    @Nullable Hash32 l1Transaction,
+    @Nullable Long l1BlockNumber,
+    @Nullable Hash32 l1BlockHash,
+    @Nullable Long rollBack,
+    @Nullable String reason,
     Instant at) {}

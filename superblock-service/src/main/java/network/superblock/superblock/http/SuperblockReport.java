@@ -1,52 +1,63 @@
 package network.superblock.superblock.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockRef;
 import network.superblock.superblock.SuperblockState;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.relational.core.mapping.Embedded;
 
 /**
  * One superblock.
  *
  * @param blocks one for each rollup that it holds a block of, by chain
  * @param includedXts in sequence order
- * @param l1 where it stands on L1, or the transaction that is on its way there
- * @param refusal why it is not believed
- * @param fault why, verified again after it was published, it is not what it was
  */
-@JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record SuperblockReport(
-    SuperblockNumber number,
-    Hash32 hash,
-    Hash32 parentHash,
-    Slot slot,
-    Hash32 blocksRoot,
-    Hash32 xtsHash,
-    SuperblockState status,
-    Optional<String> refusal,
-    Optional<String> fault,
-    Optional<OnL1> l1,
-    Instant closedAt,
-    Optional<Instant> includedAt,
-    Optional<Instant> finalizedAt,
-    List<BlockReport> blocks,
-    List<XtId> includedXts) {
-
-  /** A rollup's block. */
-  public record BlockReport(ChainId chainId, BlockNumber number, Hash32 hash) {}
+    @JsonUnwrapped Details details, List<RollupBlock> blocks, List<XtId> includedXts) {
 
   /**
-   * Its L1 transaction.
+   * Its header and status.
    *
-   * @param blockNumber absent while it is in no block
+   * @param refusal why it failed the check before publishing
+   * @param fault why it failed a check after publishing
    */
-  @JsonInclude(JsonInclude.Include.NON_ABSENT)
-  public record OnL1(Hash32 transaction, Optional<Long> blockNumber, Optional<Hash32> blockHash) {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Details(
+      SuperblockNumber number,
+      Hash32 hash,
+      Hash32 parentHash,
+      Slot slot,
+      Hash32 blocksRoot,
+      Hash32 xtsHash,
+      SuperblockState status,
+      @Nullable String refusal,
+      @Nullable String fault,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_NULL, prefix = "l1_") @Nullable OnL1 l1,
+      Instant closedAt,
+      @Nullable Instant includedAt,
+      @Nullable Instant finalizedAt) {}
+
+  /** Its L1 transaction, and that transaction's block if it is mined. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record OnL1(Hash32 transaction, @Nullable Long blockNumber, @Nullable Hash32 blockHash) {}
+
+  public record RollupBlock(ChainId chainId, BlockNumber number, Hash32 hash) {
+
+    public static SortedMap<ChainId, BlockRef> byChain(List<RollupBlock> blocks) {
+      var refs = new TreeMap<ChainId, BlockRef>();
+      for (var block : blocks) refs.put(block.chainId, new BlockRef(block.number, block.hash));
+      return refs;
+    }
+  }
 }

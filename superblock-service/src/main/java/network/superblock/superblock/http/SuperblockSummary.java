@@ -2,11 +2,11 @@ package network.superblock.superblock.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
-import java.util.Optional;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.superblock.SuperblockState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One superblock in a list.
@@ -20,7 +20,7 @@ public record SuperblockSummary(
     Hash32 hash,
     Slot slot,
     SuperblockState status,
-    Optional<Hash32> l1Transaction,
+    @Nullable Hash32 l1Transaction,
     Instant closedAt,
     long blocks,
     long includedXts) {}

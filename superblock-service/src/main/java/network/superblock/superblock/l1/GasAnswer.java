@@ -2,7 +2,7 @@ package network.superblock.superblock.l1;
 
 import network.superblock.contracts.Revert;
 
-/** What publishing would take. */
+/** The gas estimate for a publication. */
 public sealed interface GasAnswer {
 
   /** It would succeed now, for this much gas. */

@@ -3,7 +3,7 @@ package network.superblock.superblock.l1;
 import java.math.BigInteger;
 
 /**
- * What a mined transaction came to.
+ * The result of a mined transaction.
  *
  * @param gasUsed in gas
  * @param gasPrice what each gas cost, in wei

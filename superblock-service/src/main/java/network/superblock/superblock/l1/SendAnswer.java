@@ -1,6 +1,6 @@
 package network.superblock.superblock.l1;
 
-/** What became of a transaction that was sent. */
+/** A node's answer to a transaction. */
 public sealed interface SendAnswer {
 
   /** The node has it. */

@@ -4,12 +4,14 @@ import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
 import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.MalformedAbiException;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.contracts.SettlementLog;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
@@ -17,11 +19,12 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.superblock.publishing.GasMarket;
 import network.superblock.superblock.publishing.L1Event;
+import network.superblock.superblock.publishing.L1Inclusion;
 import network.superblock.superblock.publishing.L1View;
-import network.superblock.superblock.publishing.Market;
 import network.superblock.superblock.publishing.Nonce;
-import network.superblock.superblock.publishing.Standing.Anchor;
+import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
@@ -31,7 +34,7 @@ import org.web3j.utils.Numeric;
 public final class SettlementReader {
 
   private final L1Rpc rpc;
-  private final SettlementEvents events;
+  private final long logRange;
   private final Address settlement;
   private final Address publisher;
 
@@ -43,7 +46,7 @@ public final class SettlementReader {
    */
   public SettlementReader(L1Client l1, Address settlement, long logRange, Address publisher) {
     this.rpc = new L1Rpc(l1);
-    this.events = new SettlementEvents(rpc, settlement, logRange);
+    this.logRange = logRange;
     this.settlement = settlement;
     this.publisher = publisher;
   }
@@ -61,13 +64,13 @@ public final class SettlementReader {
     var latest = latest(seen);
     var at = ref(latest);
     var head = call(SettlementContract.head(), at);
-    var said = events.between(followed + 1, at.number());
+    var said = events(followed + 1, at.number());
     requireCanonical(at, finalized, said);
     return new L1View(
         at,
         finalized,
         market(latest),
-        new Anchor(head.number(), head.hash()),
+        new SuperblockRef(head.number(), head.hash()),
         call(SettlementContract.rollBackCount(), at),
         nonce(at),
         said);
@@ -75,7 +78,7 @@ public final class SettlementReader {
 
   /** Whether the node knows the transaction, mined or not. */
   public boolean knows(Hash32 transaction) {
-    return rpc.find(web3 -> web3.ethGetTransactionByHash(transaction.toString())).isPresent();
+    return rpc.knows(transaction);
   }
 
   /** The publisher's balance in wei. */
@@ -85,20 +88,36 @@ public final class SettlementReader {
         rpc.result(web3 -> L1Rpc.with(web3.ethGetBalance(account, LATEST), account, byHash(at))));
   }
 
-  /** What L1 has of a superblock at a block whose head is not below it. */
+  /** Reads a superblock at a block whose head is not below it. */
   public SettlementContract.Stored superblock(SuperblockNumber number, L1BlockRef at) {
     return call(SettlementContract.superblock(number), at);
   }
 
   /** Whether L1 has taken more superblocks since this view, so that it is too late to send them. */
   public boolean hasPublishedSince(L1View view) {
-    var head = rpc.wait(rpc.client().read(settlement, SettlementContract.head()));
-    return head.number().compareTo(view.head().number()) > 0;
+    return head().number().compareTo(view.head().number()) > 0;
   }
 
-  /** Who may publish, at the newest block. */
-  public Address allowedPublisher() {
-    return rpc.wait(rpc.client().read(settlement, SettlementContract.publisher()));
+  /** Reads the contract's head at the newest block. */
+  public SuperblockRef head() {
+    var head = rpc.wait(rpc.client().read(settlement, SettlementContract.head()));
+    return new SuperblockRef(head.number(), head.hash());
+  }
+
+  public L1BlockRef latestBlock() {
+    return ref(block(LATEST));
+  }
+
+  private List<L1Event> events(long first, long last) {
+    var events = new ArrayList<L1Event>();
+    for (var from = first; from <= last; from += logRange) {
+      var to = Math.min(last, from + logRange - 1);
+      for (var placed : rpc.wait(rpc.client().logs(settlement, from, to))) {
+        var where = new L1Inclusion(placed.transaction(), placed.block());
+        SettlementLog.of(placed.log()).ifPresent(log -> events.add(new L1Event(log, where)));
+      }
+    }
+    return events;
   }
 
   private EthBlock.Block latest(long seen) {
@@ -120,9 +139,9 @@ public final class SettlementReader {
     return new L1BlockRef(block.getNumber().longValueExact(), Hash32.fromHex(block.getHash()));
   }
 
-  private Market market(EthBlock.Block latest) {
+  private GasMarket market(EthBlock.Block latest) {
     var tip = Numeric.decodeQuantity(rpc.result(web3 -> web3.ethMaxPriorityFeePerGas()));
-    return new Market(latest.getBaseFeePerGas().longValueExact(), tip.longValueExact());
+    return new GasMarket(latest.getBaseFeePerGas().longValueExact(), tip.longValueExact());
   }
 
   private Nonce nonce(L1BlockRef at) {
@@ -153,7 +172,7 @@ public final class SettlementReader {
     return Map.of("blockHash", block.hash().toString());
   }
 
-  /** That nothing was read of a chain that is not {@code latest}'s. */
+  /** Checks that all answers belong to the chain of {@code latest}. */
   private void requireCanonical(L1BlockRef latest, L1BlockRef finalized, List<L1Event> said) {
     var blocks = new HashMap<Long, Hash32>();
     blocks.put(latest.number(), latest.hash());
@@ -164,12 +183,12 @@ public final class SettlementReader {
       if (block.number() > finalized.number()) continue;
       var other = blocks.put(block.number(), block.hash());
       if (other != null && !other.equals(block.hash()))
-        throw new L1MovedException("L1's node shows two blocks " + block.number());
+        throw new UnavailableException("L1's node shows two blocks " + block.number());
     }
     blocks.forEach((number, hash) -> {
       if (!ref(block(DefaultBlockParameter.valueOf(BigInteger.valueOf(number))))
           .hash()
-          .equals(hash)) throw new L1MovedException("L1 left block " + number + " " + hash);
+          .equals(hash)) throw new UnavailableException("L1 left block " + number + " " + hash);
     });
   }
 }

@@ -18,7 +18,9 @@ import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.publishing.GasFee;
 import network.superblock.superblock.publishing.Nonce;
 import network.superblock.wire.signature.Signer;
+import network.superblock.wire.transaction.SignedTransaction;
 import network.superblock.wire.transaction.Wei;
+import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.utils.Numeric;
 import reactor.core.publisher.Mono;
@@ -27,19 +29,13 @@ import reactor.core.publisher.Mono;
 public final class SettlementWriter {
 
   private final L1Rpc rpc;
-  private final ChainId chain;
+
   private final Address settlement;
   private final Signer publisher;
 
-  /**
-   * Writes through a node.
-   *
-   * @param chain L1's, the one that the transactions are good for
-   * @param publisher the key of the account that may publish
-   */
-  public SettlementWriter(L1Client l1, ChainId chain, Address settlement, Signer publisher) {
+  public SettlementWriter(L1Client l1, Address settlement, Signer publisher) {
     this.rpc = new L1Rpc(l1);
-    this.chain = chain;
+
     this.settlement = settlement;
     this.publisher = publisher;
   }
@@ -71,7 +67,7 @@ public final class SettlementWriter {
   }
 
   /** The same arguments give the same transaction. */
-  public SignedTransaction sign(
+  public L1Transaction sign(
       List<SuperblockHeader> headers, Nonce nonce, GasFee fee, long gasLimit) {
     var body =
         network.superblock.wire.transaction.Transaction.call(
@@ -81,8 +77,9 @@ public final class SettlementWriter {
             Wei.of(fee.priority()),
             settlement,
             SettlementContract.publish(headers));
-    var signed = network.superblock.wire.transaction.SignedTransaction.sign(body, publisher, chain);
-    return new SignedTransaction(signed.hash(), signed.raw());
+    var chain = new ChainId(Long.decode(rpc.result(Web3j::ethChainId)));
+    var signed = SignedTransaction.sign(body, publisher, chain);
+    return new L1Transaction(signed.hash(), signed.raw());
   }
 
   /**
@@ -90,20 +87,20 @@ public final class SettlementWriter {
    *
    * @throws UnavailableException if the node does not answer: it may have it or not
    */
-  public SendAnswer send(SignedTransaction transaction) {
+  public SendAnswer send(L1Transaction transaction) {
     var raw = transaction.raw().toString();
     try {
       var _ = rpc.client().callOnce(web3 -> web3.ethSendRawTransaction(raw)).block();
       return new SendAnswer.Taken();
     } catch (JsonRpcException e) {
       // Every node has its own words for one that it knows already.
-      return isKnown(transaction.hash())
+      return rpc.knows(transaction.hash())
           ? new SendAnswer.Taken()
           : new SendAnswer.Refused(e.nodeMessage());
     }
   }
 
-  /** What the transaction came to; empty while it is in no block. */
+  /** Reads the transaction's receipt; empty while it is in no block. */
   public Optional<L1Receipt> receipt(Hash32 transaction) {
     return rpc.find(web3 -> web3.ethGetTransactionReceipt(transaction.toString()))
         .map(receipt ->
@@ -111,10 +108,6 @@ public final class SettlementWriter {
                 receipt.isStatusOK(),
                 receipt.getGasUsed().longValueExact(),
                 Numeric.decodeQuantity(receipt.getEffectiveGasPrice()).longValueExact()));
-  }
-
-  private boolean isKnown(Hash32 transaction) {
-    return rpc.find(web3 -> web3.ethGetTransactionByHash(transaction.toString())).isPresent();
   }
 
   private static boolean isRevert(JsonRpcException error) {

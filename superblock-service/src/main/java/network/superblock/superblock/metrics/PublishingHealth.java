@@ -8,19 +8,19 @@ import network.superblock.superblock.PublishingStatus.Held;
 import network.superblock.superblock.PublishingStatus.Starting;
 import network.superblock.superblock.PublishingStatus.Stuck;
 import network.superblock.superblock.PublishingStatus.Working;
-import network.superblock.superblock.SuperblockObserver;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.stereotype.Component;
 
 /**
  * How publishing to L1 goes, as a part of the service's health. It is no part of readiness: what is
  * kept is served however L1 does.
  */
-public final class PublishingHealth implements SuperblockObserver, HealthIndicator {
+@Component("l1SubmissionHealthIndicator")
+public final class PublishingHealth implements HealthIndicator {
 
   private volatile PublishingStatus status = new Starting();
 
-  @Override
   public void status(PublishingStatus now) {
     status = now;
   }

@@ -1,35 +1,44 @@
 package network.superblock.superblock.metrics;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.math.BigInteger;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import network.superblock.protocol.Address;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.runtime.metrics.AccountMeters;
 import network.superblock.superblock.PublishingStatus;
-import network.superblock.superblock.SettlementStore.Applied;
-import network.superblock.superblock.SlotStore.Kept;
-import network.superblock.superblock.SuperblockObserver;
-import network.superblock.superblock.SuperblockObserver.Sending;
 import network.superblock.superblock.assembly.ClosedSlot;
 import network.superblock.superblock.l1.L1Receipt;
-import network.superblock.superblock.publishing.Change.Finalized;
-import network.superblock.superblock.publishing.Change.Followed;
-import network.superblock.superblock.publishing.Change.Included;
-import network.superblock.superblock.publishing.Change.Reorged;
-import network.superblock.superblock.publishing.Change.RollBackReorgedOut;
-import network.superblock.superblock.publishing.Change.RollBackSeen;
-import network.superblock.superblock.publishing.Change.RolledBack;
+import network.superblock.superblock.l1.SettlementWriter;
+import network.superblock.superblock.metrics.SuperblockMetrics.Sending;
+import network.superblock.superblock.postgres.SettlementStore.Applied;
+import network.superblock.superblock.postgres.SlotStore.SlotResult;
+import network.superblock.superblock.publishing.L1Change.Finalized;
+import network.superblock.superblock.publishing.L1Change.Followed;
+import network.superblock.superblock.publishing.L1Change.Included;
+import network.superblock.superblock.publishing.L1Change.Reorged;
+import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
+import network.superblock.superblock.publishing.L1Change.RollBackSeen;
+import network.superblock.superblock.publishing.L1Change.RolledBack;
 import network.superblock.superblock.publishing.L1View;
-import network.superblock.superblock.publishing.Standing;
+import network.superblock.superblock.publishing.StoredSettlement;
+import org.springframework.stereotype.Component;
 
 /** Superblocks, L1 transactions and their lags as meters. */
-public final class SuperblockMetrics implements SuperblockObserver {
+@Component
+public final class SuperblockMetrics {
+
+  /** The outcomes of sending a transaction. One that would revert is not sent. */
+  public enum Sending {
+    FIRST,
+    REPLACEMENT,
+    REPEATED,
+    REVERTING,
+    REFUSED
+  }
 
   private static final double GWEI = 1e9;
 
@@ -44,8 +53,8 @@ public final class SuperblockMetrics implements SuperblockObserver {
   private final AtomicLong stuck;
   private final AtomicLong lastValid;
 
-  public SuperblockMetrics(MeterRegistry meters, Address publisher) {
-    this.account = new AccountMeters(meters, "publisher", publisher);
+  SuperblockMetrics(MeterRegistry meters, SettlementWriter writer) {
+    this.account = new AccountMeters(meters, "publisher", writer.publisher());
     this.meters = meters;
     // It starts at 0, so that Prometheus sees the first reorg as an increase.
     this.reorged = meters.counter("superblock.l1.reorged");
@@ -58,8 +67,7 @@ public final class SuperblockMetrics implements SuperblockObserver {
     this.lastValid = gauge("superblock.publishing.last.valid.number");
   }
 
-  @Override
-  public void kept(ClosedSlot slot, Kept kept) {
+  public void kept(ClosedSlot slot, SlotResult kept) {
     var slotOutcome =
         switch (slot.closed().outcome()) {
           case Outcome.Built _ -> "built";
@@ -67,33 +75,30 @@ public final class SuperblockMetrics implements SuperblockObserver {
         };
     meters.counter("superblock.assembly.slots", "outcome", slotOutcome).increment();
     switch (kept) {
-      case Kept.Queued(var number) -> {
+      case SlotResult.Queued(var number) -> {
         known.set(number.value());
         superblock("queued");
       }
-      case Kept.Refused _ -> {
+      case SlotResult.Refused _ -> {
         superblock("refused");
         halted.set(1);
       }
-      case Kept.Outdated _ -> superblock("outdated");
-      case Kept.Passed _ -> {}
+      case SlotResult.Outdated _ -> superblock("outdated");
+      case SlotResult.Passed _ -> {}
     }
   }
 
-  @Override
-  public void looked(Standing standing, L1View view) {
+  public void looked(StoredSettlement standing, L1View view) {
     known.set(standing.highest().value());
     published.set(view.head().number().value());
     finalized.set(standing.base().number().value());
     l1Block.set(view.latest().number());
   }
 
-  @Override
   public void balance(BigInteger wei) {
     account.update(wei);
   }
 
-  @Override
   public void applied(Applied applied) {
     switch (applied.change()) {
       case Included _ -> timer("superblock.l1.inclusion.lag").record(applied.sinceClosed());
@@ -106,7 +111,6 @@ public final class SuperblockMetrics implements SuperblockObserver {
     }
   }
 
-  @Override
   public void sending(Sending outcome) {
     meters
         .counter(
@@ -114,37 +118,27 @@ public final class SuperblockMetrics implements SuperblockObserver {
         .increment();
   }
 
-  @Override
   public void mined(L1Receipt receipt) {
     meters
         .counter(
             "superblock.l1.transactions", "outcome", receipt.succeeded() ? "included" : "reverted")
         .increment();
-    summary("superblock.l1.gas.used").record((double) receipt.gasUsed());
-    summary("superblock.l1.gas.price.gwei").record(receipt.gasPrice() / GWEI);
+    meters.summary("superblock.l1.gas.used").record((double) receipt.gasUsed());
+    meters.summary("superblock.l1.gas.price.gwei").record(receipt.gasPrice() / GWEI);
   }
 
-  @Override
   public void verified(Optional<String> fault) {
     meters
         .counter("superblock.l1.verifications", "outcome", fault.isPresent() ? "mismatch" : "sound")
         .increment();
   }
 
-  @Override
   public void status(PublishingStatus now) {
     halted.set(now instanceof PublishingStatus.Halted ? 1 : 0);
     stuck.set(
         now instanceof PublishingStatus.Stuck || now instanceof PublishingStatus.Away ? 1 : 0);
-    switch (now) {
-      case PublishingStatus.Halted stop -> lastValid.set(stop.lastValid().value());
-      case PublishingStatus.Working going -> lastValid.set(going.published().value());
-      case PublishingStatus.Starting _,
-          PublishingStatus.Held _,
-          PublishingStatus.Behind _,
-          PublishingStatus.Stuck _,
-          PublishingStatus.Away _ -> {}
-    }
+    if (now instanceof PublishingStatus.Halted stop) lastValid.set(stop.lastValid().value());
+    if (now instanceof PublishingStatus.Working going) lastValid.set(going.published().value());
   }
 
   private void superblock(String outcome) {
@@ -157,10 +151,6 @@ public final class SuperblockMetrics implements SuperblockObserver {
 
   private Timer timer(String name) {
     return Timer.builder(name).publishPercentileHistogram().register(meters);
-  }
-
-  private DistributionSummary summary(String name) {
-    return DistributionSummary.builder(name).register(meters);
   }
 
   private AtomicLong gauge(String name) {

@@ -1,26 +1,99 @@
 package network.superblock.superblock.postgres;
 
-import java.nio.ByteBuffer;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
-import org.springframework.data.annotation.Id;
-import org.springframework.data.relational.core.mapping.Table;
+import static java.util.Objects.requireNonNull;
 
-/** A row of the superblock table, as it is read. */
-@Table("superblock")
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.runtime.postgres.ProtocolConverters;
+import network.superblock.superblock.DamagedSuperblockException;
+import network.superblock.superblock.SuperblockState;
+import network.superblock.superblock.publishing.L1Inclusion;
+import network.superblock.superblock.publishing.L1Progress;
+import network.superblock.superblock.publishing.PendingSuperblock;
+import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of the table {@code superblock}. Its binary columns stay raw until they are used, so that a
+ * {@link DamagedSuperblockException} can name the row. Most queries leave out the two large ones.
+ */
 record SuperblockRow(
-    @Id long slot,
-    long number,
-    ByteBuffer hash,
-    ByteBuffer parentHash,
-    ByteBuffer blocksRoot,
-    ByteBuffer xtsHash,
-    String status,
-    @Nullable String refusal,
+    SuperblockNumber number,
+    Slot slot,
+    Bytes hash,
+    Bytes parentHash,
+    Bytes blocksRoot,
+    Bytes xtsHash,
+    SuperblockState status,
     @Nullable String fault,
-    @Nullable ByteBuffer l1Transaction,
+    boolean unverified,
+    @Nullable Bytes l1Transaction,
     @Nullable Long l1BlockNumber,
-    @Nullable ByteBuffer l1BlockHash,
-    Instant closedAt,
-    @Nullable Instant includedAt,
-    @Nullable Instant finalizedAt) {}
+    @Nullable Bytes l1BlockHash,
+    @Nullable Bytes slotClosed,
+    @Nullable Bytes settled) {
+
+  static final String COLUMNS =
+      """
+       number, slot, hash, parent_hash, blocks_root, xts_hash, status, fault, unverified,
+       l1_transaction, l1_block_number, l1_block_hash FROM superblock
+      """;
+  static final String VALID = " (status NOT IN ('ROLLED_BACK', 'REFUSED')) ";
+
+  SuperblockRef ref() {
+    return read(() -> new SuperblockRef(number, new Hash32(hash)));
+  }
+
+  SuperblockHeader header() {
+    return read(() ->
+        new SuperblockHeader(
+            number, slot, new Hash32(parentHash), new Hash32(blocksRoot), new Hash32(xtsHash)));
+  }
+
+  PendingSuperblock pending() {
+    return new PendingSuperblock(header(), ref().hash(), read(this::progress));
+  }
+
+  /** Returns the slot's end, unless it was pruned. */
+  Optional<SlotClosed> closed() {
+    return read(() ->
+        Optional.ofNullable(slotClosed)
+            .map(ProtocolConverters::decode)
+            .map(SlotClosed.class::cast));
+  }
+
+  SettledState settledState() {
+    return read(() -> (RollBackFinalized) ProtocolConverters.decode(requireNonNull(settled)))
+        .lastValid();
+  }
+
+  boolean isOnL1() {
+    return status == SuperblockState.INCLUDED || status == SuperblockState.FINALIZED;
+  }
+
+  private L1Progress progress() {
+    if (status == SuperblockState.QUEUED) return new L1Progress.Queued();
+    if (status == SuperblockState.SENT) return new L1Progress.Sent();
+    var block =
+        new L1BlockRef(requireNonNull(l1BlockNumber), new Hash32(requireNonNull(l1BlockHash)));
+    return new L1Progress.Included(
+        new L1Inclusion(new Hash32(requireNonNull(l1Transaction)), block));
+  }
+
+  private <T> T read(Supplier<T> columns) {
+    try {
+      return columns.get();
+    } catch (RuntimeException e) {
+      throw new DamagedSuperblockException(number, e);
+    }
+  }
+}

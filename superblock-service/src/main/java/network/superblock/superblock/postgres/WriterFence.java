@@ -1,52 +1,59 @@
 package network.superblock.superblock.postgres;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
-import org.springframework.r2dbc.core.DatabaseClient;
+import network.superblock.protocol.message.InputOffsets;
+import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.postgres.LogPosition;
+import network.superblock.runtime.postgres.TopicPositions;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /**
- * Lets one process write at a time: the one that started last. Two of them would send from one L1
- * account. The lock also puts all writes into one order, so that a reader who has seen an event has
- * seen every one before it.
+ * Lets only the process that started last write, because two would send from one L1 account. Its
+ * lock also orders all writes, so events become visible in the order of their ids.
  */
+@Component
 public final class WriterFence {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private final DatabaseClient database;
+  private final TopicPositions positions;
   private final TransactionalOperator transactions;
-  private volatile long epoch;
+  private volatile TopicPositions.@Nullable Lease lease;
+  private volatile Runnable afterWrite = () -> {};
 
-  public WriterFence(DatabaseClient database, TransactionalOperator transactions) {
-    this.database = database;
+  WriterFence(TopicPositions positions, TransactionalOperator transactions) {
+    this.positions = positions;
     this.transactions = transactions;
   }
 
-  /** Takes over from whoever wrote before. */
-  public Mono<Void> claim() {
-    return database
-        .sql("UPDATE writer SET epoch = epoch + 1 RETURNING epoch")
-        .map(row -> Columns.number(row, "epoch"))
-        .one()
-        .timeout(PATIENCE)
-        .doOnNext(claimed -> epoch = claimed)
-        .then();
+  /** Takes over from the previous process, and returns its place in the slot topic. */
+  public Mono<SlotPlace> claim() {
+    return positions
+        .takeOver("slots")
+        .timeout(TIMEOUT)
+        .doOnNext(taken -> lease = taken)
+        .map(taken -> taken.position().slot());
   }
 
-  /**
-   * Does {@code work} in one transaction.
-   *
-   * @return fails with a {@link SupersededException} if another process has taken over
-   */
+  /** The listener also runs after a failed write, whose commit may have succeeded. */
+  public void afterEachWrite(Runnable listener) {
+    afterWrite = listener;
+  }
+
+  /** Runs a transaction, which fails if another process has taken over. */
   <T> Mono<T> write(Mono<T> work) {
-    return database
-        .sql("SELECT epoch FROM writer FOR UPDATE")
-        .map(row -> Columns.number(row, "epoch"))
-        .one()
-        .flatMap(current ->
-            current == epoch ? work : Mono.error(new SupersededException(epoch, current)))
-        .as(transactions::transactional)
-        .timeout(PATIENCE);
+    var locked = positions.lock(requireNonNull(lease)).then(work);
+    return transactions.transactional(locked).timeout(TIMEOUT).doOnTerminate(afterWrite);
+  }
+
+  Mono<Void> savePlace(SlotPlace place) {
+    return positions
+        .save(requireNonNull(lease), new LogPosition(place, InputOffsets.NONE))
+        .timeout(TIMEOUT);
   }
 }

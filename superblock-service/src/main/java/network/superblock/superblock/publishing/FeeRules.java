@@ -3,7 +3,7 @@ package network.superblock.superblock.publishing;
 import java.util.Optional;
 
 /**
- * What the publisher is ready to pay for gas.
+ * The publisher's limits on gas fees.
  *
  * @param maxFee never more than this, in wei
  * @param maxPriorityFee never more than this on top of the base fee, in wei
@@ -20,8 +20,10 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
       throw new IllegalArgumentException("a bump lies between 10 and 1000 percent: " + bumpPercent);
   }
 
-  /** What to offer first: room for the base fee to double; empty while L1 is above the cap. */
-  Optional<GasFee> first(Market market) {
+  /**
+   * Makes the first offer, with room for the base fee to double; empty while L1 is above the cap.
+   */
+  Optional<GasFee> first(GasMarket market) {
     if (market.baseFee() >= maxFee) return Optional.empty();
     var priority = Math.min(market.priorityFee(), maxPriorityFee);
     var wanted = Math.addExact(Math.multiplyExact(market.baseFee(), 2), priority);
@@ -29,8 +31,8 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
     return Optional.of(new GasFee(max, Math.min(priority, max)));
   }
 
-  /** What to offer in the place of {@code before}; empty when that would break a cap. */
-  Optional<GasFee> replacing(GasFee before, Market market) {
+  /** Makes an offer that replaces {@code before}; empty when that would break a cap. */
+  Optional<GasFee> replacing(GasFee before, GasMarket market) {
     var priority =
         Math.max(bumped(before.priority()), Math.min(market.priorityFee(), maxPriorityFee));
     var wanted = Math.addExact(Math.multiplyExact(market.baseFee(), 2), priority);

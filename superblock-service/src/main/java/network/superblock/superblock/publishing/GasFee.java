@@ -1,7 +1,7 @@
 package network.superblock.superblock.publishing;
 
 /**
- * What an EIP-1559 transaction offers for gas, in wei.
+ * The gas fee of an EIP-1559 transaction, in wei.
  *
  * @param max the base fee and the priority fee together
  * @param priority what the block's producer gets

@@ -2,8 +2,8 @@ package network.superblock.superblock.publishing;
 
 import network.superblock.contracts.SettlementLog;
 
-/** What the settlement contract said, and where. */
-public record L1Event(SettlementLog log, Inclusion where) {
+/** An event of the settlement contract and its place on L1. */
+public record L1Event(SettlementLog log, L1Inclusion where) {
 
   boolean isIn(long lastBlock) {
     return where.block().number() <= lastBlock;

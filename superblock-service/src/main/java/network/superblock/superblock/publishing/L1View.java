@@ -5,7 +5,7 @@ import network.superblock.contracts.SettlementLog;
 import network.superblock.protocol.message.L1BlockRef;
 
 /**
- * What L1 says at one of its blocks; all of it belongs to the chain of {@code latest}.
+ * The state of L1 at one of its blocks; all of it belongs to the chain of {@code latest}.
  *
  * @param latest the newest block
  * @param finalized the newest block that is final; above {@code latest} when L1 went on while it
@@ -14,13 +14,13 @@ import network.superblock.protocol.message.L1BlockRef;
  * @param head the contract's head at the newest block
  * @param rollBacks the contract's count of rollbacks at the newest block
  * @param nonce the publisher's next one at the newest block
- * @param events of the contract after {@link Standing#followed}, in order
+ * @param events of the contract after {@link StoredSettlement#followed}, in order
  */
 public record L1View(
     L1BlockRef latest,
     L1BlockRef finalized,
-    Market market,
-    Standing.Anchor head,
+    GasMarket market,
+    StoredSettlement.SuperblockRef head,
     long rollBacks,
     Nonce nonce,
     List<L1Event> events) {
@@ -30,7 +30,7 @@ public record L1View(
   }
 
   /** Whether the contract has come further than the events tell, so that they are an old answer. */
-  public boolean lacksEventsAfter(Standing standing) {
+  public boolean lacksEventsAfter(StoredSettlement standing) {
     var number = standing.base().number();
     var counted = standing.rollBacks();
     for (var event : events)

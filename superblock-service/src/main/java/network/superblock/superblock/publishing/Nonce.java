@@ -7,10 +7,6 @@ public record Nonce(long value) implements Comparable<Nonce> {
     if (value < 0) throw new IllegalArgumentException("nonce must not be negative: " + value);
   }
 
-  public Nonce plus(int places) {
-    return new Nonce(value + places);
-  }
-
   @Override
   public int compareTo(Nonce other) {
     return Long.compare(value, other.value);

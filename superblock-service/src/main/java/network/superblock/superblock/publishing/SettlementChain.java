@@ -8,27 +8,26 @@ import network.superblock.contracts.SettlementLog;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * What the contract's recent events amount to: the superblocks that it published and has not voided
- * since.
+ * Sums up the contract's recent events: the superblocks that it published and has not voided since.
  *
  * @param published as they stood before the first rollback that is not final
  * @param finalRollBacks in order
  */
 record SettlementChain(
-    SortedMap<SuperblockNumber, Entry> published, List<Change.RolledBack> finalRollBacks) {
+    SortedMap<SuperblockNumber, Entry> published, List<L1Change.RolledBack> finalRollBacks) {
 
-  record Entry(SettlementLog.Published log, Inclusion where) {}
+  record Entry(SettlementLog.Published log, L1Inclusion where) {}
 
   /** Reads the events of a view, of which those before {@code appliedRollBacks} are known. */
   static SettlementChain of(L1View view, long appliedRollBacks) {
     var published = new TreeMap<SuperblockNumber, Entry>();
-    var rollBacks = new ArrayList<Change.RolledBack>();
+    var rollBacks = new ArrayList<L1Change.RolledBack>();
     for (var event : view.events()) {
       switch (event.log()) {
         case SettlementLog.Published log ->
             published.put(log.header().number(), new Entry(log, event.where()));
         case SettlementLog.RolledBack log -> {
-          boolean isNew = log.ordinal() > appliedRollBacks;
+          var isNew = log.ordinal() > appliedRollBacks;
           if (isNew && !event.isIn(view.finalized().number()))
             return new SettlementChain(published, rollBacks);
           published.tailMap(log.lastValid().next()).clear();
@@ -40,8 +39,8 @@ record SettlementChain(
     return new SettlementChain(published, rollBacks);
   }
 
-  private static Change.RolledBack rolledBack(SettlementLog.RolledBack log, L1Event event) {
-    return new Change.RolledBack(
+  private static L1Change.RolledBack rolledBack(SettlementLog.RolledBack log, L1Event event) {
+    return new L1Change.RolledBack(
         log.ordinal(), log.lastValid(), log.lastValidHash(), event.where().block());
   }
 }

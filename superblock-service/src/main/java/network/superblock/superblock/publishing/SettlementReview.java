@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.superblock.publishing.Change.Finalized;
-import network.superblock.superblock.publishing.Change.Followed;
-import network.superblock.superblock.publishing.Change.Included;
-import network.superblock.superblock.publishing.Change.Reorged;
-import network.superblock.superblock.publishing.Change.RollBackReorgedOut;
-import network.superblock.superblock.publishing.Change.RollBackSeen;
-import network.superblock.superblock.publishing.Progress.Queued;
-import network.superblock.superblock.publishing.Progress.Sent;
-import network.superblock.superblock.publishing.Review.Agreed;
-import network.superblock.superblock.publishing.Review.Ahead;
-import network.superblock.superblock.publishing.Review.Disagreed;
+import network.superblock.superblock.publishing.L1Change.Finalized;
+import network.superblock.superblock.publishing.L1Change.Followed;
+import network.superblock.superblock.publishing.L1Change.Included;
+import network.superblock.superblock.publishing.L1Change.Reorged;
+import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
+import network.superblock.superblock.publishing.L1Change.RollBackSeen;
+import network.superblock.superblock.publishing.L1Progress.Queued;
+import network.superblock.superblock.publishing.L1Progress.Sent;
+import network.superblock.superblock.publishing.ReviewResult.Agreed;
+import network.superblock.superblock.publishing.ReviewResult.Ahead;
+import network.superblock.superblock.publishing.ReviewResult.Disagreed;
 
 /** Compares what L1 says with where the superblocks stand. */
 public final class SettlementReview {
 
   private SettlementReview() {}
 
-  /** What {@code view} means for {@code standing}. */
-  public static Review of(Standing standing, L1View view) {
+  /** Finds the changes that bring the stored state up to date with L1. */
+  public static ReviewResult of(StoredSettlement standing, L1View view) {
     if (view.rollBacks() < standing.rollBacks())
       return new Disagreed(
           standing.base().number(),
@@ -45,22 +45,23 @@ public final class SettlementReview {
     return close(standing, view, changes);
   }
 
-  private static Review close(Standing standing, L1View view, List<Change> changes) {
-    // What L1 holds and we do not know yet must be met again.
+  private static ReviewResult close(
+      StoredSettlement standing, L1View view, List<L1Change> changes) {
+    // The events of superblocks that are still unknown here must be read again.
     if (view.head().number().compareTo(standing.highest()) > 0)
       return new Ahead(changes, standing.highest().next());
-    // What it says after its newest block was not asked for.
+    // The view has no events after its newest block.
     var followed = Math.min(view.finalized().number(), view.latest().number());
     if (followed > standing.followed()) changes.add(new Followed(followed));
     return new Agreed(changes);
   }
 
-  /** What the slot service must hear about rollbacks that are not final. */
-  private static List<Change> gateChanges(Standing standing, long counted) {
-    boolean unsettled = counted > standing.rollBacks();
+  /** Lists the changes of rollbacks that are not final. */
+  private static List<L1Change> gateChanges(StoredSettlement standing, long counted) {
+    var unsettled = counted > standing.rollBacks();
     return switch (standing.gate()) {
       case SettlementGate.Open _ ->
-          unsettled ? List.of(new RollBackSeen(counted)) : List.<Change>of();
+          unsettled ? List.of(new RollBackSeen(counted)) : List.<L1Change>of();
       case SettlementGate.Held(var ordinal) when !unsettled ->
           // One that became final was reported as such.
           ordinal > standing.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
@@ -73,15 +74,15 @@ public final class SettlementReview {
     };
   }
 
-  private static List<Change> progress(
-      Candidate candidate, Optional<SettlementChain.Entry> entry, long finalBlock) {
-    var changes = new ArrayList<Change>();
+  private static List<L1Change> progress(
+      PendingSuperblock candidate, Optional<SettlementChain.Entry> entry, long finalBlock) {
+    var changes = new ArrayList<L1Change>();
     var number = candidate.number();
     var hash = candidate.hash();
     switch (candidate.progress()) {
       case Queued _, Sent _ ->
           entry.ifPresent(e -> changes.add(new Included(number, hash, e.where())));
-      case Progress.Included(var before) -> {
+      case L1Progress.Included(var before) -> {
         if (entry.isEmpty()) changes.add(new Reorged(number, hash));
         else if (!entry.get().where().equals(before)) {
           changes.add(new Reorged(number, hash));
@@ -96,7 +97,7 @@ public final class SettlementReview {
   }
 
   private static Optional<Disagreed> disagreement(
-      Standing standing,
+      StoredSettlement standing,
       L1View view,
       SortedMap<SuperblockNumber, SettlementChain.Entry> published) {
     for (var entry : published.values()) {
@@ -116,7 +117,7 @@ public final class SettlementReview {
     return view.rollBacks() > standing.rollBacks() ? Optional.empty() : wrongHead(standing, view);
   }
 
-  private static Optional<Disagreed> wrongHead(Standing standing, L1View view) {
+  private static Optional<Disagreed> wrongHead(StoredSettlement standing, L1View view) {
     var head = view.head();
     if (head.number().compareTo(standing.base().number()) < 0)
       return Optional.of(

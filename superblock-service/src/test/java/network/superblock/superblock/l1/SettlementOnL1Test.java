@@ -16,7 +16,7 @@ import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.publishing.GasFee;
 import network.superblock.superblock.publishing.L1View;
 import network.superblock.superblock.publishing.Nonce;
-import network.superblock.superblock.publishing.Standing.Anchor;
+import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class SettlementOnL1Test {
   void start() {
     l1 = TestL1.start();
     reader = new SettlementReader(l1.client(), l1.settlement(), 3, TestL1.publisher());
-    writer = new SettlementWriter(l1.client(), TestL1.CHAIN, l1.settlement(), TestL1.PUBLISHER);
+    writer = new SettlementWriter(l1.client(), l1.settlement(), TestL1.PUBLISHER);
   }
 
   @AfterEach
@@ -49,12 +49,11 @@ class SettlementOnL1Test {
   void seesAnEmptyContract() {
     var view = reader.look(0, 0);
 
-    assertThat(view.head()).isEqualTo(new Anchor(number(0), TestL1.GENESIS));
+    assertThat(view.head()).isEqualTo(new SuperblockRef(number(0), TestL1.GENESIS));
     assertThat(view.rollBacks()).isZero();
     assertThat(view.nonce()).isEqualTo(new Nonce(0));
     assertThat(view.market().baseFee()).isPositive();
     assertThat(view.finalized().number()).isLessThan(view.latest().number());
-    assertThat(reader.allowedPublisher()).isEqualTo(TestL1.publisher());
   }
 
   @Test
@@ -65,7 +64,7 @@ class SettlementOnL1Test {
     l1.mine(1);
 
     var view = reader.look(0, 0);
-    assertThat(view.head()).isEqualTo(new Anchor(number(1), hash(1)));
+    assertThat(view.head()).isEqualTo(new SuperblockRef(number(1), hash(1)));
     assertThat(view.nonce()).isEqualTo(new Nonce(1));
     assertThat(logs(view)).containsExactly(new SettlementLog.Published(header(1), hash(1)));
     assertThat(view.events().getLast().where().transaction()).isEqualTo(sent.hash());
@@ -132,7 +131,7 @@ class SettlementOnL1Test {
         new SettlementReader(l1.movingClient(depth), l1.settlement(), 3, TestL1.publisher());
 
     assertThatThrownBy(() -> moving.look(0, 0))
-        .isInstanceOf(L1MovedException.class)
+        .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("L1 left block");
     var view = moving.look(0, 0);
     assertThat(view.head().number()).isEqualTo(number(0));
@@ -182,10 +181,7 @@ class SettlementOnL1Test {
       balancer.lagFor(_ -> true);
       var lagging =
           new SettlementWriter(
-              TestL1.client(balancer.url().toString()),
-              TestL1.CHAIN,
-              l1.settlement(),
-              TestL1.PUBLISHER);
+              TestL1.client(balancer.url().toString()), l1.settlement(), TestL1.PUBLISHER);
       var latest = reader.look(0, 0).latest();
 
       assertThatThrownBy(() -> lagging.estimate(List.of(header(2)), latest))
@@ -211,7 +207,7 @@ class SettlementOnL1Test {
         .hasMessageContaining("l1 does not answer");
   }
 
-  private SignedTransaction send(SuperblockHeader header, long nonce) {
+  private L1Transaction send(SuperblockHeader header, long nonce) {
     var transaction = writer.sign(List.of(header), new Nonce(nonce), FEE, GAS);
     assertThat(writer.send(transaction)).isEqualTo(new SendAnswer.Taken());
     return transaction;

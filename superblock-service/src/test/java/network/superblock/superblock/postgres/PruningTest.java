@@ -10,20 +10,20 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.superblock.PublishedSuperblocks.Kept;
 import network.superblock.superblock.assembly.PublishedCheck;
 import network.superblock.superblock.assembly.SlotScript;
-import network.superblock.superblock.publishing.Change;
-import network.superblock.superblock.publishing.Inclusion;
-import network.superblock.superblock.publishing.Standing.Anchor;
+import network.superblock.superblock.postgres.AuditStore.Lookup;
+import network.superblock.superblock.publishing.L1Change;
+import network.superblock.superblock.publishing.L1Inclusion;
+import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 import org.junit.jupiter.api.Test;
 
 /** What is forgotten of superblocks that settlement may not take back any more. */
 class PruningTest {
 
   private static final Duration RETENTION = Duration.ofDays(7);
-  private static final Inclusion WHERE =
-      new Inclusion(AbiWord.of(0x77), new L1BlockRef(12, AbiWord.of(0x12)));
+  private static final L1Inclusion WHERE =
+      new L1Inclusion(AbiWord.of(0x77), new L1BlockRef(12, AbiWord.of(0x12)));
 
   private final TestDatabase database = TestDatabase.of(PruningTest.class);
   private final SlotScript script = new SlotScript();
@@ -40,9 +40,9 @@ class PruningTest {
     assertThat(canBeGoneBackTo(second)).isTrue();
     assertThat(get(database.published.find(first.number())))
         .isInstanceOfSatisfying(
-            Kept.Whole.class,
+            Lookup.Whole.class,
             kept -> {
-              var parent = get(database.published.hashOf(new SuperblockNumber(0)));
+              var parent = get(database.settlement.hashOf(new SuperblockNumber(0)));
               assertThat(kept.superblock().closed()).isEmpty();
               assertThat(PublishedCheck.fault(kept.superblock(), parent, Optional.empty()))
                   .isEmpty();
@@ -59,12 +59,7 @@ class PruningTest {
     database.announcements.announced(last).block();
     prunedAfter(Duration.ZERO);
     assertThat(database.events()).isEmpty();
-    var gone =
-        database
-            .client
-            .sql("SELECT events_gone FROM settlement")
-            .map(row -> Columns.number(row, "events_gone"))
-            .one();
+    var gone = database.client.sql("SELECT events_gone FROM settlement").mapValue(Long.class).one();
     assertThat(get(gone)).isEqualTo(last);
   }
 
@@ -74,8 +69,8 @@ class PruningTest {
     get(
         database.settlement.apply(
             List.of(
-                new Change.Included(superblock.number(), superblock.hash(), WHERE),
-                new Change.Finalized(superblock.number(), superblock.hash(), WHERE))));
+                new L1Change.Included(superblock.number(), superblock.hash(), WHERE),
+                new L1Change.Finalized(superblock.number(), superblock.hash(), WHERE))));
     return superblock;
   }
 
@@ -85,6 +80,7 @@ class PruningTest {
   }
 
   private boolean canBeGoneBackTo(SettledState superblock) {
-    return get(database.settlement.knows(new Anchor(superblock.number(), superblock.hash())));
+    return get(
+        database.settlement.knows(new SuperblockRef(superblock.number(), superblock.hash())));
   }
 }

@@ -1,10 +1,5 @@
 package network.superblock.superblock.postgres;
 
-import io.r2dbc.pool.ConnectionPool;
-import io.r2dbc.pool.ConnectionPoolConfiguration;
-import io.r2dbc.spi.ConnectionFactories;
-import io.r2dbc.spi.ConnectionFactory;
-import io.r2dbc.spi.ConnectionFactoryOptions;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -21,17 +16,15 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.runtime.clock.ManualClock;
 import network.superblock.runtime.kafka.SlotPlace;
-import network.superblock.superblock.Announcements.Announcement;
-import network.superblock.superblock.SlotStore.Kept;
+import network.superblock.runtime.postgres.TestRepositories;
 import network.superblock.superblock.assembly.ClosedSlot;
 import network.superblock.superblock.assembly.SlotCheck;
 import network.superblock.superblock.assembly.SlotScript;
 import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
-import network.superblock.superblock.publishing.Candidate;
-import org.flywaydb.core.Flyway;
-import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import network.superblock.superblock.postgres.AnnouncementStore.Announcement;
+import network.superblock.superblock.postgres.SlotStore.SlotResult;
+import network.superblock.superblock.publishing.PendingSuperblock;
 import org.springframework.r2dbc.core.DatabaseClient;
-import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /** The service's schema in a real Postgres, and everything that writes to it. */
@@ -44,71 +37,60 @@ public final class TestDatabase {
       new SettledState(
           new SuperblockNumber(0), SlotScript.GENESIS, new Slot(0), Collections.emptySortedMap());
 
-  private static final Map<Class<?>, ConnectionFactory> SCHEMAS = new ConcurrentHashMap<>();
+  private static final Map<Class<?>, TestRepositories> SCHEMAS = new ConcurrentHashMap<>();
 
   final ManualClock clock = new ManualClock(NOW);
   final DatabaseClient client;
   final WriterFence fence;
-  final PostgresSlotStore slots;
-  final PostgresSettlementStore settlement;
-  final PostgresPublishedSuperblocks published;
-  final PostgresAnnouncements announcements;
-  private final ConnectionFactory connections;
+  final SlotStore slots;
+  final SettlementStore settlement;
+  final AuditStore published;
+  final AnnouncementStore announcements;
+  private final TestRepositories repositories;
   private long offset;
 
-  private TestDatabase(ConnectionFactory connections) {
-    this.connections = connections;
-    this.client = DatabaseClient.create(connections);
+  TestDatabase(TestRepositories repositories) {
+    this.repositories = repositories;
+    this.client = repositories.client();
     this.fence = fence();
     fence.claim().block();
-    this.slots = new PostgresSlotStore(client, fence, clock, SlotScript.GENESIS);
-    this.settlement =
-        new PostgresSettlementStore(
-            client, fence, clock, new PostgresSettlementStore.Origin(SlotScript.GENESIS, 0));
-    this.published = new PostgresPublishedSuperblocks(client, fence, clock, settlement::hashOf);
-    this.announcements = new PostgresAnnouncements(client, fence, GENESIS);
-    settlement.open().block();
+    var rows = repositories.of(SuperblockRepository.class);
+    var l1 = repositories.of(SettlementRepository.class);
+    this.slots = new SlotStore(rows, l1, fence, clock, GENESIS);
+    this.settlement = new SettlementStore(rows, l1, fence, clock, GENESIS);
+    this.published = new AuditStore(rows, repositories.of(ArchiveRepository.class), fence, clock);
+    this.announcements = new AnnouncementStore(rows, l1, fence, GENESIS);
+    settlement.open(0).block();
   }
 
   /** The test class' own schema, emptied. */
   public static TestDatabase of(Class<?> test) {
-    var connections = SCHEMAS.computeIfAbsent(test, TestDatabase::migrated);
-    DatabaseClient.create(connections)
+    var repositories = SCHEMAS.computeIfAbsent(test, TestDatabase::migrated);
+    repositories
+        .client()
         .sql(
             """
-            WITH places AS (DELETE FROM slot_place), superblocks AS (DELETE FROM superblock),
+            WITH places AS (DELETE FROM topic_position), superblocks AS (DELETE FROM superblock),
               attempts AS (DELETE FROM publish_attempt), settlements AS (DELETE FROM settlement),
               roll_backs AS (DELETE FROM roll_back)
             DELETE FROM superblock_event
             """)
         .then()
         .block();
-    return new TestDatabase(connections);
+    return new TestDatabase(repositories);
   }
 
-  private static ConnectionFactory migrated(Class<?> test) {
-    var database = SharedPostgres.databaseOf(test);
-    Flyway.configure()
-        .dataSource(database.jdbcUrl(), database.user(), database.password())
-        .locations("classpath:migration/superblock-service")
-        .load()
-        .migrate();
-    var options =
-        ConnectionFactoryOptions.parse(database.r2dbcUrl())
-            .mutate()
-            .option(ConnectionFactoryOptions.USER, database.user())
-            .option(ConnectionFactoryOptions.PASSWORD, database.password())
-            .build();
-    var pool = ConnectionPoolConfiguration.builder(ConnectionFactories.get(options)).maxSize(4);
-    return new ConnectionPool(pool.initialSize(1).build());
+  private static TestRepositories migrated(Class<?> test) {
+    var repositories = new TestRepositories(SharedPostgres.databaseOf(test), "superblock-service");
+    repositories.migrateTo("latest");
+    return repositories;
   }
 
   WriterFence fence() {
-    return new WriterFence(
-        client, TransactionalOperator.create(new R2dbcTransactionManager(connections)));
+    return new WriterFence(repositories.positions(), repositories.transactions());
   }
 
-  Kept keep(WrittenSlot slot) {
+  SlotResult keep(WrittenSlot slot) {
     return keep(check(slot));
   }
 
@@ -116,12 +98,12 @@ public final class TestDatabase {
     return (ClosedSlot.Built) SlotCheck.of(slot.before(), slot.rollBacks(), slot.closed(), CLOSED);
   }
 
-  Kept keep(ClosedSlot slot) {
+  SlotResult keep(ClosedSlot slot) {
     offset += 10;
     return keepAt(slot, offset);
   }
 
-  Kept keepAt(ClosedSlot slot, long next) {
+  SlotResult keepAt(ClosedSlot slot, long next) {
     return get(slots.keep(slot, placeAt(next)));
   }
 
@@ -137,7 +119,7 @@ public final class TestDatabase {
     return get(
         client
             .sql("SELECT type FROM superblock_event ORDER BY id")
-            .map(row -> Columns.text(row, "type"))
+            .mapValue(String.class)
             .all()
             .collectList());
   }
@@ -147,7 +129,7 @@ public final class TestDatabase {
     return Objects.requireNonNull(mono.block());
   }
 
-  Candidate candidate(long number) {
+  PendingSuperblock candidate(long number) {
     var candidates = get(settlement.standing()).candidates();
     return Objects.requireNonNull(candidates.get(new SuperblockNumber(number)));
   }

@@ -10,7 +10,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.superblock.publishing.Standing.Anchor;
+import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 
 /** What is stored and what L1 says, in few words. The newest L1 block is 20, 18 is final. */
 final class Scene {
@@ -18,17 +18,17 @@ final class Scene {
   static final long LATEST = 20;
   static final long FINAL = 18;
   static final long FOLLOWED = 10;
-  static final Market MARKET = new Market(100, 10);
+  static final GasMarket MARKET = new GasMarket(100, 10);
 
-  private Anchor base = new Anchor(number(0), AbiWord.of(0x9e));
-  private final List<Candidate> candidates = new ArrayList<>();
+  private SuperblockRef base = new SuperblockRef(number(0), AbiWord.of(0x9e));
+  private final List<PendingSuperblock> candidates = new ArrayList<>();
   private final List<L1Event> events = new ArrayList<>();
   private SettlementGate gate = new SettlementGate.Open();
   private long rollBacks;
-  private Anchor head = base;
+  private SuperblockRef head = base;
   private long counted;
   private Nonce nonce = new Nonce(5);
-  private Market market = MARKET;
+  private GasMarket market = MARKET;
   private long finalized = FINAL;
 
   static SuperblockNumber number(long number) {
@@ -45,31 +45,31 @@ final class Scene {
   }
 
   /** Where superblock {@code number} stands when it stands in that L1 block. */
-  static Inclusion in(long block, long number) {
-    return new Inclusion(
+  static L1Inclusion in(long block, long number) {
+    return new L1Inclusion(
         AbiWord.of(0x77_0000 + number), new L1BlockRef(block, AbiWord.of(0x11_0000 + block)));
   }
 
   Scene finalUpTo(long number) {
-    base = new Anchor(number(number), hash(number));
+    base = new SuperblockRef(number(number), hash(number));
     if (candidates.isEmpty()) head = base;
     return this;
   }
 
   Scene queued(long number) {
-    return candidate(number, new Progress.Queued());
+    return candidate(number, new L1Progress.Queued());
   }
 
   Scene sent(long number) {
-    return candidate(number, new Progress.Sent());
+    return candidate(number, new L1Progress.Sent());
   }
 
   Scene included(long number, long block) {
-    return candidate(number, new Progress.Included(in(block, number)));
+    return candidate(number, new L1Progress.Included(in(block, number)));
   }
 
-  private Scene candidate(long number, Progress progress) {
-    candidates.add(new Candidate(header(number), hash(number), progress));
+  private Scene candidate(long number, L1Progress progress) {
+    candidates.add(new PendingSuperblock(header(number), hash(number), progress));
     return this;
   }
 
@@ -90,7 +90,7 @@ final class Scene {
   }
 
   Scene l1Published(SuperblockHeader header, Hash32 hash, long block) {
-    head = new Anchor(header.number(), hash);
+    head = new SuperblockRef(header.number(), hash);
     events.add(
         new L1Event(new SettlementLog.Published(header, hash), in(block, header.number().value())));
     return this;
@@ -98,7 +98,7 @@ final class Scene {
 
   Scene l1RolledBack(long ordinal, long lastValid, long block) {
     var previous = head.number();
-    head = new Anchor(number(lastValid), hash(lastValid));
+    head = new SuperblockRef(number(lastValid), hash(lastValid));
     counted = ordinal;
     events.add(
         new L1Event(
@@ -108,7 +108,7 @@ final class Scene {
   }
 
   Scene l1Head(long number, Hash32 hash) {
-    head = new Anchor(number(number), hash);
+    head = new SuperblockRef(number(number), hash);
     return this;
   }
 
@@ -118,7 +118,7 @@ final class Scene {
   }
 
   Scene l1Asks(long baseFee) {
-    market = new Market(baseFee, market.priorityFee());
+    market = new GasMarket(baseFee, market.priorityFee());
     return this;
   }
 
@@ -132,10 +132,10 @@ final class Scene {
     return this;
   }
 
-  Standing standing() {
-    var byNumber = new TreeMap<SuperblockNumber, Candidate>();
+  StoredSettlement standing() {
+    var byNumber = new TreeMap<SuperblockNumber, PendingSuperblock>();
     candidates.forEach(candidate -> byNumber.put(candidate.number(), candidate));
-    return new Standing(base, byNumber, rollBacks, gate, FOLLOWED);
+    return new StoredSettlement(base, byNumber, rollBacks, gate, FOLLOWED);
   }
 
   L1View view() {
@@ -143,7 +143,7 @@ final class Scene {
         in(LATEST, 0).block(), in(finalized, 0).block(), market, head, counted, nonce, events);
   }
 
-  Review review() {
+  ReviewResult review() {
     return SettlementReview.of(standing(), view());
   }
 }

@@ -11,13 +11,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.superblock.publishing.Change.Finalized;
-import network.superblock.superblock.publishing.Change.Followed;
-import network.superblock.superblock.publishing.Change.Included;
-import network.superblock.superblock.publishing.Change.Reorged;
-import network.superblock.superblock.publishing.Change.RollBackReorgedOut;
-import network.superblock.superblock.publishing.Change.RollBackSeen;
-import network.superblock.superblock.publishing.Change.RolledBack;
+import network.superblock.superblock.publishing.L1Change.Finalized;
+import network.superblock.superblock.publishing.L1Change.Followed;
+import network.superblock.superblock.publishing.L1Change.Included;
+import network.superblock.superblock.publishing.L1Change.Reorged;
+import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
+import network.superblock.superblock.publishing.L1Change.RollBackSeen;
+import network.superblock.superblock.publishing.L1Change.RolledBack;
 import org.junit.jupiter.api.Test;
 
 /** What a look at L1 means, row by row. L1's newest block is 20, 18 is final. */
@@ -180,7 +180,7 @@ class SettlementReviewTest {
     var scene = new Scene().queued(1).l1Published(1, 12).l1Published(2, 13);
 
     assertThat(scene.review())
-        .isEqualTo(new Review.Ahead(List.of(included(1, 12), finalized(1, 12)), number(2)));
+        .isEqualTo(new ReviewResult.Ahead(List.of(included(1, 12), finalized(1, 12)), number(2)));
   }
 
   @Test
@@ -209,14 +209,14 @@ class SettlementReviewTest {
     disagrees(new Scene().finalUpTo(4).rolledBack(2).l1Counts(1), 4);
   }
 
-  private static void agrees(Scene scene, Change... changes) {
-    assertThat(scene.review()).isEqualTo(new Review.Agreed(List.of(changes)));
+  private static void agrees(Scene scene, L1Change... changes) {
+    assertThat(scene.review()).isEqualTo(new ReviewResult.Agreed(List.of(changes)));
   }
 
   private static void disagrees(Scene scene, long number) {
     assertThat(scene.review())
         .isInstanceOfSatisfying(
-            Review.Disagreed.class, d -> assertThat(d.at()).isEqualTo(number(number)));
+            ReviewResult.Disagreed.class, d -> assertThat(d.at()).isEqualTo(number(number)));
   }
 
   private static Included included(long number, long block) {

@@ -1,0 +1,155 @@
+package network.superblock.superblock;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.runtime.failpoint.Failpoints;
+import network.superblock.superblock.PublishingStatus.Stuck;
+import network.superblock.superblock.l1.GasAnswer;
+import network.superblock.superblock.l1.L1Receipt;
+import network.superblock.superblock.l1.SendAnswer;
+import network.superblock.superblock.l1.SettlementWriter;
+import network.superblock.superblock.metrics.SuperblockMetrics;
+import network.superblock.superblock.metrics.SuperblockMetrics.Sending;
+import network.superblock.superblock.postgres.SettlementStore;
+import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
+import network.superblock.superblock.publishing.L1View;
+import network.superblock.superblock.publishing.PublishingAction;
+import network.superblock.superblock.publishing.PublishingAction.Publish;
+import network.superblock.superblock.publishing.PublishingAction.Resend;
+import network.superblock.superblock.publishing.PublishingAction.WaitForFees;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Carries out the actions of the planner. Every transaction is stored before it is sent. */
+@Component
+final class PublicationSender {
+
+  private static final Logger log = LoggerFactory.getLogger(PublicationSender.class);
+
+  private final SettlementStore store;
+  private final SettlementWriter l1;
+  private final GasRules gas;
+  private final SuperblockMetrics metrics;
+
+  PublicationSender(
+      SettlementStore store,
+      SettlementWriter l1,
+      PublishingProperties settings,
+      SuperblockMetrics metrics) {
+    this.store = store;
+    this.l1 = l1;
+    this.gas = settings.gas();
+    this.metrics = metrics;
+  }
+
+  /**
+   * Carries out the action.
+   *
+   * @param stored the last transaction with the account's next nonce
+   * @return why L1 does not take it, if so
+   */
+  Optional<PublishingStatus> carryOut(
+      PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
+    return switch (action) {
+      case Publish publish -> publish(publish, publish.headers(), view);
+      case Resend _ -> send(stored.orElseThrow(), Sending.REPEATED, view);
+      case WaitForFees(var next, var market) ->
+          Optional.of(
+              new Stuck(
+                  next,
+                  "L1's base fee is %s, and the fee caps allow no higher offer for nonce %s."
+                          .formatted(gwei(market.baseFee()), view.nonce())
+                      + " The operator can wait, or raise max-fee-gwei and max-priority-fee-gwei"));
+    };
+  }
+
+  /** Says who must act when the account has a transaction that this service did not send. */
+  String keyIsShared() {
+    return "Somebody else uses the key of "
+        + l1.publisher()
+        + ". The operator must stop that sender; if the key has leaked, the settlement"
+        + " authority must call setPublisher";
+  }
+
+  /** Reads the receipt of a transaction; empty while no block holds it. */
+  Optional<L1Receipt> receipt(Hash32 transaction) {
+    return l1.receipt(transaction);
+  }
+
+  private Optional<PublishingStatus> publish(
+      Publish publish, List<SuperblockHeader> headers, L1View view) {
+    var estimate = l1.estimate(headers, view.latest());
+    if (estimate instanceof GasAnswer.Takes(var needed) && needed <= gas.max() * headers.size()) {
+      var gasLimit = gas.limitFor(needed, headers.size());
+      var attempt =
+          new StoredAttempt(
+              publish.nonce(),
+              publish.ordinal(),
+              headers.getLast().hash(),
+              l1.sign(headers, publish.nonce(), publish.fee(), gasLimit),
+              publish.fee(),
+              gasLimit,
+              view.latest().number(),
+              false);
+      store.prepare(attempt).block();
+      Failpoints.reach("superblock.publication-stored");
+      return send(attempt, publish.ordinal() == 1 ? Sending.FIRST : Sending.REPLACEMENT, view);
+    }
+    // One bad superblock must not hold up those before it. Older contracts also lack publishAll.
+    if (headers.size() > 1) return publish(publish, headers.subList(0, 1), view);
+
+    metrics.sending(Sending.REVERTING);
+    var reason =
+        switch (estimate) {
+          case GasAnswer.Takes(var needed) ->
+              "it takes %s gas, %s are allowed".formatted(needed, gas.max());
+          case GasAnswer.Reverts(var revert) -> "the contract refuses it: " + revert.text();
+        };
+    return Optional.of(new Stuck(headers.getFirst().number(), reason));
+  }
+
+  private Optional<PublishingStatus> send(StoredAttempt attempt, Sending kind, L1View view) {
+    return switch (l1.send(attempt.transaction())) {
+      case SendAnswer.Taken _ -> {
+        Failpoints.reach("superblock.publication-sent");
+        store.sent(attempt).block();
+        metrics.sending(kind);
+        log.info(
+            "L1: sent {} for the superblocks up to {} with nonce {}, {}",
+            attempt.transaction().hash(),
+            attempt.superblock(),
+            attempt.nonce(),
+            attempt.fee());
+        yield Optional.empty();
+      }
+      case SendAnswer.Refused(var reason) -> {
+        metrics.sending(Sending.REFUSED);
+        var next = view.head().number().next();
+        yield Optional.of(new Stuck(next, refusal(attempt, reason)));
+      }
+    };
+  }
+
+  private String refusal(StoredAttempt attempt, String nodeMessage) {
+    var facts =
+        "L1 refuses nonce %s at %s with a tip of %s: %s"
+            .formatted(
+                attempt.nonce(),
+                gwei(attempt.fee().max()),
+                gwei(attempt.fee().priority()),
+                nodeMessage);
+    var words = nodeMessage.toLowerCase(Locale.ROOT);
+    // Our replacements always outbid our own transactions, so the one in the way is not ours.
+    if (words.contains("replace")) return facts + ". " + keyIsShared();
+    return words.contains("funds") ? facts + ". The operator must fund " + l1.publisher() : facts;
+  }
+
+  private static String gwei(long wei) {
+    return BigDecimal.valueOf(wei, 9).stripTrailingZeros().toPlainString() + " gwei";
+  }
+}

@@ -1,0 +1,112 @@
+package network.superblock.superblock;
+
+import static org.awaitility.Awaitility.await;
+
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import network.superblock.contracts.SettlementContract.Stored;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.superblock.assembly.PublishedCheck;
+import network.superblock.superblock.l1.SettlementReader;
+import network.superblock.superblock.metrics.SuperblockMetrics;
+import network.superblock.superblock.postgres.AuditStore;
+import network.superblock.superblock.postgres.AuditStore.Lookup;
+import network.superblock.superblock.postgres.SettlementStore;
+import network.superblock.superblock.publishing.L1View;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/**
+ * Verifies superblocks on L1 again: those that are new there, those that were at fault before, and
+ * all others in turn, from the head downwards and then from the head again; a bounded number each
+ * time. A fault is kept until the superblock is found sound or a rollback makes it void. What is
+ * due is kept by the database, so that neither an outage nor a restart passes over it. Confined to
+ * one thread.
+ */
+@Component
+final class SuperblockAuditor {
+
+  private static final Logger log = LoggerFactory.getLogger(SuperblockAuditor.class);
+
+  private static final SuperblockNumber GENESIS = new SuperblockNumber(0);
+  // The limit keeps a look at L1 short. The others wait for the next look.
+  private static final int NEW_AT_ONCE = 16;
+
+  private final AuditStore superblocks;
+  private final SettlementStore settlement;
+  private final SettlementReader l1;
+  private final SuperblockMetrics metrics;
+  private SuperblockNumber lastFaulty = GENESIS;
+  private long next;
+
+  SuperblockAuditor(
+      AuditStore superblocks,
+      SettlementStore settlement,
+      SettlementReader l1,
+      SuperblockMetrics metrics) {
+    this.superblocks = superblocks;
+    this.settlement = settlement;
+    this.l1 = l1;
+    this.metrics = metrics;
+  }
+
+  /**
+   * Verifies what is due.
+   *
+   * @return the lowest superblock at fault; empty if none is known
+   */
+  Optional<SuperblockFault> run(L1View view) {
+    for (var number : due(view.head().number())) verify(number, view);
+    return superblocks.faultAbove(GENESIS).blockOptional();
+  }
+
+  private SortedSet<SuperblockNumber> due(SuperblockNumber head) {
+    var due = new TreeSet<>(await(superblocks.unverified(NEW_AT_ONCE).collectList()));
+    // The lowest says which superblock is the last valid one; of the others one a look.
+    superblocks.faultAbove(GENESIS).blockOptional().ifPresent(lowest -> due.add(lowest.number()));
+    lastFaulty =
+        superblocks
+            .faultAbove(lastFaulty)
+            .blockOptional()
+            .map(SuperblockFault::number)
+            .orElse(GENESIS);
+    if (lastFaulty.value() > 0) due.add(lastFaulty);
+    if (next < 1 || next > head.value()) next = head.value();
+    if (next > 0) due.add(new SuperblockNumber(next--));
+    return due;
+  }
+
+  private void verify(SuperblockNumber number, L1View view) {
+    switch (await(superblocks.find(number))) {
+      case Lookup.Nothing _ -> {}
+      case Lookup.Damaged(var reason) -> found(number, Optional.of(reason));
+      case Lookup.Whole kept -> {
+        // The contract no longer holds superblocks above a rollback that is not final.
+        if (!kept.onL1() || number.compareTo(view.head().number()) <= 0)
+          found(number, faultOf(kept, view));
+      }
+    }
+  }
+
+  private Optional<String> faultOf(Lookup.Whole kept, L1View view) {
+    var number = kept.superblock().header().number();
+    var parent = await(settlement.hashOf(new SuperblockNumber(number.value() - 1)));
+    var onL1 =
+        kept.onL1() ? Optional.of(l1.superblock(number, view.latest())) : Optional.<Stored>empty();
+    return PublishedCheck.fault(kept.superblock(), parent, onL1);
+  }
+
+  private void found(SuperblockNumber number, Optional<String> fault) {
+    metrics.verified(fault);
+    if (!await(superblocks.verified(number, fault))) return;
+    if (fault.isPresent()) log.error("superblock {} fails its check: {}", number, fault.get());
+    else log.warn("superblock {} passes its check again", number);
+  }
+
+  private static <T> T await(Mono<T> mono) {
+    return mono.blockOptional().orElseThrow();
+  }
+}

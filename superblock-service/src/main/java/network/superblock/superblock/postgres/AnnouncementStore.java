@@ -1,0 +1,109 @@
+package network.superblock.superblock.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.TreeMap;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SettlementEvent;
+import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.superblock.EventType;
+import network.superblock.superblock.http.SuperblockEvent;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Turns stored events into the messages for the superblock topic. */
+@Component
+public final class AnnouncementStore {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** The message for the event with this id. */
+  public record Announcement(long id, ProtocolMessage message) {}
+
+  private final SuperblockRepository superblocks;
+  private final SettlementRepository settlement;
+  private final WriterFence fence;
+  private final SettledState genesis;
+
+  AnnouncementStore(
+      SuperblockRepository superblocks,
+      SettlementRepository settlement,
+      WriterFence fence,
+      SettledState genesis) {
+    this.superblocks = superblocks;
+    this.settlement = settlement;
+    this.fence = fence;
+    this.genesis = genesis;
+  }
+
+  /** Lists the oldest announcements that may not be in the topic yet. */
+  public Flux<Announcement> open(int limit) {
+    // Collecting frees the connection for the queries of a rollback.
+    return settlement
+        .unannounced(limit)
+        .collectList()
+        .flatMapIterable(events -> events)
+        .concatMap(event -> message(event).map(message -> new Announcement(event.id(), message)))
+        .timeout(TIMEOUT);
+  }
+
+  /** Records that the topic has all announcements up to this one. */
+  public Mono<Void> announced(long id) {
+    return fence.write(settlement.setAnnounced(id));
+  }
+
+  private Mono<ProtocolMessage> message(SuperblockEvent event) {
+    var type = EventType.named(event.type());
+    return switch (type) {
+      case PUBLISHED, INCLUDED, FINALIZED, REORGED -> Mono.just(status(type, event));
+      case ROLL_BACK_SEEN ->
+          Mono.just(new SettlementEvent.RollBackSeen(requireNonNull(event.rollBack())));
+      case ROLL_BACK_REORGED_OUT ->
+          Mono.just(new SettlementEvent.RollBackReorgedOut(requireNonNull(event.rollBack())));
+      case ROLL_BACK_FINALIZED ->
+          superblocks.last().flatMap(last -> rollBack(event, last)).single();
+      case QUEUED, REFUSED, MISMATCHED, ROLLED_BACK ->
+          throw new IllegalStateException("the network is not told of " + event);
+    };
+  }
+
+  private static SuperblockStatus status(EventType type, SuperblockEvent event) {
+    var number = requireNonNull(event.number());
+    var hash = requireNonNull(event.hash());
+    if (type == EventType.REORGED) return new SuperblockStatus.Reorged(number, hash);
+    var slot = requireNonNull(event.slot());
+    var transaction = requireNonNull(event.l1Transaction());
+    if (type == EventType.PUBLISHED)
+      return new SuperblockStatus.Published(number, hash, slot, transaction);
+    var block =
+        new L1BlockRef(requireNonNull(event.l1BlockNumber()), requireNonNull(event.l1BlockHash()));
+    return type == EventType.INCLUDED
+        ? new SuperblockStatus.Included(number, hash, slot, transaction, block)
+        : new SuperblockStatus.Finalized(number, hash, slot, transaction, block);
+  }
+
+  private Mono<ProtocolMessage> rollBack(SuperblockEvent event, SuperblockRow last) {
+    var number = requireNonNull(event.number());
+    var ordinal = requireNonNull(event.rollBack());
+    var lastValid =
+        number.equals(genesis.number())
+            ? Mono.just(genesis)
+            : superblocks
+                .rollBackTarget(number, requireNonNull(event.hash()))
+                .map(SuperblockRow::settledState);
+    return superblocks
+        .between(number, last.number(), last.slot())
+        .map(row -> ((Outcome.Built) row.closed().orElseThrow().outcome()).xts())
+        .collect(TreeMap<InstanceId, CommittedBundle>::new, TreeMap::putAll)
+        .zipWith(
+            lastValid, (xts, state) -> new RollBackFinalized(ordinal, state, last.number(), xts));
+  }
+}

@@ -1,0 +1,70 @@
+package network.superblock.superblock.postgres;
+
+import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockRef;
+import network.superblock.superblock.SuperblockState;
+import network.superblock.superblock.http.SuperblockEvent;
+import network.superblock.superblock.http.SuperblockReport.Details;
+import network.superblock.superblock.http.SuperblockReport.RollupBlock;
+import network.superblock.superblock.http.SuperblockSummary;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The queries behind the REST API. */
+public interface ArchiveRepository extends Repository<Details, Slot> {
+
+  String DETAILS = "SELECT refusal, closed_at, included_at, finalized_at," + SuperblockRow.COLUMNS;
+
+  record IncludedXt(XtId xtId) {}
+
+  /**
+   * Finds the valid superblock of a number, or else the last one that was rolled back or refused.
+   */
+  @Query(
+      DETAILS + "WHERE number = :number ORDER BY" + SuperblockRow.VALID + "DESC, slot DESC LIMIT 1")
+  Mono<Details> byNumber(SuperblockNumber number);
+
+  @Query(DETAILS + "WHERE hash = :hash ORDER BY (status = 'REFUSED'), slot DESC LIMIT 1")
+  Mono<Details> byHash(Hash32 hash);
+
+  @Query(DETAILS + "WHERE" + SuperblockRow.VALID + "ORDER BY number DESC LIMIT 1")
+  Mono<Details> latest();
+
+  @Query("SELECT * FROM superblock_block WHERE slot = :slot ORDER BY chain_id")
+  Flux<RollupBlock> blocksOf(Slot slot);
+
+  @Query("SELECT xt_id FROM superblock_xt WHERE slot = :slot ORDER BY position")
+  Flux<IncludedXt> xtsOf(Slot slot);
+
+  @Query(
+      """
+      SELECT slot, number, hash, status, l1_transaction, closed_at,
+             (SELECT count(*) FROM superblock_block b WHERE b.slot = s.slot) AS blocks,
+             (SELECT count(*) FROM superblock_xt x WHERE x.slot = s.slot) AS included_xts
+      FROM superblock s WHERE slot < :beforeSlot ORDER BY slot DESC LIMIT :limit
+      """)
+  Flux<SuperblockSummary> list(long beforeSlot, int limit);
+
+  /** Finds a rollup's newest block in a superblock that has this state or is final. */
+  @Query(
+      """
+      SELECT b.number, b.hash FROM superblock_block b JOIN superblock s USING (slot)
+      WHERE b.chain_id = :chain AND s.status IN (:state, 'FINALIZED') ORDER BY b.slot DESC LIMIT 1
+      """)
+  Mono<BlockRef> head(ChainId chain, SuperblockState state);
+
+  @Query("SELECT * FROM superblock_event WHERE id > :after ORDER BY id LIMIT :limit")
+  Flux<SuperblockEvent> events(long after, int limit);
+
+  @Query("SELECT coalesce(max(id), 0) FROM superblock_event")
+  Mono<Long> lastEventId();
+
+  @Query("SELECT events_gone FROM settlement")
+  Mono<Long> lastPrunedEventId();
+}

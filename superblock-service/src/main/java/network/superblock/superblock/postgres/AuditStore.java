@@ -1,0 +1,93 @@
+package network.superblock.superblock.postgres;
+
+import java.time.InstantSource;
+import java.util.Optional;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.superblock.DamagedSuperblockException;
+import network.superblock.superblock.SuperblockFault;
+import network.superblock.superblock.assembly.StoredSuperblock;
+import network.superblock.superblock.http.SuperblockReport.RollupBlock;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Loads published superblocks for the auditor, and stores its findings. */
+@Component
+public final class AuditStore {
+
+  /** The result of loading a superblock. */
+  public sealed interface Lookup {
+
+    /** No superblock of that number needs verifying. */
+    record Nothing() implements Lookup {}
+
+    /** A superblock that is in an L1 block, or that was faulty when L1 reorged it out. */
+    record Whole(StoredSuperblock superblock, boolean onL1) implements Lookup {}
+
+    /** The rows cannot be read. */
+    record Damaged(String reason) implements Lookup {}
+  }
+
+  private final SuperblockRepository superblocks;
+  private final ArchiveRepository archive;
+  private final WriterFence fence;
+  private final InstantSource clock;
+
+  AuditStore(
+      SuperblockRepository superblocks,
+      ArchiveRepository archive,
+      WriterFence fence,
+      InstantSource clock) {
+    this.superblocks = superblocks;
+    this.archive = archive;
+    this.fence = fence;
+    this.clock = clock;
+  }
+
+  public Mono<Lookup> find(SuperblockNumber number) {
+    return superblocks
+        .validWithSlotEnd(number)
+        .filter(row -> row.isOnL1() || row.fault() != null)
+        .<Lookup>flatMap(row -> load(row).map(whole -> new Lookup.Whole(whole, row.isOnL1())))
+        .defaultIfEmpty(new Lookup.Nothing())
+        .onErrorMap(ConversionException.class, e -> new DamagedSuperblockException(number, e))
+        .onErrorResume(
+            DamagedSuperblockException.class, e -> Mono.just(new Lookup.Damaged(e.reason())));
+  }
+
+  /** Finds the first faulty superblock above a number that no rollback has made void. */
+  public Mono<SuperblockFault> faultAbove(SuperblockNumber number) {
+    return superblocks.faultAbove(number);
+  }
+
+  /** Lists the superblocks that L1 has included or finalized since they were last verified. */
+  public Flux<SuperblockNumber> unverified(int limit) {
+    return superblocks.unverified(limit).map(SuperblockRow::number);
+  }
+
+  /** Stores a finding, and says whether it differs from the last one. */
+  public Mono<Boolean> verified(SuperblockNumber number, Optional<String> fault) {
+    return superblocks
+        .valid(number)
+        .flatMap(row -> {
+          var differs = !Optional.ofNullable(row.fault()).equals(fault);
+          if (!differs && !row.unverified()) return Mono.just(false);
+          return fence
+              .write(superblocks.markVerified(row.slot(), fault.orElse(null), clock.instant()))
+              .thenReturn(differs);
+        });
+  }
+
+  private Mono<StoredSuperblock> load(SuperblockRow row) {
+    var xts = archive.xtsOf(row.slot()).map(ArchiveRepository.IncludedXt::xtId).collectList();
+    return archive
+        .blocksOf(row.slot())
+        .collectList()
+        .map(RollupBlock::byChain)
+        .zipWith(
+            xts,
+            (blocks, ids) ->
+                new StoredSuperblock(row.header(), row.ref().hash(), row.closed(), blocks, ids));
+  }
+}

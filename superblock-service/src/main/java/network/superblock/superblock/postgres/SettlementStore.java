@@ -1,0 +1,219 @@
+package network.superblock.superblock.postgres;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.superblock.SuperblockFault;
+import network.superblock.superblock.SuperblockState;
+import network.superblock.superblock.l1.L1Transaction;
+import network.superblock.superblock.publishing.GasFee;
+import network.superblock.superblock.publishing.L1Change;
+import network.superblock.superblock.publishing.L1Inclusion;
+import network.superblock.superblock.publishing.Nonce;
+import network.superblock.superblock.publishing.PublishAttempt;
+import network.superblock.superblock.publishing.PublishAttempt.Delivery;
+import network.superblock.superblock.publishing.SettlementGate;
+import network.superblock.superblock.publishing.StoredSettlement;
+import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Stores the transactions that go to L1, and the changes that L1 makes to superblocks. */
+@Component
+public final class SettlementStore {
+
+  /**
+   * A stored transaction.
+   *
+   * @param superblock the last one that it publishes
+   * @param preparedAt the newest L1 block at that time
+   * @param sent whether a node is known to have taken it
+   */
+  public record StoredAttempt(
+      Nonce nonce,
+      int ordinal,
+      Hash32 superblock,
+      L1Transaction transaction,
+      GasFee fee,
+      long gasLimit,
+      long preparedAt,
+      boolean sent) {
+
+    /** Adds whether L1's node knows the transaction now. */
+    public PublishAttempt seenBy(boolean pooled) {
+      var delivery = !sent ? Delivery.PREPARED : pooled ? Delivery.POOLED : Delivery.DROPPED;
+      return new PublishAttempt(
+          nonce, ordinal, superblock, transaction.hash(), fee, preparedAt, delivery);
+    }
+  }
+
+  /** A stored change. An included or final superblock comes with the time since its slot's end. */
+  public record Applied(L1Change change, Duration sinceClosed) {}
+
+  private final SuperblockRepository superblocks;
+  private final SettlementRepository settlement;
+  private final WriterFence fence;
+  private final InstantSource clock;
+  private final SuperblockRef genesis;
+
+  SettlementStore(
+      SuperblockRepository superblocks,
+      SettlementRepository settlement,
+      WriterFence fence,
+      InstantSource clock,
+      SettledState genesis) {
+    this.superblocks = superblocks;
+    this.settlement = settlement;
+    this.fence = fence;
+    this.clock = clock;
+    this.genesis = new SuperblockRef(genesis.number(), genesis.hash());
+  }
+
+  /** Makes a new database follow L1 from the block in which the contract was deployed. */
+  public Mono<Void> open(long deployedAt) {
+    return fence.write(settlement.create(Math.max(0, deployedAt - 1)));
+  }
+
+  public Mono<StoredSettlement> standing() {
+    return superblocks
+        .lastFinal()
+        .map(SuperblockRow::ref)
+        .defaultIfEmpty(genesis)
+        .flatMap(this::standingOn);
+  }
+
+  private Mono<StoredSettlement> standingOn(SuperblockRef base) {
+    return superblocks
+        .pendingAfter(base.number())
+        .collectMap(SuperblockRow::number, SuperblockRow::pending)
+        .zipWith(
+            settlement.get(),
+            (pending, row) -> {
+              var gate =
+                  row.held() == null
+                      ? new SettlementGate.Open()
+                      : new SettlementGate.Held(row.held());
+              return new StoredSettlement(
+                  base, new TreeMap<>(pending), row.rollBacks(), gate, row.followed());
+            });
+  }
+
+  /** Returns the number of the highest L1 block that was seen. */
+  public Mono<Long> seen() {
+    return settlement.get().map(SettlementRepository.SettlementRow::seen);
+  }
+
+  /** Records a higher L1 block, before anything is concluded from it. */
+  public Mono<Void> saw(long block) {
+    return fence.write(settlement.setSeen(block));
+  }
+
+  /** Finds the first refused superblock that no rollback has made void. */
+  public Mono<Optional<SuperblockFault>> refusal() {
+    return superblocks.firstRefusal().singleOptional();
+  }
+
+  /** Says whether the data for a rollback to this superblock is stored. */
+  public Mono<Boolean> knows(SuperblockRef target) {
+    return target.equals(genesis)
+        ? Mono.just(true)
+        : superblocks.rollBackTarget(target.number(), target.hash()).hasElement();
+  }
+
+  /** Finds the hash of the valid superblock with this number. */
+  public Mono<Optional<Hash32>> hashOf(SuperblockNumber number) {
+    if (number.equals(genesis.number())) return Mono.just(Optional.of(genesis.hash()));
+    return superblocks.valid(number).map(row -> row.ref().hash()).singleOptional();
+  }
+
+  /** Applies the changes in order and adds their events, in one transaction. */
+  public Mono<List<Applied>> apply(List<L1Change> changes) {
+    var work = Flux.fromIterable(changes).concatMap(this::applyOne).collectList();
+    return changes.isEmpty() ? work : fence.write(work);
+  }
+
+  public Mono<StoredAttempt> lastAttempt(Nonce nonce) {
+    return settlement
+        .lastAttempt(nonce.value())
+        .map(row ->
+            new StoredAttempt(
+                nonce,
+                row.ordinal(),
+                row.superblock(),
+                new L1Transaction(row.transaction(), row.raw()),
+                new GasFee(row.maxFee(), row.priorityFee()),
+                row.gasLimit(),
+                row.preparedAtBlock(),
+                row.sentAt() != null));
+  }
+
+  /** Stores a signed transaction before it is sent. */
+  public Mono<Void> prepare(StoredAttempt attempt) {
+    var row =
+        new SettlementRepository.AttemptRow(
+            attempt.nonce().value(),
+            attempt.ordinal(),
+            attempt.superblock(),
+            attempt.transaction().hash(),
+            attempt.transaction().raw(),
+            attempt.fee().max(),
+            attempt.fee().priority(),
+            attempt.gasLimit(),
+            attempt.preparedAt(),
+            clock.instant(),
+            null);
+    return fence.write(settlement.addAttempts(new JsonRows(List.of(row))));
+  }
+
+  /** Records that a node has taken the transaction. */
+  public Mono<Void> sent(StoredAttempt attempt) {
+    var now = clock.instant();
+    return fence.write(
+        settlement
+            .markSent(attempt.nonce().value(), attempt.ordinal(), now)
+            .flatMap(row -> superblocks.markSent(row.superblock(), row.transaction(), now)));
+  }
+
+  /** Deletes the rollback data of old final superblocks, and returns for how many. */
+  public Mono<Long> prune(Duration retention) {
+    return fence.write(superblocks.prune(clock.instant().minus(retention)));
+  }
+
+  private Mono<Applied> applyOne(L1Change change) {
+    var now = clock.instant();
+    var done = Mono.just(new Applied(change, Duration.ZERO));
+    return switch (change) {
+      case L1Change.RollBackSeen(var ordinal) -> settlement.hold(ordinal, now).then(done);
+      case L1Change.RollBackReorgedOut(var ordinal) -> settlement.release(ordinal, now).then(done);
+      case L1Change.RolledBack(var ordinal, var lastValid, var hash, var block) ->
+          settlement
+              .addRollBack(ordinal, lastValid, hash, block.number(), block.hash(), now)
+              .then(settlement.announceLastRollBack(now))
+              .then(superblocks.markRolledBack(ordinal, lastValid.value(), now))
+              .then(done);
+      case L1Change.Included(_, var hash, var where) ->
+          mined(change, hash, SuperblockState.INCLUDED, where);
+      case L1Change.Finalized(_, var hash, var where) ->
+          mined(change, hash, SuperblockState.FINALIZED, where);
+      case L1Change.Reorged(_, var hash) -> superblocks.markReorged(hash, now).then(done);
+      case L1Change.Followed(var block) -> settlement.setFollowed(block).then(done);
+    };
+  }
+
+  private Mono<Applied> mined(
+      L1Change change, Hash32 hash, SuperblockState state, L1Inclusion where) {
+    var now = clock.instant();
+    return superblocks
+        .markMined(
+            hash, state, where.transaction(), where.block().number(), where.block().hash(), now)
+        .map(row -> Duration.between(row.closedAt(), now))
+        .map(since -> new Applied(change, since.isNegative() ? Duration.ZERO : since));
+  }
+}

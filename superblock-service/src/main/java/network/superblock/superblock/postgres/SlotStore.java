@@ -1,0 +1,162 @@
+package network.superblock.superblock.postgres;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.superblock.EventType;
+import network.superblock.superblock.SuperblockState;
+import network.superblock.superblock.assembly.ClosedSlot;
+import network.superblock.superblock.http.SuperblockReport.RollupBlock;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Stores a closed slot's superblock, its event and the place in the topic in one transaction. */
+@Component
+public final class SlotStore {
+
+  /** Says how a slot's end was stored. */
+  public sealed interface SlotResult {
+
+    /** Its superblock waits to be published. */
+    record Queued(SuperblockNumber number) implements SlotResult {}
+
+    /** Its superblock failed the check, or builds on one that did. */
+    record Refused(SuperblockNumber number, String reason, SuperblockNumber lastValid)
+        implements SlotResult {}
+
+    /** A rollback that its leader had not heard of makes its superblock void. */
+    record Outdated(SuperblockNumber number) implements SlotResult {}
+
+    /** It has no superblock, or was stored before. */
+    record Passed() implements SlotResult {}
+  }
+
+  private record NewSuperblock(
+      @JsonUnwrapped SuperblockHeader header,
+      Hash32 hash,
+      long rollBacks,
+      SuperblockState status,
+      @Nullable String refusal,
+      boolean unverified,
+      SlotClosed slotClosed,
+      RollBackFinalized settled,
+      Instant closedAt,
+      Instant queuedAt) {}
+
+  private final SuperblockRepository superblocks;
+  private final SettlementRepository settlement;
+  private final WriterFence fence;
+  private final InstantSource clock;
+  private final SettledState genesis;
+
+  SlotStore(
+      SuperblockRepository superblocks,
+      SettlementRepository settlement,
+      WriterFence fence,
+      InstantSource clock,
+      SettledState genesis) {
+    this.superblocks = superblocks;
+    this.settlement = settlement;
+    this.fence = fence;
+    this.clock = clock;
+    this.genesis = genesis;
+  }
+
+  /** Stores a slot's end and the place from which to resume. Storing it again changes nothing. */
+  public Mono<SlotResult> keep(ClosedSlot slot, SlotPlace resume) {
+    if (!(slot instanceof ClosedSlot.Built built))
+      return fence.savePlace(resume).thenReturn(new SlotResult.Passed());
+    return fence.write(
+        superblocks
+            .last()
+            .filter(last -> !slot.closed().slot().isAfter(last.slot()))
+            .<SlotResult>map(_ -> new SlotResult.Passed())
+            .switchIfEmpty(fence.savePlace(resume).then(store(built))));
+  }
+
+  private Mono<SlotResult> store(ClosedSlot.Built slot) {
+    var number = slot.superblock().number();
+    // The log may know of a rollback that this service has not read from L1 yet.
+    return superblocks
+        .markRolledBack(slot.rollBacks(), number.value() - 1, clock.instant())
+        .then(settlement.isRolledBack(slot.rollBacks(), number))
+        .flatMap(
+            isVoid -> isVoid ? outdate(slot) : fault(slot).flatMap(reason -> refuse(slot, reason)))
+        .switchIfEmpty(Mono.defer(() -> queue(slot)));
+  }
+
+  private Mono<String> fault(ClosedSlot.Built slot) {
+    if (slot instanceof ClosedSlot.Unsound unsound) return Mono.just(unsound.reason());
+    var parent = new SuperblockNumber(slot.superblock().number().value() - 1);
+    var hash = slot.superblock().parentHash();
+    if (parent.equals(genesis.number()))
+      return hash.equals(genesis.hash())
+          ? Mono.empty()
+          : Mono.just("its parent is not this network's genesis");
+    return superblocks
+        .valid(parent)
+        .filter(row -> row.hash().equals(hash.bytes()))
+        .hasElement()
+        .flatMap(found ->
+            found ? Mono.empty() : Mono.just("its parent is not one that was found valid"));
+  }
+
+  private Mono<SlotResult> queue(ClosedSlot.Built slot) {
+    return add(slot, SuperblockState.QUEUED, EventType.QUEUED, null)
+        .thenReturn(new SlotResult.Queued(slot.superblock().number()));
+  }
+
+  private Mono<SlotResult> refuse(ClosedSlot.Built slot, String reason) {
+    return add(slot, SuperblockState.REFUSED, EventType.REFUSED, reason)
+        .then(superblocks.highestValid().map(SuperblockNumber::new))
+        .map(lastValid -> new SlotResult.Refused(slot.superblock().number(), reason, lastValid));
+  }
+
+  private Mono<SlotResult> outdate(ClosedSlot.Built slot) {
+    return add(slot, SuperblockState.ROLLED_BACK, EventType.ROLLED_BACK, null)
+        // The publisher must hear that this one is void too.
+        .then(settlement.announceLastRollBack(clock.instant()))
+        .thenReturn(new SlotResult.Outdated(slot.superblock().number()));
+  }
+
+  private Mono<Void> add(
+      ClosedSlot.Built slot, SuperblockState state, EventType event, @Nullable String refusal) {
+    var superblock = slot.superblock();
+    // The settled state is stored as the message that would announce a rollback to it.
+    var settled = new RollBackFinalized(1, slot.settled(), superblock.number(), new TreeMap<>());
+    var row =
+        new NewSuperblock(
+            superblock.header(),
+            slot.hash(),
+            slot.rollBacks(),
+            state,
+            refusal,
+            false,
+            slot.closed(),
+            settled,
+            slot.at(),
+            clock.instant());
+    var blocks = new ArrayList<RollupBlock>();
+    superblock
+        .blocks()
+        .forEach(
+            (chain, block) -> blocks.add(new RollupBlock(chain, block.number(), block.hash())));
+    return superblocks.add(
+        new JsonRows(List.of(row)),
+        new JsonRows(blocks),
+        new JsonRows(superblock.includedXts()),
+        event.typeName());
+  }
+}

@@ -1,0 +1,185 @@
+package network.superblock.superblock.postgres;
+
+import java.time.Instant;
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.superblock.SuperblockFault;
+import network.superblock.superblock.SuperblockState;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Reads and writes superblocks. A statement that changes a status also adds the event for it. */
+interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
+
+  String ROWS = "SELECT" + SuperblockRow.COLUMNS;
+  String VALID = SuperblockRow.VALID;
+
+  record ClosingTime(Instant closedAt) {}
+
+  @Query(ROWS + "WHERE number = :number AND" + VALID)
+  Mono<SuperblockRow> valid(SuperblockNumber number);
+
+  @Query("SELECT slot_closed," + SuperblockRow.COLUMNS + "WHERE number = :number AND" + VALID)
+  Mono<SuperblockRow> validWithSlotEnd(SuperblockNumber number);
+
+  @Query("SELECT coalesce(max(number), 0) FROM superblock WHERE" + VALID)
+  Mono<Long> highestValid();
+
+  @Query(ROWS + "ORDER BY slot DESC LIMIT 1")
+  Mono<SuperblockRow> last();
+
+  @Query(ROWS + "WHERE status = 'FINALIZED' ORDER BY number DESC LIMIT 1")
+  Mono<SuperblockRow> lastFinal();
+
+  @Query(ROWS + "WHERE status IN ('QUEUED', 'SENT', 'INCLUDED') AND number > :base")
+  Flux<SuperblockRow> pendingAfter(SuperblockNumber base);
+
+  @Query(
+      ROWS
+          + "WHERE unverified AND status IN ('INCLUDED', 'FINALIZED') ORDER BY number LIMIT :limit")
+  Flux<SuperblockRow> unverified(int limit);
+
+  @Query(
+      """
+      SELECT * FROM superblock
+      WHERE hash = :hash AND number = :number AND status <> 'REFUSED' AND slot_closed IS NOT NULL LIMIT 1
+      """)
+  Mono<SuperblockRow> rollBackTarget(SuperblockNumber number, Hash32 hash);
+
+  /** If an earlier rollback has freed a number, the newest superblock with that number counts. */
+  @Query(
+      """
+      SELECT DISTINCT ON (number) * FROM superblock
+      WHERE number > :after AND number <= :last AND slot <= :lastSlot ORDER BY number, slot DESC
+      """)
+  Flux<SuperblockRow> between(SuperblockNumber after, SuperblockNumber last, Slot lastSlot);
+
+  @Query(
+      "SELECT number, refusal AS reason FROM superblock WHERE status = 'REFUSED' ORDER BY number, slot LIMIT 1")
+  Mono<SuperblockFault> firstRefusal();
+
+  @Query(
+      """
+      SELECT number, fault AS reason FROM superblock
+      WHERE fault IS NOT NULL AND status <> 'ROLLED_BACK' AND number > :number ORDER BY number LIMIT 1
+      """)
+  Mono<SuperblockFault> faultAbove(SuperblockNumber number);
+
+  @Query(
+      """
+      WITH added AS (
+        INSERT INTO superblock SELECT * FROM jsonb_populate_recordset(NULL::superblock, :superblock)
+        RETURNING number, hash, slot, refusal, queued_at
+      ), blocks AS (
+        INSERT INTO superblock_block SELECT added.slot, chain_id, b.number, b.hash
+        FROM added, jsonb_populate_recordset(NULL::superblock_block, :blocks) b
+      ), xts AS (
+        INSERT INTO superblock_xt SELECT slot, place - 1, id::bytea
+        FROM added, jsonb_array_elements_text(:xts) WITH ORDINALITY AS x(id, place)
+      )
+      INSERT INTO superblock_event (type, number, hash, slot, reason, at) SELECT :event, * FROM added
+      """)
+  Mono<Void> add(JsonRows superblock, JsonRows blocks, JsonRows xts, String event);
+
+  /**
+   * Records a transaction for the superblock {@code last} and for those before it that L1 lacks.
+   */
+  @Query(
+      """
+      WITH sent AS (
+        UPDATE superblock SET status = 'SENT', l1_transaction = :transaction
+        WHERE status IN ('QUEUED', 'SENT') AND number <= (
+          SELECT number FROM superblock WHERE hash = :last AND status IN ('QUEUED', 'SENT'))
+        RETURNING number, hash, slot, l1_transaction, fault)
+      INSERT INTO superblock_event (type, at, number, hash, slot, l1_transaction, reason)
+      SELECT 'superblock-published', :now, * FROM sent ORDER BY number
+      """)
+  Mono<Void> markSent(Hash32 last, Hash32 transaction, Instant now);
+
+  /** Sets the status INCLUDED or FINALIZED. */
+  @Query(
+      """
+      WITH mined AS (
+        UPDATE superblock SET status = :status, unverified = true, l1_transaction = :transaction,
+          l1_block_number = :block, l1_block_hash = :blockHash,
+          included_at = CASE WHEN :status = 'INCLUDED' THEN :now ELSE included_at END,
+          finalized_at = CASE WHEN :status = 'FINALIZED' THEN :now END
+        WHERE hash = :hash AND status NOT IN ('ROLLED_BACK', 'REFUSED')
+        RETURNING number, hash, slot, fault, closed_at
+      ), event AS (
+        INSERT INTO superblock_event
+          (type, number, hash, slot, l1_transaction, l1_block_number, l1_block_hash, reason, at)
+        SELECT 'superblock-' || lower(:status), number, hash, slot, :transaction, :block, :blockHash,
+               fault, :now FROM mined)
+      SELECT closed_at FROM mined
+      """)
+  Mono<ClosingTime> markMined(
+      Hash32 hash,
+      SuperblockState status,
+      Hash32 transaction,
+      long block,
+      Hash32 blockHash,
+      Instant now);
+
+  @Query(
+      """
+      WITH reorged AS (
+        UPDATE superblock SET status = 'SENT', unverified = false, l1_block_number = NULL,
+          l1_block_hash = NULL, included_at = NULL
+        WHERE hash = :hash AND status NOT IN ('ROLLED_BACK', 'REFUSED') RETURNING number, hash, slot, fault)
+      INSERT INTO superblock_event (type, at, number, hash, slot, reason)
+      SELECT 'superblock-reorged', :now, * FROM reorged
+      """)
+  Mono<Void> markReorged(Hash32 hash, Instant now);
+
+  /** Voids the superblocks above {@code lastValid} that were built before this rollback. */
+  @Query(
+      """
+      WITH void AS (
+        UPDATE superblock SET status = 'ROLLED_BACK'
+        WHERE roll_backs < :ordinal AND number > :lastValid AND status <> 'ROLLED_BACK'
+        RETURNING number, hash, slot)
+      INSERT INTO superblock_event (type, roll_back, at, number, hash, slot)
+      SELECT 'superblock-rolled-back', :ordinal, :now, * FROM void ORDER BY slot
+      """)
+  Mono<Void> markRolledBack(long ordinal, long lastValid, Instant now);
+
+  /** The insert sees the row as it was before the update, so only a new fault gets an event. */
+  @Query(
+      """
+      WITH verified AS (UPDATE superblock SET fault = :fault, unverified = false WHERE slot = :slot)
+      INSERT INTO superblock_event (type, number, hash, slot, reason, at)
+      SELECT 'superblock-mismatched', number, hash, slot, :fault, :now FROM superblock
+      WHERE slot = :slot AND :fault <> coalesce(fault, '')
+      """)
+  Mono<Void> markVerified(Slot slot, @Nullable String fault, Instant now);
+
+  /**
+   * Deletes a portion of the data that only a rollback needs, and returns for how many superblocks.
+   * Headers, blocks and xTs stay for proofs. The last final superblock stays whole.
+   */
+  @Query(
+      """
+      WITH pruned AS (
+        UPDATE superblock SET slot_closed = NULL, settled = NULL WHERE slot IN (
+          SELECT slot FROM superblock WHERE slot_closed IS NOT NULL AND closed_at < :before AND (
+            status = 'ROLLED_BACK' OR status = 'FINALIZED' AND finalized_at < :before
+              AND number < (SELECT max(number) FROM superblock WHERE status = 'FINALIZED'))
+          ORDER BY slot LIMIT 1000)
+        RETURNING hash
+      ), attempts AS (
+        DELETE FROM publish_attempt WHERE superblock IN (SELECT hash FROM pruned)
+      ), events AS (
+        DELETE FROM superblock_event WHERE at < :before AND id <= (SELECT announced FROM settlement)
+          AND id IN (SELECT id FROM superblock_event ORDER BY id LIMIT 1000)
+        RETURNING id)
+      UPDATE settlement SET events_gone = greatest(events_gone, (SELECT max(id) FROM events))
+      RETURNING (SELECT count(*) FROM pruned)
+      """)
+  Mono<Long> prune(Instant before);
+}

@@ -1,0 +1,32 @@
+package network.superblock.superblock.publishing;
+
+import network.superblock.protocol.Hash32;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.L1BlockRef;
+
+/** A difference between L1 and the stored state. */
+public sealed interface L1Change {
+
+  /** A rollback that is not final yet: nothing is published until it is settled. */
+  record RollBackSeen(long ordinal) implements L1Change {}
+
+  /** The rollback seen before is gone with its L1 block. */
+  record RollBackReorgedOut(long ordinal) implements L1Change {}
+
+  /** A rollback is final: what lies above {@code lastValid} is void. */
+  record RolledBack(
+      long ordinal, SuperblockNumber lastValid, Hash32 lastValidHash, L1BlockRef block)
+      implements L1Change {}
+
+  /** The superblock stands in an L1 block. */
+  record Included(SuperblockNumber number, Hash32 hash, L1Inclusion where) implements L1Change {}
+
+  /** The L1 block that held the superblock is gone. */
+  record Reorged(SuperblockNumber number, Hash32 hash) implements L1Change {}
+
+  /** The L1 block that holds the superblock is final. */
+  record Finalized(SuperblockNumber number, Hash32 hash, L1Inclusion where) implements L1Change {}
+
+  /** Everything up to this L1 block is final and, with the changes before, applied. */
+  record Followed(long block) implements L1Change {}
+}

@@ -1,0 +1,13 @@
+package network.superblock.superblock.publishing;
+
+/** How far a superblock that is not final has come. */
+public sealed interface L1Progress {
+
+  /** No transaction of it was sent yet. */
+  record Queued() implements L1Progress {}
+
+  /** A transaction of it was sent, and stands in no L1 block that counts. */
+  record Sent() implements L1Progress {}
+
+  record Included(L1Inclusion where) implements L1Progress {}
+}

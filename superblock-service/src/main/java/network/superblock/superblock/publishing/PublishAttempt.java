@@ -1,0 +1,30 @@
+package network.superblock.superblock.publishing;
+
+import network.superblock.protocol.Hash32;
+
+/**
+ * A stored, signed L1 transaction.
+ *
+ * @param ordinal counts the transactions of one nonce from 1; only the last one is of use
+ * @param superblock the last one that it publishes
+ * @param preparedAt the newest L1 block at that time
+ */
+public record PublishAttempt(
+    Nonce nonce,
+    int ordinal,
+    Hash32 superblock,
+    Hash32 transaction,
+    GasFee fee,
+    long preparedAt,
+    Delivery delivery) {
+
+  /** Says whether a node has the transaction. */
+  public enum Delivery {
+    /** Stored, and perhaps sent: the answer was not recorded. */
+    PREPARED,
+    /** A node has taken it, and does not know it any more. */
+    DROPPED,
+    /** A node has taken it, and knows it. */
+    POOLED
+  }
+}

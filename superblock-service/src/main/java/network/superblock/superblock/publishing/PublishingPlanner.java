@@ -1,0 +1,67 @@
+package network.superblock.superblock.publishing;
+
+import java.util.List;
+import java.util.Optional;
+import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.superblock.publishing.PublishAttempt.Delivery;
+import network.superblock.superblock.publishing.PublishingAction.Publish;
+import network.superblock.superblock.publishing.PublishingAction.Resend;
+import network.superblock.superblock.publishing.PublishingAction.WaitForFees;
+
+/**
+ * Keeps one transaction in flight, with all superblocks that were waiting when it was signed. L1
+ * says which superblock and which nonce come next, so a dropped, reverted or reorged transaction
+ * needs no memory.
+ */
+public final class PublishingPlanner {
+
+  private final PublishingRules rules;
+
+  public PublishingPlanner(PublishingRules rules) {
+    this.rules = rules;
+  }
+
+  /**
+   * Decides what to send. Nothing is sent while a rollback is unsettled.
+   *
+   * @param before the last transaction with {@link L1View#nonce}
+   */
+  public Optional<PublishingAction> next(
+      StoredSettlement standing, L1View view, Optional<PublishAttempt> before) {
+    if (standing.isHeld() || view.rollBacks() != standing.rollBacks()) return Optional.empty();
+    var missing = standing.candidates().tailMap(view.head().number().next()).values();
+    if (missing.isEmpty()) return Optional.empty();
+    var batch = missing.stream().limit(rules.maxBatch()).map(PendingSuperblock::header).toList();
+    if (before.isEmpty())
+      return Optional.of(offer(batch, 1, rules.fees().first(view.market()), view));
+
+    var attempt = before.get();
+    var raised = rules.fees().replacing(attempt.fee(), view.market());
+    var replacement = offer(batch, attempt.ordinal() + 1, raised, view);
+    if (missing.stream().map(PendingSuperblock::hash).noneMatch(attempt.superblock()::equals))
+      return Optional.of(replacement);
+    var pooled = attempt.delivery() == Delivery.POOLED;
+    if (isOverdue(attempt, view) || (!pooled && isOvertaken(attempt, view))) {
+
+      // One that may not be raised any more is at least kept alive.
+      if (pooled || replacement instanceof Publish) return Optional.of(replacement);
+    }
+    return pooled ? Optional.empty() : Optional.of(new Resend(attempt));
+  }
+
+  private boolean isOverdue(PublishAttempt attempt, L1View view) {
+    return view.latest().number() - attempt.preparedAt() >= rules.replaceAfter();
+  }
+
+  /** No node has to take what could not be mined now. */
+  private static boolean isOvertaken(PublishAttempt attempt, L1View view) {
+    return attempt.fee().max() < view.market().baseFee();
+  }
+
+  private static PublishingAction offer(
+      List<SuperblockHeader> batch, int ordinal, Optional<GasFee> fee, L1View view) {
+    return fee.isPresent()
+        ? new Publish(batch, view.nonce(), ordinal, fee.get())
+        : new WaitForFees(batch.getFirst().number(), view.market());
+  }
+}

@@ -1,0 +1,28 @@
+package network.superblock.superblock.publishing;
+
+import java.util.List;
+import network.superblock.protocol.SuperblockNumber;
+
+/** The result of comparing L1 with the stored state. */
+public sealed interface ReviewResult {
+
+  /** L1 and this service can be brought together by these changes, in order. */
+  record Agreed(List<L1Change> changes) implements ReviewResult {
+    public Agreed {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /**
+   * L1 holds superblocks that this service has not read from the slot topic yet: it applies what it
+   * understands and publishes nothing.
+   */
+  record Ahead(List<L1Change> changes, SuperblockNumber unknown) implements ReviewResult {
+    public Ahead {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /** L1 contradicts what this service knows: nothing may be published on top of it. */
+  record Disagreed(SuperblockNumber at, String reason) implements ReviewResult {}
+}
