@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
+import network.superblock.libp2p.wire.TestBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -123,7 +124,7 @@ class GossipNetworkTest {
       switch (effect) {
         case GossipEffect.Send send -> send.to().forEach(to -> transmit(node, to, send.rpc()));
         case GossipEffect.Judge judge -> {
-          var text = judge.message().id().toString();
+          var text = TestBytes.hex(judge.message().id());
           deliveries.computeIfAbsent(node, _ -> new ArrayList<>()).add(text);
           trace.add(now + " " + node + " " + text);
           schedule(
