@@ -13,7 +13,7 @@
 
   <groupId>network.superblock</groupId>
   <artifactId>superblock</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Superblock</name>
   <description>Cross-chain transactions, all or none, settled on L1 in superblocks.</description>
