@@ -98,9 +98,9 @@ final class BundleScheduler {
    * Bundles the first offer with later ones for the same rollups, and keeps each wallet's order.
    */
   private Bundle fill(List<XtOffer> offers, Set<Account> earlier, WaitingOffers history) {
-    var blamed = history.blamed();
+
     var first = offers.getFirst();
-    if (blamed.contains(first.id())) return Bundle.of(first.xt());
+    if (history.runsAlone(first)) return Bundle.of(first.xt());
     var chains = first.xt().chains();
     // A retry takes no newcomer and shrinks each time, or a stream of bad xTs could spoil it for
     // ever.
@@ -113,7 +113,7 @@ final class BundleScheduler {
       if (xts.size() == limit || bytes >= FULL_BYTES) break;
       var named = offer.xt().chains();
       if (named.equals(chains)
-          && !blamed.contains(offer.id())
+          && !history.runsAlone(offer)
           && history.putOffsOf(offer) >= putOffs
           && Collections.disjoint(passedOver, accountsOf(offer))) {
         xts.add(offer.xt());

@@ -73,10 +73,11 @@ final class BundleSizes {
   private int next(int limit, int size, Decision decision, Duration took) {
     var timer = rules.schedule().scpTimer();
     return switch (decision) {
-      case Decision.Commit _ when took.compareTo(timer.dividedBy(3)) < 0 ->
+      case Decision.Commit _ when took.compareTo(timer.dividedBy(2)) < 0 ->
           Math.max(limit, size + Math.ceilDiv(size, 2));
-      case Decision.Commit _ when took.compareTo(timer.dividedBy(2)) > 0 && size > 1 ->
-          size * 3 / 4;
+      case Decision.Commit _
+          when took.compareTo(timer.multipliedBy(3).dividedBy(4)) > 0 && size > 1 ->
+          Math.max(size * 3 / 4, limit / 2);
       case Decision.Abort(AbortReason.CutOff _, _) -> limit;
       // Halving also finds an xT that spoils bundles without being blamed: in the end it runs
       // alone.

@@ -59,6 +59,11 @@ public record WaitingOffers(
         standing, firstAttempts, decisions, raised(putOffs, xts), blamed.plusAll(culprits));
   }
 
+  /** Blame lasts for one slot, but a used attempt shows that the xT has failed alone before. */
+  boolean runsAlone(XtOffer offer) {
+    return offer.attempt() > 0 || blamed.contains(offer.id());
+  }
+
   int putOffsOf(XtOffer offer) {
     return putOffs.getOrDefault(offer.id(), 0);
   }

@@ -98,7 +98,7 @@ class BundlesTest {
 
     leader.when(new SlotEvent.VotingTimedOut(running.instance()));
     assertThat(next()).as("after a timeout").hasSize(8);
-    leader.at(leader.now().plusSeconds(2));
+    leader.at(leader.now().plusMillis(2500));
     assertThat(commit()).as("after a slow commit").hasSize(6);
     assertThat(commit()).as("the rest of those that were put off").hasSize(2);
     assertThat(commit()).as("after a fast commit").hasSize(9);

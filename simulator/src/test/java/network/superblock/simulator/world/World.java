@@ -60,6 +60,8 @@ public final class World {
   /** More than any sound history has: beyond it somebody does the same thing for ever. */
   private static final long MOST_EVENTS = 2_000_000;
 
+  private static final int MOST_EXTRA_SLOTS = 4;
+
   private final Plan plan;
   private final Parts parts;
   private final Stage stage;
@@ -123,10 +125,19 @@ public final class World {
     mineL1();
     awaitBlocks();
     long events = 0;
-    while (stage.clock().runNext(schedule.endOf(last)))
-      if (++events > MOST_EVENTS) throw new IllegalStateException("the history does not end");
+    // xTs that time out, or a liar's rollup that waits for AdoptCandidate, may need more slots.
+    for (var extra = 0; extra == 0 || (extra <= MOST_EXTRA_SLOTS && hasOpenXts()); extra++) {
+      while (stage.clock().runNext(schedule.endOf(last)))
+        if (++events > MOST_EVENTS) throw new IllegalStateException("the history does not end");
+      last = last.next();
+    }
     new FinalChecks(this).run();
     return Report.of(events, stage.topics().slot(), xts.statuses());
+  }
+
+  private boolean hasOpenXts() {
+    return xts.statuses().values().stream()
+        .anyMatch(status -> !status.isEnd() && !FinalChecks.isSettled(status));
   }
 
   /** Tells every record of every topic, and every accident. */
