@@ -1,6 +1,5 @@
 package network.superblock.superblock;
 
-import static org.awaitility.Awaitility.await;
 
 import java.util.HashSet;
 import java.util.List;
