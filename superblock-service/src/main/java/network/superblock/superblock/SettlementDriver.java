@@ -1,6 +1,5 @@
 package network.superblock.superblock;
 
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

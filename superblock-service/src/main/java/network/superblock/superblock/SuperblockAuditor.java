@@ -1,6 +1,5 @@
 package network.superblock.superblock;
 
-
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
