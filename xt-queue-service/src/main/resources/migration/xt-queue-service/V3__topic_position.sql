@@ -1,3 +1,6 @@
+-- An older replica must not move the position while it is copied.
+LOCK TABLE queue, fold;
+
 CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL);
 INSERT INTO topic_position
 SELECT 'queue', epoch, jsonb_build_object(

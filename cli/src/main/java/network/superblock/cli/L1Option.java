@@ -5,8 +5,8 @@ import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.ContractCall;
-import network.superblock.contracts.MalformedAbiException;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,7 @@ final class L1Option implements AutoCloseable {
     var call = Transaction.createEthCallTransaction(null, contract, function.input().toString());
     try {
       return function.read(Bytes.fromHex(ask(connection().ethCall(call, block)).getValue()));
-    } catch (MalformedAbiException _) {
+    } catch (AbiMismatchException _) {
       throw new RefusedException("L1 has no contract at " + contract + ". Check --l1");
     }
   }

@@ -18,7 +18,7 @@ import network.superblock.protocol.abi.AbiReader;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.ethereum.ContractLog;
 
-/** Reads ABI-encoded values in order. Bad input causes a {@link MalformedAbiException}. */
+/** Reads ABI-encoded values in order. Bad input causes a {@link AbiMismatchException}. */
 final class AbiValues {
 
   private final Iterator<Hash32> topics;
@@ -96,7 +96,7 @@ final class AbiValues {
   }
 
   private AbiValues from(long offset) {
-    if (offset > encoded.size()) throw new MalformedAbiException("an offset points beyond the end");
+    if (offset > encoded.size()) throw new AbiMismatchException("an offset points beyond the end");
     return new AbiValues(encoded.slice((int) offset, encoded.size()));
   }
 
@@ -104,7 +104,7 @@ final class AbiValues {
     try {
       return value.get();
     } catch (network.superblock.protocol.abi.MalformedAbiException e) {
-      throw new MalformedAbiException(e.reason());
+      throw new AbiMismatchException(e.reason());
     }
   }
 }

@@ -9,7 +9,7 @@ public record ContractCall<R>(Bytes input, Function<Bytes, R> decoder) {
   /**
    * Decodes the result.
    *
-   * @throws MalformedAbiException if it is malformed, as when the address has no contract
+   * @throws AbiMismatchException if it is malformed, as when the address has no contract
    */
   public R read(Bytes returned) {
     return decoder.apply(returned);

@@ -86,7 +86,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
     try {
       var header = new MailboxHeader(chain, v.chainId(), caller, v.address(), v.word(), v.bytes());
       return Optional.of(new MailboxMessage(header, v.bytes()));
-    } catch (MalformedAbiException _) {
+    } catch (AbiMismatchException _) {
       return Optional.empty();
     }
   }

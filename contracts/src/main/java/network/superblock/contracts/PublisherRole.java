@@ -23,6 +23,6 @@ public enum PublisherRole {
     for (var role : values()) {
       if (role.number == number) return role;
     }
-    throw new MalformedAbiException("unknown publisher role: " + number);
+    throw new AbiMismatchException("unknown publisher role: " + number);
   }
 }

@@ -93,7 +93,7 @@ public sealed interface Revert {
       if (error.isEmpty()) return new Unknown(data);
       var custom = custom(error.get(), values);
       return custom.name().equals("MessageNotFound") ? notFound(arguments, custom) : custom;
-    } catch (MalformedAbiException _) {
+    } catch (AbiMismatchException _) {
       return new Unknown(data);
     }
   }
@@ -105,7 +105,7 @@ public sealed interface Revert {
       return new MessageNotFound(
           new MailboxHeader(
               v.chainId(), v.chainId(), v.address(), v.address(), v.word(), v.bytes()));
-    } catch (MalformedAbiException _) {
+    } catch (AbiMismatchException _) {
       return otherwise;
     }
   }

@@ -107,9 +107,9 @@ class RevertTest {
   @Test
   void refusesAnAnswerFromWhereNoContractIs() {
     assertThatThrownBy(() -> MailboxContract.coordinator().read(Bytes.EMPTY))
-        .isInstanceOf(MalformedAbiException.class);
+        .isInstanceOf(AbiMismatchException.class);
     assertThatThrownBy(() -> RegistryContract.rollups().read(Bytes.EMPTY))
-        .isInstanceOf(MalformedAbiException.class);
+        .isInstanceOf(AbiMismatchException.class);
   }
 
   private static Bytes messageNotFound(BigInteger source) {

@@ -149,6 +149,9 @@ record GossipValidator(
   }
 
   private CompletableFuture<ValidationOutcome> readTxList(ByteString data, MessageId id) {
+    // The hash and the offset of the list come before it.
+    if (data.size() > 32 + 4 + RawTxList.MAX_TXLIST)
+      return completedFuture(invalid(ValidationReason.TXLIST_TOO_LARGE));
     var list = RawTxList.decode(data);
     var outcome = TxListRules.judge(list);
     if (!outcome.isValid()) return completedFuture(outcome);

@@ -30,12 +30,4 @@ public record Step<S, E>(S state, List<E> effects) {
     all.addAll(after.effects);
     return new Step<>(after.state, all);
   }
-
-  /** This step with {@code first} done before everything else. */
-  public Step<S, E> after(E first) {
-    var all = new ArrayList<E>();
-    all.add(first);
-    all.addAll(effects);
-    return new Step<>(state, all);
-  }
 }

@@ -15,7 +15,7 @@ import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.sequencer.board.SequencerBoard;
-import network.superblock.sequencer.kafka.Outbox;
+import network.superblock.sequencer.kafka.SequencerWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +31,7 @@ final class SequencerLoop {
   private final BlockClock blockClock;
   private final Inbox<SequencerInput> inbox;
   private final BiConsumer<Long, ClientOrder> client;
-  private final Outbox outbox;
+  private final SequencerWriter outbox;
   private final InstantSource clock;
   private final SequencerBoard board;
   private final ServiceStop serviceStop;
@@ -42,7 +42,7 @@ final class SequencerLoop {
       BlockClock blockClock,
       Inbox<SequencerInput> inbox,
       BiConsumer<Long, ClientOrder> client,
-      Outbox outbox,
+      SequencerWriter outbox,
       InstantSource clock,
       SequencerBoard board,
       ServiceStop serviceStop) {

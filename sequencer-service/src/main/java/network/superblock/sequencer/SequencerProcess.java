@@ -20,8 +20,8 @@ import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.sequencer.board.SequencerBoard;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThread;
-import network.superblock.sequencer.kafka.Outbox;
-import network.superblock.sequencer.kafka.RollupTopics;
+import network.superblock.sequencer.kafka.RollupTopicReader;
+import network.superblock.sequencer.kafka.SequencerWriter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,7 +101,7 @@ final class SequencerProcess implements SmartLifecycle {
     try {
       var head = head();
       log.info("the execution client's head is block {}", head.head());
-      var outbox = opened(new Outbox(topics));
+      var outbox = opened(new SequencerWriter(topics));
       var loop = new CompletableFuture<SequencerLoop>();
       var inbox = Inbox.<SequencerInput>start(INBOX, clock, batch -> loop.join().accept(batch));
       inbox
@@ -124,7 +124,7 @@ final class SequencerProcess implements SmartLifecycle {
               sequencer, blockClock, inbox, client::give, outbox, clock, board, serviceStop);
       loop.complete(made);
       made.plan(head.head(), head.timestamp(), clock.instant());
-      opened(new RollupTopics(topics, rules.chain(), inbox, promises, clock));
+      opened(new RollupTopicReader(topics, rules.chain(), inbox, promises, clock));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {

@@ -18,11 +18,14 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.DependencyWatch;
 import network.superblock.runtime.metrics.AccountMeters;
+import network.superblock.runtime.security.AccessRule;
+import network.superblock.runtime.security.AccessRules;
 import network.superblock.sequencer.building.ClientDependency;
-import network.superblock.sequencer.building.Coordinator;
+import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.wire.Sender;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpMethod;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.reactive.function.client.WebClient;
 import tools.jackson.databind.json.JsonMapper;
@@ -71,7 +74,7 @@ class SequencerServiceConfiguration {
 
   @Bean
   DependencyWatch l2HealthIndicator(
-      ExecutionClient client, Coordinator coordinator, MeterRegistry meters) {
+      ExecutionClient client, CoordinatorAccount coordinator, MeterRegistry meters) {
     var account = new AccountMeters(meters, "coordinator", coordinator.address());
     return DependencyWatch.of(new ClientDependency(client, coordinator.address(), account));
   }
@@ -83,17 +86,23 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  Coordinator coordinator(SequencerProperties sequencer, ChainId chain) {
-    return new Coordinator(sequencer.coordinator(), chain, sequencer.mailboxAddress());
+  CoordinatorAccount coordinator(SequencerProperties sequencer, ChainId chain) {
+    return new CoordinatorAccount(sequencer.coordinator(), chain, sequencer.mailboxAddress());
   }
 
   @Bean
-  BlockClock blockClock(SequencerProperties sequencer, Coordinator coordinator) {
+  BlockClock blockClock(SequencerProperties sequencer, CoordinatorAccount coordinator) {
     return sequencer.blockClock(coordinator.address());
   }
 
   @Bean
   SequencerRules sequencerRules(ChainId chain, SlotSchedule schedule) {
     return new SequencerRules(chain, UUID.randomUUID().toString(), schedule);
+  }
+
+  /** Wallets have no API keys. They sign what they send, and each address has a rate limit. */
+  @Bean
+  AccessRules sequencerAccessRules() {
+    return AccessRules.of(AccessRule.open(HttpMethod.POST, "/"));
   }
 }

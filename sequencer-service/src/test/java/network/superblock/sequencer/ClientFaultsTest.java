@@ -18,7 +18,7 @@ import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.execution.PayloadStatus;
 import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.sequencer.building.Coordinator;
+import network.superblock.sequencer.building.CoordinatorAccount;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -85,7 +85,7 @@ class ClientFaultsTest {
                   getClass().getClassLoader(), new Class<?>[] {ExecutionClient.class}, syncing);
       var builder =
           new BlockBuilder(
-              client, new Coordinator(TestRollup.BOB, rollup.chain(), rollup.mailbox()));
+              client, new CoordinatorAccount(TestRollup.BOB, rollup.chain(), rollup.mailbox()));
       var head = rollup.anchor();
       var next =
           BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), rollup.mailbox());

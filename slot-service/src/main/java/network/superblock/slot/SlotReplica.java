@@ -14,7 +14,7 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.settings.NetworkProperties;
-import network.superblock.slot.board.SlotBoard;
+import network.superblock.slot.board.RecentSlotReports;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
 import network.superblock.slot.kafka.KafkaSlotJournal;
 import network.superblock.slot.kafka.SlotTopicFeed;
@@ -74,7 +74,7 @@ final class SlotReplica implements Activity {
     // The inbox needs the loop and the loop needs the inbox; nothing comes in before both exist.
     var loop = new CompletableFuture<PublisherLoop>();
     var inbox = Inbox.<SlotInput>start(INBOX, clock, batch -> loop.join().accept(batch));
-    var feed = new SlotTopicFeed(clients, inbox, SlotBoard.SLOTS_KEPT);
+    var feed = new SlotTopicFeed(clients, inbox, RecentSlotReports.SLOTS_KEPT);
     var journal = new KafkaSlotJournal(clients, appendTimeout, feed::read);
     var inputs = new KafkaPublisherInputs(clients, inbox);
     var now = new Running(inbox, journal, inputs, feed);

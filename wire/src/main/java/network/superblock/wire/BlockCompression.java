@@ -19,7 +19,7 @@ final class BlockCompression {
 
   static boolean isCompressed(byte[] value) {
     if (value.length < MAGIC.length) return false;
-    for (int i = 0; i < MAGIC.length; i++) if (value[i] != MAGIC[i]) return false;
+    for (var i = 0; i < MAGIC.length; i++) if (value[i] != MAGIC[i]) return false;
     return true;
   }
 

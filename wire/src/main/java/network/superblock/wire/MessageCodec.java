@@ -59,7 +59,7 @@ public final class MessageCodec {
   public static Decoding decode(Bytes value) {
     try {
       var bytes = value.toArray();
-      boolean compressed = BlockCompression.isCompressed(bytes);
+      var compressed = BlockCompression.isCompressed(bytes);
       var message = parse(compressed ? BlockCompression.decompress(bytes) : bytes);
       if (compressed && !message.hasL2Block())
         return new Decoding.Malformed("only a block may be compressed");

@@ -112,7 +112,7 @@ final class Scalars {
   static ByteString write(ChainId chain) {
     int size = (Long.SIZE - Long.numberOfLeadingZeros(chain.value()) + 7) / 8;
     var minimal = new byte[size];
-    for (int i = 0; i < size; i++) minimal[i] = (byte) (chain.value() >>> (8 * (size - 1 - i)));
+    for (var i = 0; i < size; i++) minimal[i] = (byte) (chain.value() >>> (8 * (size - 1 - i)));
     return UnsafeByteOperations.unsafeWrap(minimal);
   }
 
@@ -121,7 +121,7 @@ final class Scalars {
     require(value.size() <= Long.BYTES, field, "exceeds 63 bits");
     require(value.byteAt(0) != 0, field, "has a leading zero");
     long chain = 0;
-    for (int i = 0; i < value.size(); i++) chain = (chain << 8) | (value.byteAt(i) & 0xff);
+    for (var i = 0; i < value.size(); i++) chain = (chain << 8) | (value.byteAt(i) & 0xff);
     require(chain > 0, field, "exceeds 63 bits");
     return new ChainId(chain);
   }
@@ -172,7 +172,7 @@ final class Scalars {
 
   static Instant instant(boolean present, Timestamp value, String field) {
     require(present, field, "is missing");
-    boolean inRange =
+    var inRange =
         value.getSeconds() >= Instant.MIN.getEpochSecond()
             && value.getSeconds() <= Instant.MAX.getEpochSecond()
             && value.getNanos() >= 0

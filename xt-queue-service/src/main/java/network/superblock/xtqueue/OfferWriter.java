@@ -40,7 +40,7 @@ final class OfferWriter {
 
   private final OfferRepository store;
   private final TopicWriter topic;
-  private final Rollups rollups;
+  private final RollupDirectory rollups;
   private final QueueMeters meters;
   private final int maxPerChain;
   private final OfferWindow window;
@@ -51,7 +51,7 @@ final class OfferWriter {
       OfferRepository store,
       TopicWriter topic,
       XtQueueProperties queue,
-      Rollups rollups,
+      RollupDirectory rollups,
       QueueMeters meters) {
     this.store = store;
     this.topic = topic;
@@ -70,8 +70,8 @@ final class OfferWriter {
   /** Writes the offers and withdrawals that are due. */
   void offer(Lease lease, OpenSlot open, Instant now) {
     var traffic = rollups.traffic();
-    if (open.chains().isEmpty() || traffic == Rollups.Traffic.NOT_READ_YET) return;
-    var halted = traffic == Rollups.Traffic.HALTED;
+    if (open.chains().isEmpty() || traffic == RollupDirectory.Traffic.NOT_READ_YET) return;
+    var halted = traffic == RollupDirectory.Traffic.HALTED;
     if (mustResend.getAndSet(false)) resend(open.slot(), halted);
     if (window.size() > 0) withdraw(open.slot(), halted);
     if (!halted) fill(lease, open, now);

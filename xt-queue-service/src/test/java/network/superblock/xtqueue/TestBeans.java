@@ -31,8 +31,8 @@ class TestBeans {
     }
 
     @Bean
-    Rollups rollups() {
-      return chain -> network.rollups.getOrDefault(chain, Rollups.Registration.UNKNOWN);
+    RollupDirectory rollups() {
+      return chain -> network.rollups.getOrDefault(chain, RollupDirectory.Registration.UNKNOWN);
     }
 
     @Bean

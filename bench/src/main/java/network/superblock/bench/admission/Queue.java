@@ -16,7 +16,7 @@ import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.envelope.SenderKeys;
 import network.superblock.wire.signature.SigningKey;
-import network.superblock.xtqueue.Rollups;
+import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.SequencerEndpoints;
 import network.superblock.xtqueue.XtQueueApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -70,8 +70,8 @@ class Queue {
   }
 
   @Bean
-  Rollups rollups() {
-    return _ -> Rollups.Registration.ACTIVE;
+  RollupDirectory rollups() {
+    return _ -> RollupDirectory.Registration.ACTIVE;
   }
 
   /** Only simulations ask sequencers, and none is asked for. */

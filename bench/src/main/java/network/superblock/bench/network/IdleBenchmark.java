@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.bench.Benchmark;
@@ -31,12 +30,12 @@ public final class IdleBenchmark implements Benchmark {
     var options = List.of("-D" + DevnetHost.HOSTING + "=PROCESSES");
     try (var devnet = DevnetProcess.start(options, results::tell)) {
       Thread.sleep(effort.of(WARM_UP));
-      var before = new HashMap<ProcessHandle, Long>();
-      for (var process : processes(devnet)) before.put(process, millis(process));
+      var before = devnet.processorMillis();
       Thread.sleep(effort.of(MEASURED));
-      var used = 0L;
-      for (var process : processes(devnet))
-        used += Math.max(0, millis(process) - before.getOrDefault(process, 0L));
+      var byKind = devnet.processorMillis();
+      byKind.replaceAll((kind, millis) -> Math.max(0, millis - before.getOrDefault(kind, 0L)));
+      results.tell("  processor ms: " + byKind);
+      var used = byKind.values().stream().mapToLong(Long::longValue).sum();
       var percent = 100.0 * used / effort.of(MEASURED).toMillis();
       results.add(
           Measurement.of("idle.processor", "idle devnet, all processes, of one core", percent, "%")
@@ -55,20 +54,12 @@ public final class IdleBenchmark implements Benchmark {
     }
   }
 
-  private static List<ProcessHandle> processes(DevnetProcess devnet) {
-    return Stream.concat(family(devnet.handle()), family(postgres(devnet))).distinct().toList();
-  }
-
   private static Stream<ProcessHandle> family(ProcessHandle parent) {
     return Stream.concat(Stream.of(parent), parent.descendants());
   }
 
   private static ProcessHandle postgres(DevnetProcess devnet) {
     return EmbeddedPostgres.processIn(devnet.data().resolve("postgres")).orElseThrow().handle();
-  }
-
-  private static long millis(ProcessHandle process) {
-    return process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis();
   }
 
   /** Returns the proportional set size, which divides shared pages among their processes. */

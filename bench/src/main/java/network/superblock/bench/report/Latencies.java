@@ -19,10 +19,6 @@ public final class Latencies {
     return count;
   }
 
-  public synchronized void clear() {
-    count = 0;
-  }
-
   /**
    * The percentile, in milliseconds.
    *
@@ -36,9 +32,8 @@ public final class Latencies {
     return sorted[Math.max(0, rank - 1)] / MILLI;
   }
 
-  /** How many of them, one after the other, there are in a second. */
-  public synchronized double perSecond() {
-    return count * 1e9 / Arrays.stream(nanos, 0, count).sum();
+  public synchronized void clear() {
+    count = 0;
   }
 
   public double median() {

@@ -2,10 +2,11 @@ package network.superblock.libp2p.gossip;
 
 import com.google.protobuf.ByteString;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 
@@ -35,7 +36,7 @@ final class LazyGossip {
 
     if (!state.isJoined(have.getTopic()) || !state.scores.mayGossipWith(peer)) return;
     if (++sender.usage.iHaves > I_HAVES_PER_HEARTBEAT) return;
-    var missing = new LinkedHashSet<>(have.getIdsList());
+    var missing = distinct(have.getIdsList());
     missing.removeIf(id -> state.seenAt.containsKey(new LocalId(have.getTopic(), id)));
     missing.removeIf(state.awaited::containsKey);
     var ask = state.pick(missing, IDS_PER_HEARTBEAT - sender.usage.idsAskedOfIt);
@@ -51,7 +52,7 @@ final class LazyGossip {
     if (!state.scores.mayGossipWith(peer)) return;
 
     var budget = MAX_ANSWER;
-    for (var id : new LinkedHashSet<>(ids)) {
+    for (var id : distinct(ids)) {
       if (++sender.usage.idsItWanted > IDS_PER_HEARTBEAT) return;
       if (sender.unwanted.contains(id)) continue;
       var message = state.cache.request(id, peer, RETRANSMISSIONS);
@@ -62,12 +63,18 @@ final class LazyGossip {
     }
   }
 
+  /** A peer can choose ids whose hash codes collide, so a hash set would take quadratic time. */
+  private static List<ByteString> distinct(List<ByteString> ids) {
+    var seen = new TreeSet<>(ByteString.unsignedLexicographicalComparator());
+    return new ArrayList<>(ids.stream().filter(seen::add).toList());
+  }
+
   void onIDontWant(PeerState sender, List<ByteString> ids) {
     for (var id : ids) if (++sender.usage.idsItDeclined <= MAX_NOT_WANTED) sender.unwanted.add(id);
   }
 
   void penaliseBrokenPromises() {
-    for (var entry : Map.copyOf(state.awaited).entrySet()) {
+    for (var entry : state.awaited.entrySet().stream().map(Map.Entry::copyOf).toList()) {
       if (state.now - entry.getValue().deadline() < 0) continue;
       state.scores.misbehaved(entry.getValue().peer(), 1);
       state.awaited.remove(entry.getKey());

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -34,7 +33,8 @@ final class RouterState {
   final SortedMap<PeerId, PeerState> peers = new TreeMap<>();
   final SortedMap<String, SortedSet<PeerId>> mesh = new TreeMap<>();
   final SortedMap<String, Fanout> fanout = new TreeMap<>();
-  final Map<ByteString, AwaitedMessage> awaited = new HashMap<>();
+  final Map<ByteString, AwaitedMessage> awaited =
+      new TreeMap<>(ByteString.unsignedLexicographicalComparator());
   final SequencedMap<LocalId, Long> seenAt = new LruMap<>(MAX_SEEN);
   final MessageCache cache =
       new MessageCache(CACHED_HEARTBEATS, ADVERTISED_HEARTBEATS, MOST_CACHED_BYTES);

@@ -103,6 +103,8 @@ public final class PostgresStorage implements PreconfirmationStorage {
     if (!row.boundTo().preconfirmation().equals(promised))
       return new CommitmentWrite.Contradicts(row.boundTo());
     if (!row.added()) {
+      // An earlier attempt may have committed after the cache was loaded.
+      cache = null;
       newList.ifPresent(it -> storeTxList(it, Instant.EPOCH));
       return new CommitmentWrite.KeptBefore(newList.isPresent());
     }
@@ -241,7 +243,8 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public void pruneSeen(Instant now) {
+  public synchronized void pruneSeen(Instant now) {
+    cache = null;
     seen.values().removeIf(until -> !now.isBefore(until));
     run(commitments.pruneSeen(chain, now));
   }

@@ -50,7 +50,7 @@ public final class AbiReader {
    * @throws MalformedAbiException if the padding is not zero
    */
   public static Address address(Hash32 word) throws MalformedAbiException {
-    Address address = new Address(word.bytes().slice(12, AbiWord.SIZE));
+    var address = new Address(word.bytes().slice(12, AbiWord.SIZE));
     if (!AbiWord.of(address).equals(word))
       throw new MalformedAbiException("an address is padded with " + word);
     return address;
@@ -73,7 +73,7 @@ public final class AbiReader {
    * @throws MalformedAbiException if it is above 2^63 - 1
    */
   public static long number(Hash32 word) throws MalformedAbiException {
-    BigInteger value = new BigInteger(1, word.toArray());
+    var value = new BigInteger(1, word.toArray());
     if (value.bitLength() >= Long.SIZE)
       throw new MalformedAbiException("a number is above 2^63 - 1: " + value);
     return value.longValue();

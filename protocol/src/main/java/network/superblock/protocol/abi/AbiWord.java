@@ -24,7 +24,7 @@ public final class AbiWord {
   }
 
   public static Hash32 of(Address address) {
-    byte[] bytes = address.toArray();
+    var bytes = address.toArray();
     return Hash32.of(ByteBuffer.allocate(SIZE).put(SIZE - bytes.length, bytes).array());
   }
 }

@@ -15,7 +15,6 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockEvidence.StorageProof;
 import network.superblock.protocol.trie.AccountState;
-import network.superblock.protocol.trie.Proven;
 import network.superblock.protocol.trie.Proven.Absent;
 import network.superblock.protocol.trie.Proven.Invalid;
 import network.superblock.protocol.trie.Proven.Present;
@@ -30,13 +29,13 @@ final class MailboxProofs {
   static void requireRoots(
       MailboxRoots roots, Address contract, Hash32 stateRoot, BlockEvidence evidence)
       throws InvalidBlockException {
-    SortedMap<Hash32, Hash32> expected = wordsOf(roots);
+    var expected = wordsOf(roots);
     requireSlots(expected.keySet(), evidence.mailboxSlots());
     if (expected.isEmpty()) return;
-    Hash32 storageRoot = storageRoot(contract, stateRoot, evidence);
+    var storageRoot = storageRoot(contract, stateRoot, evidence);
     var proven = new TreeMap<Hash32, Hash32>();
-    for (StorageProof proof : evidence.mailboxSlots()) {
-      Hash32 word = word(storageRoot, proof);
+    for (var proof : evidence.mailboxSlots()) {
+      var word = word(storageRoot, proof);
       requireEqual(word, proof.value(), BlockFault.INVALID_PROOF);
       proven.put(proof.slot(), word);
     }
@@ -46,8 +45,8 @@ final class MailboxProofs {
   private static void requireSlots(Set<Hash32> expected, List<StorageProof> proofs)
       throws InvalidBlockException {
     var slots = new TreeSet<Hash32>();
-    for (StorageProof proof : proofs) {
-      String twice = "two proofs of slot " + proof.slot();
+    for (var proof : proofs) {
+      var twice = "two proofs of slot " + proof.slot();
       require(slots.add(proof.slot()), BlockFault.WRONG_PROOFS, twice);
     }
     requireEqual(expected, slots, BlockFault.WRONG_PROOFS);
@@ -66,8 +65,7 @@ final class MailboxProofs {
 
   private static Hash32 storageRoot(Address contract, Hash32 stateRoot, BlockEvidence evidence)
       throws InvalidBlockException {
-    Proven<AccountState> account =
-        StateProof.account(stateRoot, contract, evidence.mailboxAccount());
+    var account = StateProof.account(stateRoot, contract, evidence.mailboxAccount());
     return switch (account) {
       case Present<AccountState>(var present) -> present.storageRoot();
       case Absent<AccountState> _ -> throw invalid("there is no mailbox at " + contract);

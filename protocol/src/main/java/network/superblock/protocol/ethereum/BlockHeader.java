@@ -117,7 +117,7 @@ public record BlockHeader(
     long target = gasLimit / GAS_ELASTICITY;
     long distance = gasUsed - target;
     if (distance == 0) return baseFee;
-    BigInteger change =
+    var change =
         baseFee
             .multiply(BigInteger.valueOf(Math.abs(distance)))
             .divide(BigInteger.valueOf(target))

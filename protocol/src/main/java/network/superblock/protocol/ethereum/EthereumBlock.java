@@ -31,9 +31,9 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
    * @throws MalformedRlpException if it is none
    */
   public static EthereumBlock decode(Bytes rlp) throws MalformedRlpException {
-    RlpList parts = RlpDecoder.decode(rlp, RlpLimits.BLOCK).asList().sized(4, 4);
+    var parts = RlpDecoder.decode(rlp, RlpLimits.BLOCK).asList().sized(4, 4);
     List<Bytes> transactions = new ArrayList<>();
-    for (RlpItem transaction : parts.list(1).items()) transactions.add(raw(transaction));
+    for (var transaction : parts.list(1).items()) transactions.add(raw(transaction));
     if (!parts.list(2).isEmpty() || !parts.list(3).isEmpty())
       throw new MalformedRlpException("the block has ommers or withdrawals");
     return new EthereumBlock(BlockHeader.decode(parts.list(0)), transactions);

@@ -43,16 +43,16 @@ public record Receipt(
    * @throws MalformedRlpException if it holds none
    */
   public static Receipt decode(Bytes encoded) throws MalformedRlpException {
-    boolean typed = !encoded.isEmpty() && encoded.get(0) >= 0;
+    var typed = !encoded.isEmpty() && encoded.get(0) >= 0;
     int type = typed ? encoded.get(0) : 0;
-    Bytes rlp = typed ? encoded.slice(1, encoded.size()) : encoded;
+    var rlp = typed ? encoded.slice(1, encoded.size()) : encoded;
     int most = type == DEPOSIT ? FIELDS + 2 : FIELDS;
-    RlpList fields = RlpDecoder.decode(rlp, RlpLimits.BLOCK).asList().sized(FIELDS, most);
-    RlpString status = fields.string(0);
+    var fields = RlpDecoder.decode(rlp, RlpLimits.BLOCK).asList().sized(FIELDS, most);
+    var status = fields.string(0);
     if (!status.isEmpty() && !status.equals(SUCCESS))
       throw new MalformedRlpException("a receipt has the status " + status);
     List<ContractLog> logs = new ArrayList<>();
-    for (RlpItem log : fields.list(3).items()) logs.add(log(log.asList().sized(3, 3)));
+    for (var log : fields.list(3).items()) logs.add(log(log.asList().sized(3, 3)));
     if (status.isEmpty() && !logs.isEmpty())
       throw new MalformedRlpException("a failed transaction has logs");
     List<Long> deposit = new ArrayList<>();
@@ -74,13 +74,13 @@ public record Receipt(
     fields.add(RlpString.of(logsBloom));
     fields.add(RlpList.of(logs.stream().map(Receipt::rlp).toList()));
     for (long field : depositFields) fields.add(RlpString.of(field));
-    Bytes rlp = RlpList.of(fields).encoded();
+    var rlp = RlpList.of(fields).encoded();
     return type == 0 ? rlp : Bytes.of((byte) type).concat(rlp);
   }
 
   private static ContractLog log(RlpList fields) throws MalformedRlpException {
     List<Hash32> topics = new ArrayList<>();
-    for (RlpItem topic : fields.list(1).sized(0, 4).items()) topics.add(topic.asString().toHash());
+    for (var topic : fields.list(1).sized(0, 4).items()) topics.add(topic.asString().toHash());
     return new ContractLog(fields.string(0).toAddress(), topics, fields.string(2).value());
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.List;
 import java.util.Optional;
-import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -35,7 +34,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   static Optional<MailboxEvent> read(ChainId chain, List<Hash32> topics, Bytes data)
       throws MalformedAbiException {
     if (topics.isEmpty()) return Optional.empty();
-    Hash32 kind = topics.getFirst();
+    var kind = topics.getFirst();
     if (kind.equals(WRITTEN))
       return Optional.of(new MailboxAccess.Written(sent(chain, topics, data)));
     if (kind.equals(BEGUN)) {
@@ -51,8 +50,8 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   private static MailboxMessage sent(ChainId source, List<Hash32> topics, Bytes data)
       throws MalformedAbiException {
     requireSize(topics, 4);
-    ChainId destination = AbiReader.chain(topics.get(2));
-    Address sender = AbiReader.address(topics.get(3));
+    var destination = AbiReader.chain(topics.get(2));
+    var sender = AbiReader.address(topics.get(3));
     var rest = new AbiReader(data);
     var header =
         new MailboxHeader(
@@ -63,8 +62,8 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   private static MailboxMessage received(ChainId destination, List<Hash32> topics, Bytes data)
       throws MalformedAbiException {
     requireSize(topics, 4);
-    ChainId source = AbiReader.chain(topics.get(2));
-    Address receiver = AbiReader.address(topics.get(3));
+    var source = AbiReader.chain(topics.get(2));
+    var receiver = AbiReader.address(topics.get(3));
     var rest = new AbiReader(data);
     var header =
         new MailboxHeader(

@@ -29,7 +29,7 @@ public final class MailboxLayout {
   /** The storage slots that a block's evidence proves when its xTs involve these other chains. */
   public static SortedSet<Hash32> provenSlots(Collection<ChainId> peers) {
     var slots = new TreeSet<Hash32>();
-    for (ChainId peer : peers) {
+    for (var peer : peers) {
       slots.add(inboxRoot(peer));
       slots.add(outboxRoot(peer));
     }

@@ -36,8 +36,8 @@ public final class RlpDecoder {
     if (input.size() > limits.maxBytes())
       throw new MalformedRlpException(
           "the input has " + input.size() + " bytes, at most " + limits.maxBytes());
-    byte[] source = input.toArray();
-    RlpItem item = new RlpDecoder(source, limits).item(0, source.length, 0);
+    var source = input.toArray();
+    var item = new RlpDecoder(source, limits).item(0, source.length, 0);
     if (item.end != source.length)
       throw new MalformedRlpException((source.length - item.end) + " bytes follow the item");
     return item;
@@ -82,7 +82,7 @@ public final class RlpDecoder {
     int end = endOf(payload, length, bound);
     List<RlpItem> children = new ArrayList<>();
     for (int next = payload; next < end; ) {
-      RlpItem child = item(next, end, depth + 1);
+      var child = item(next, end, depth + 1);
       children.add(child);
       next = child.end;
     }

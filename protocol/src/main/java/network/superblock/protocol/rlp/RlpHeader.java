@@ -19,7 +19,7 @@ final class RlpHeader {
   /** An array that starts with the header and has room for the payload behind it. */
   static byte[] framed(int shortPrefix, int payloadLength) {
     int headerSize = sizeFor(payloadLength);
-    byte[] frame = new byte[Math.addExact(headerSize, payloadLength)];
+    var frame = new byte[Math.addExact(headerSize, payloadLength)];
     if (headerSize == 1) {
       frame[0] = (byte) (shortPrefix + payloadLength);
       return frame;

@@ -62,7 +62,7 @@ public abstract sealed class RlpItem permits RlpString, RlpList {
 
   @Override
   public int hashCode() {
-    int hash = 1;
+    var hash = 1;
     for (int i = start; i < end; i++) hash = 31 * hash + source[i];
     return hash;
   }

@@ -18,12 +18,12 @@ public final class RlpList extends RlpItem {
   }
 
   public static RlpList of(List<? extends RlpItem> items) {
-    int length = 0;
-    for (RlpItem item : items) length = Math.addExact(length, item.encodedSize());
-    byte[] frame = RlpHeader.framed(RlpHeader.SHORT_LIST, length);
+    var length = 0;
+    for (var item : items) length = Math.addExact(length, item.encodedSize());
+    var frame = RlpHeader.framed(RlpHeader.SHORT_LIST, length);
     int payload = frame.length - length;
     int next = payload;
-    for (RlpItem item : items) {
+    for (var item : items) {
       item.copyEncodingTo(frame, next);
       next += item.encodedSize();
     }

@@ -32,7 +32,7 @@ public final class RlpString extends RlpItem {
   public static RlpString of(BigInteger value) {
     if (value.signum() < 0) throw new IllegalArgumentException("negative: " + value);
     if (value.signum() == 0) return EMPTY;
-    byte[] bytes = value.toByteArray();
+    var bytes = value.toByteArray();
     return of(bytes[0] == 0 ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes);
   }
 
@@ -43,7 +43,7 @@ public final class RlpString extends RlpItem {
 
   private static RlpString of(byte[] value) {
     if (value.length == 1 && value[0] >= 0) return new RlpString(value, 0, 0, 1);
-    byte[] frame = RlpHeader.framed(RlpHeader.SHORT_STRING, value.length);
+    var frame = RlpHeader.framed(RlpHeader.SHORT_STRING, value.length);
     int payload = frame.length - value.length;
     System.arraycopy(value, 0, frame, payload, value.length);
     return new RlpString(frame, 0, payload, frame.length);

@@ -3,9 +3,9 @@ package network.superblock.protocol.scp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.protocol.mailbox.Inbox;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.mailbox.UnreadMessages;
 
 /**
  * The messages of one xT, as one participant sees them.
@@ -14,9 +14,10 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  * @param delivered messages that one has asked for, in that order: {@code begin} delivers them
  * @param sent messages on their way to peers, in the order in which they were first written
  */
-public record Exchange(Inbox arrived, List<MailboxMessage> delivered, List<MailboxMessage> sent) {
+public record Exchange(
+    UnreadMessages arrived, List<MailboxMessage> delivered, List<MailboxMessage> sent) {
 
-  static final Exchange NONE = new Exchange(Inbox.EMPTY, List.of(), List.of());
+  static final Exchange NONE = new Exchange(UnreadMessages.EMPTY, List.of(), List.of());
 
   public Exchange {
     delivered = List.copyOf(delivered);

@@ -88,7 +88,7 @@ final class BlockProduction {
 
   /** Whether the next block has another parent since this was asked last. */
   boolean takeMove() {
-    boolean moved = hasMoved;
+    var moved = hasMoved;
     hasMoved = false;
     return moved;
   }

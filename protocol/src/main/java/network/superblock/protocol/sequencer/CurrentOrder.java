@@ -48,7 +48,7 @@ final class CurrentOrder {
 
   /** Nothing came of an order; whether that is news. */
   boolean fail(Instant now) {
-    boolean isNews = !isFailing;
+    var isNews = !isFailing;
     isFailing = true;
     pausedUntil = now.plus(PAUSE);
     return isNews;

@@ -30,14 +30,14 @@ final class RollupBlocks {
   private final KnownBlocks known = new KnownBlocks();
   private final Restoration restoration = new Restoration(known);
   private final BlockProduction production;
-  private final Outbox outbox;
+  private final BlockOutbox outbox;
 
   private boolean isJoined;
 
   RollupBlocks(SequencerRules rules, BlockRef head, Instant timestamp) {
     this.rules = rules;
     this.production = new BlockProduction(rules, head, timestamp);
-    this.outbox = new Outbox(head);
+    this.outbox = new BlockOutbox(head);
   }
 
   BlockProduction next() {
@@ -108,7 +108,7 @@ final class RollupBlocks {
     var parent = outbox.parentOfRejected(block);
     if (parent.isEmpty()) return;
     var sibling = parent.get().number().next();
-    boolean holdsXts = outstanding.owedAfter(parent.get().number()).isPresent();
+    var holdsXts = outstanding.owedAfter(parent.get().number()).isPresent();
     if (!holdsXts && production.isPlain(sibling)) return;
     outbox.restartAfter(parent.get());
     if (holdsXts) return;

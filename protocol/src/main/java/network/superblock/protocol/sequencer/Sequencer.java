@@ -81,7 +81,7 @@ public final class Sequencer {
   private record When(SequencerState state, SequencerInput input) {}
 
   private final SequencerRules rules;
-  private final Tenure tenure;
+  private final SequencerElection tenure;
   private final History history = new History();
   private final XtVoting voting;
   private final OutstandingXts outstanding;
@@ -103,7 +103,7 @@ public final class Sequencer {
    */
   public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp) {
     this.rules = rules;
-    this.tenure = new Tenure(rules);
+    this.tenure = new SequencerElection(rules);
     this.voting = new XtVoting(rules.chain(), this::send);
     this.outstanding = new OutstandingXts(rules.chain());
     this.blocks = new RollupBlocks(rules, head, timestamp);
@@ -451,7 +451,7 @@ public final class Sequencer {
   }
 
   private Optional<ClientOrder> order(Instant now) {
-    boolean mustWait = state instanceof BuildingLocked(Withdrawn run) && now.isBefore(run.until());
+    var mustWait = state instanceof BuildingLocked(Withdrawn run) && now.isBefore(run.until());
     return blocks
         .order(!mustWait, maySend())
         .or(() ->

@@ -44,7 +44,7 @@ public final class BlocksTree {
     Collections.sort(sorted);
     byte[][] nodes = new byte[2 * sorted.size() - 1][];
     var indexes = new TreeMap<ChainId, Integer>();
-    for (int i = 0; i < sorted.size(); i++) {
+    for (var i = 0; i < sorted.size(); i++) {
       int index = nodes.length - 1 - i;
       nodes[index] = sorted.get(i).hash().toArray();
       indexes.put(sorted.get(i).chain(), index);
@@ -65,7 +65,7 @@ public final class BlocksTree {
    * @throws IllegalArgumentException if the chain has no block here
    */
   public List<Hash32> proofOf(ChainId chain) {
-    Integer leaf = leaves.get(chain);
+    var leaf = leaves.get(chain);
     if (leaf == null) throw new IllegalArgumentException("no block of chain " + chain);
     List<Hash32> siblings = new ArrayList<>();
     for (int i = leaf; i > 0; i = (i - 1) / 2) {
@@ -79,14 +79,14 @@ public final class BlocksTree {
   public static boolean verify(Hash32 root, ChainId chain, BlockRef block, List<Hash32> proof) {
     if (proof.size() > MAX_PROOF_SIZE) return false;
     var hasher = new Keccak256();
-    byte[] node = leaf(hasher, chain, block).toArray();
-    for (Hash32 sibling : proof) node = parent(hasher, node, sibling.toArray());
+    var node = leaf(hasher, chain, block).toArray();
+    for (var sibling : proof) node = parent(hasher, node, sibling.toArray());
     return Hash32.of(node).equals(root);
   }
 
   // Hashed twice, so that no inner node can be taken for a leaf.
   private static Hash32 leaf(Keccak256 hasher, ChainId chain, BlockRef block) {
-    byte[] inner =
+    var inner =
         hasher
             .update(AbiWord.of(chain).bytes())
             .update(AbiWord.of(block.number().value()).bytes())
@@ -96,7 +96,7 @@ public final class BlocksTree {
   }
 
   private static byte[] parent(Keccak256 hasher, byte[] one, byte[] other) {
-    boolean ordered = Arrays.compareUnsigned(one, other) < 0;
+    var ordered = Arrays.compareUnsigned(one, other) < 0;
     return hasher.update(ordered ? one : other).update(ordered ? other : one).digest();
   }
 

@@ -28,7 +28,7 @@ public record AccountState(
   }
 
   static AccountState decode(Bytes encoded) throws MalformedRlpException {
-    RlpList fields = RlpDecoder.decode(encoded, RlpLimits.TRIE_NODE).asList().sized(4, 4);
+    var fields = RlpDecoder.decode(encoded, RlpLimits.TRIE_NODE).asList().sized(4, 4);
     return new AccountState(
         fields.string(0).toUint256(),
         fields.string(1).toUint256(),

@@ -18,8 +18,8 @@ final class Nibbles {
   }
 
   static Nibbles of(Bytes key) {
-    byte[] nibbles = new byte[key.size() * 2];
-    for (int i = 0; i < key.size(); i++) {
+    var nibbles = new byte[key.size() * 2];
+    for (var i = 0; i < key.size(); i++) {
       nibbles[2 * i] = (byte) ((key.get(i) >> 4) & 0xf);
       nibbles[2 * i + 1] = (byte) (key.get(i) & 0xf);
     }
@@ -53,7 +53,7 @@ final class Nibbles {
   /** The hex-prefix form of the nibbles from {@code from} up to {@code to}. */
   Bytes encode(int from, int to, boolean leaf) {
     int odd = (to - from) % 2;
-    byte[] encoded = new byte[1 + (to - from) / 2];
+    var encoded = new byte[1 + (to - from) / 2];
     encoded[0] = (byte) (((leaf ? LEAF : 0) | odd) << 4);
     if (odd == ODD) encoded[0] |= values[from];
     for (int i = 1, next = from + odd; i < encoded.length; i++, next += 2) {

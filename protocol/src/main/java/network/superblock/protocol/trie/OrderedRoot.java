@@ -14,7 +14,7 @@ public final class OrderedRoot {
   /** The root of the trie that maps {@code rlp(index)} to each value. */
   public static Hash32 of(List<Bytes> values) {
     var entries = new TreeMap<Bytes, Bytes>();
-    for (int i = 0; i < values.size(); i++) {
+    for (var i = 0; i < values.size(); i++) {
       entries.put(RlpString.of(i).encoded(), values.get(i));
     }
     return PatriciaTrie.of(entries).root();

@@ -38,7 +38,7 @@ public final class PatriciaTrie {
    * @throws IllegalArgumentException if a key is a prefix of another or a value is empty
    */
   public static PatriciaTrie of(SortedMap<Bytes, Bytes> entries) {
-    List<Entry> sorted = entries.entrySet().stream().map(Entry::of).toList();
+    var sorted = entries.entrySet().stream().map(Entry::of).toList();
     return new PatriciaTrie(node(sorted, 0));
   }
 
@@ -51,10 +51,10 @@ public final class PatriciaTrie {
    * they prove the key's value, or that it has none.
    */
   public List<Bytes> proof(Bytes key) {
-    Nibbles path = Nibbles.of(key);
+    var path = Nibbles.of(key);
     List<Bytes> nodes = new ArrayList<>();
     for (var place = new Place(top, 0); !place.isEmpty(); place = place.next(path)) {
-      RlpList encoding = place.node().encoding();
+      var encoding = place.node().encoding();
       if (nodes.isEmpty() || encoding.encodedSize() >= TrieNode.HASH_SIZE)
         nodes.add(encoding.encoded());
     }
@@ -64,7 +64,7 @@ public final class PatriciaTrie {
   // The entries are sorted and agree in their first nibbles up to depth.
   private static TrieNode node(List<Entry> entries, int depth) {
     if (entries.isEmpty()) return new Nothing();
-    Nibbles first = entries.getFirst().path();
+    var first = entries.getFirst().path();
     if (entries.size() == 1) return leaf(entries.getFirst(), depth);
     // Of sorted entries the first and the last differ the most.
     int shared = first.sharedWith(entries.getLast().path(), depth);
@@ -72,14 +72,14 @@ public final class PatriciaTrie {
   }
 
   private static Leaf leaf(Entry entry, int depth) {
-    Bytes path = entry.path().encode(depth, entry.path().size(), true);
+    var path = entry.path().encode(depth, entry.path().size(), true);
     return new Leaf(RlpList.of(RlpString.of(path), RlpString.of(entry.value())));
   }
 
   private static Extension extension(List<Entry> entries, int depth, int end) {
-    Nibbles key = entries.getFirst().path();
-    Branch child = branch(entries, end);
-    RlpList encoding = RlpList.of(RlpString.of(key.encode(depth, end, false)), child.reference());
+    var key = entries.getFirst().path();
+    var child = branch(entries, end);
+    var encoding = RlpList.of(RlpString.of(key.encode(depth, end, false)), child.reference());
     return new Extension(encoding, key.part(depth, end), child);
   }
 
@@ -88,11 +88,11 @@ public final class PatriciaTrie {
       throw new IllegalArgumentException("a key is a prefix of another");
     List<TrieNode> children = new ArrayList<>(RADIX);
     List<RlpItem> references = new ArrayList<>(RADIX + 1);
-    int from = 0;
-    for (int nibble = 0; nibble < RADIX; nibble++) {
+    var from = 0;
+    for (var nibble = 0; nibble < RADIX; nibble++) {
       int to = from;
       while (to < entries.size() && entries.get(to).path().at(depth) == nibble) to++;
-      TrieNode child = node(entries.subList(from, to), depth + 1);
+      var child = node(entries.subList(from, to), depth + 1);
       children.add(child);
       references.add(child.reference());
       from = to;

@@ -8,7 +8,6 @@ import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.rlp.MalformedRlpException;
 import network.superblock.protocol.rlp.RlpDecoder;
 import network.superblock.protocol.rlp.RlpLimits;
-import network.superblock.protocol.rlp.RlpString;
 import network.superblock.protocol.trie.Proven.Absent;
 import network.superblock.protocol.trie.Proven.Invalid;
 import network.superblock.protocol.trie.Proven.Present;
@@ -31,10 +30,10 @@ public final class StateProof {
   }
 
   private static Hash32 word(Bytes encoded) throws MalformedRlpException {
-    RlpString value = RlpDecoder.decode(encoded, RlpLimits.TRIE_NODE).asString();
+    var value = RlpDecoder.decode(encoded, RlpLimits.TRIE_NODE).asString();
     if (value.toUint256().signum() == 0) throw new MalformedRlpException("a slot stores zero");
-    byte[] word = new byte[32];
-    byte[] stripped = value.value().toArray();
+    var word = new byte[32];
+    var stripped = value.value().toArray();
     System.arraycopy(stripped, 0, word, word.length - stripped.length, stripped.length);
     return Hash32.of(word);
   }

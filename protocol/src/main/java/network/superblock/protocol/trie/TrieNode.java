@@ -15,7 +15,7 @@ sealed interface TrieNode {
 
   /** How the parent names this node. */
   default RlpItem reference() {
-    RlpList encoding = encoding();
+    var encoding = encoding();
     return encoding.encodedSize() < HASH_SIZE ? encoding : RlpString.of(encoding.hash());
   }
 

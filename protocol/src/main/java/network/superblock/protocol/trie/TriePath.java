@@ -33,7 +33,7 @@ final class TriePath {
   }
 
   static Proven<Bytes> follow(Hash32 root, Hash32 key, List<Bytes> nodes) {
-    Nibbles path = Nibbles.of(key.bytes());
+    var path = Nibbles.of(key.bytes());
     if (nodes.size() > path.size() + 1) return new Invalid<>("more nodes than a key has nibbles");
     if (root.equals(PatriciaTrie.EMPTY_ROOT)) return followNothing(nodes);
     try {
@@ -54,12 +54,12 @@ final class TriePath {
     RlpItem reference = RlpString.of(root);
     Proven<Bytes> found = new Absent<>();
     while (!reference.equals(RlpString.EMPTY)) {
-      RlpList node = resolve(reference);
+      var node = resolve(reference);
       if (node.size() == BRANCH_SIZE) {
         reference = childOf(node);
         continue;
       }
-      NodePath step = NodePath.decode(node.sized(2, 2).string(0).value());
+      var step = NodePath.decode(node.sized(2, 2).string(0).value());
       if (step.isLeaf()) {
         found = valueOf(node, step);
         break;
@@ -79,8 +79,8 @@ final class TriePath {
 
   private RlpList named(Hash32 hash) throws MalformedRlpException {
     if (used == nodes.size()) throw new MalformedRlpException("a node is missing");
-    Bytes node = nodes.get(used++);
-    RlpItem item = RlpDecoder.decode(node, RlpLimits.TRIE_NODE);
+    var node = nodes.get(used++);
+    var item = RlpDecoder.decode(node, RlpLimits.TRIE_NODE);
     if (!item.hash().equals(hash)) throw new MalformedRlpException("a node has another hash");
     return item.asList();
   }
@@ -104,7 +104,7 @@ final class TriePath {
     int length = step.nibbles().size();
     if (length == 0 || length > path.size() - depth)
       throw new MalformedRlpException("an extension has " + length + " nibbles");
-    RlpItem child = extension.get(1);
+    var child = extension.get(1);
     if (child.equals(RlpString.EMPTY)) throw new MalformedRlpException("an extension has no child");
     if (!path.has(step.nibbles(), depth)) return RlpString.EMPTY;
     depth += length;
@@ -112,7 +112,7 @@ final class TriePath {
   }
 
   private Proven<Bytes> valueOf(RlpList leaf, NodePath step) throws MalformedRlpException {
-    Bytes value = leaf.string(1).value();
+    var value = leaf.string(1).value();
     if (step.nibbles().size() != path.size() - depth)
       throw new MalformedRlpException("a leaf's key has another length");
     return path.has(step.nibbles(), depth) ? new Present<>(value) : new Absent<>();

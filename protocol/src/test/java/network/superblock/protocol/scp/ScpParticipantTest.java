@@ -23,7 +23,6 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.mailbox.Inbox;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
@@ -31,6 +30,7 @@ import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.mailbox.UnreadMessages;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
@@ -100,7 +100,7 @@ class ScpParticipantTest {
 
   @Test
   void usesMessagesThatCameBeforeTheyWereAskedFor() {
-    startedWith(Inbox.EMPTY.with(PONG))
+    startedWith(UnreadMessages.EMPTY.with(PONG))
         .where(executes())
         .when(arrival(PONG2))
         .when(missing(PONG))
@@ -124,7 +124,10 @@ class ScpParticipantTest {
 
   @Test
   void ignoresMessagesOfNonParticipantsAndForOthers() {
-    startedWith(Inbox.EMPTY.with(message(STRANGER, A, "X", "01")).with(message(B, C, "X", "01")))
+    startedWith(
+            UnreadMessages.EMPTY
+                .with(message(STRANGER, A, "X", "01"))
+                .with(message(B, C, "X", "01")))
         .when(arrival(message(STRANGER, A, "PONG", "bb")))
         .endsIn(new Executing(LEG, Exchange.NONE));
   }
@@ -155,7 +158,7 @@ class ScpParticipantTest {
 
   @Test
   void refusesALegThatLeavesUnreadWhatItAskedFor() {
-    var asked = startedWith(Inbox.EMPTY.with(PONG)).when(missing(PONG)).state();
+    var asked = startedWith(UnreadMessages.EMPTY.with(PONG)).when(missing(PONG)).state();
     assertRefused(asked, succeeded(), HEAD_MOVED);
   }
 
@@ -188,7 +191,7 @@ class ScpParticipantTest {
 
   @Test
   void doesNotExecuteForEverForAContractThatOnlyPretendsToMissAMessage() {
-    var delivered = startedWith(Inbox.EMPTY.with(PONG)).when(missing(PONG)).state();
+    var delivered = startedWith(UnreadMessages.EMPTY.with(PONG)).when(missing(PONG)).state();
     assertRefused(delivered, missing(PONG), EXECUTION_FAILED);
   }
 
@@ -197,7 +200,7 @@ class ScpParticipantTest {
     // A plain payment has a lower limit than opening the mailbox costs.
     started().when(ended(new Succeeded(List.of(), 50_000, 21_000))).endsIn(Executed.class);
     assertRefused(
-        startedWith(Inbox.EMPTY.with(PONG)).when(missing(PONG)).state(),
+        startedWith(UnreadMessages.EMPTY.with(PONG)).when(missing(PONG)).state(),
         ended(new Succeeded(List.of(new Consumed(PONG)), 100_001, 100_000)),
         EXECUTION_FAILED);
   }
@@ -211,10 +214,11 @@ class ScpParticipantTest {
   }
 
   private static Scenario<ParticipantState, Event, CircMessage> started() {
-    return startedWith(Inbox.EMPTY);
+    return startedWith(UnreadMessages.EMPTY);
   }
 
-  private static Scenario<ParticipantState, Event, CircMessage> startedWith(Inbox arrived) {
+  private static Scenario<ParticipantState, Event, CircMessage> startedWith(
+      UnreadMessages arrived) {
     ParticipantState.Running start = ScpParticipant.start(LEG);
     for (var message : arrived.messages().values()) start = ScpParticipant.receive(start, message);
     return Scenario.given((s, event) -> event.apply((ParticipantState.Running) s), Step.to(start));

@@ -22,7 +22,7 @@ class TenureTest {
   }
 
   private static Term claimAt(Instant now) {
-    var tenure = new Tenure(new SequencerRules(new ChainId(1), "process", SCHEDULE));
+    var tenure = new SequencerElection(new SequencerRules(new ChainId(1), "process", SCHEDULE));
     tenure.claim(now);
     return tenure.term();
   }

@@ -71,11 +71,6 @@ public record ProblemType(String name, HttpStatus status, String title) {
     return problem;
   }
 
-  /** The answer to a request that is refused. */
-  public ResponseEntity<ProblemDetail> response(String detail) {
-    return response(detail, Map.of());
-  }
-
   /** The answer with members of its own beside the standard ones. */
   public ResponseEntity<ProblemDetail> response(String detail, Map<String, ?> members) {
     var problem = detail(detail);

@@ -57,14 +57,14 @@ public final class BlockBuilder {
   private static final AccountProof NO_PROOF = new AccountProof(List.of(), List.of());
 
   private final ExecutionClient client;
-  private final Coordinator coordinator;
+  private final CoordinatorAccount coordinator;
   private final LegResults results;
   private volatile @Nullable Parent lastParent;
 
   /** What the coordinator's transactions need to know of the block before theirs. */
   private record Parent(BlockRef block, long nonce, BigInteger nextBaseFee) {}
 
-  public BlockBuilder(ExecutionClient client, Coordinator coordinator) {
+  public BlockBuilder(ExecutionClient client, CoordinatorAccount coordinator) {
     this.client = client;
     this.coordinator = coordinator;
     this.results = new LegResults(new MailboxView(coordinator.chain(), coordinator.mailbox()));

@@ -15,7 +15,7 @@ import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.simulation.LegQuestion;
 import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.SequencerProperties;
-import network.superblock.sequencer.building.LegTrials;
+import network.superblock.sequencer.building.LegSimulator;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -37,13 +37,13 @@ final class RpcMethods {
       Pattern.compile("(eth|net|web3)_(?!sign|send|resend|submit)\\w+");
 
   private final ExecutionClient client;
-  private final LegTrials trials;
+  private final LegSimulator trials;
   private final PublisherApi publisher;
   private final Set<String> extraMethods;
 
   RpcMethods(
       ExecutionClient client,
-      LegTrials trials,
+      LegSimulator trials,
       PublisherApi publisher,
       SequencerProperties settings) {
     this.client = client;

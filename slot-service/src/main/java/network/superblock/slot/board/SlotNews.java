@@ -68,7 +68,7 @@ public record SlotNews(
               at,
               decided.xts(),
               List.of(),
-              Optional.of(InstanceReport.decisionOf(decided)),
+              Optional.of(BundleRunReport.decisionOf(decided)),
               Optional.empty(),
               inWords(decided.decision()));
       case AdoptCandidate adopt ->

@@ -32,7 +32,7 @@ public record SlotReport(
     List<ChainId> rollups,
     Instant startedAt,
     Instant sealsAt,
-    List<InstanceReport> instances,
+    List<BundleRunReport> instances,
     Optional<Closing> closing) {
 
   /**

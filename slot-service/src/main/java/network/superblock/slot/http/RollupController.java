@@ -9,7 +9,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.runtime.l1.RegistryReader;
-import network.superblock.slot.board.SlotBoard;
+import network.superblock.slot.board.RecentSlotReports;
 import network.superblock.slot.board.SlotReport;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -23,9 +23,9 @@ import org.springframework.web.bind.annotation.RestController;
 class RollupController {
 
   private final RegistryReader registry;
-  private final SlotBoard board;
+  private final RecentSlotReports board;
 
-  RollupController(RegistryReader registry, SlotBoard board) {
+  RollupController(RegistryReader registry, RecentSlotReports board) {
     this.registry = registry;
     this.board = board;
   }

@@ -12,7 +12,7 @@ import network.superblock.runtime.http.EventStreams;
 import network.superblock.runtime.http.Page;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemType;
-import network.superblock.slot.board.SlotBoard;
+import network.superblock.slot.board.RecentSlotReports;
 import network.superblock.slot.board.SlotNews;
 import network.superblock.slot.board.SlotReport;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +30,13 @@ import reactor.core.publisher.Flux;
 @RequestMapping("/api/v1/slots")
 class SlotController {
 
-  private final SlotBoard board;
+  private final RecentSlotReports board;
   private final SlotSchedule schedule;
   private final InstantSource clock;
   private final EventStreams streams;
 
   SlotController(
-      SlotBoard board, SlotSchedule schedule, InstantSource clock, EventStreams streams) {
+      RecentSlotReports board, SlotSchedule schedule, InstantSource clock, EventStreams streams) {
     this.board = board;
     this.schedule = schedule;
     this.clock = clock;

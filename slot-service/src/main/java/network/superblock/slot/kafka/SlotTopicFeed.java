@@ -82,13 +82,13 @@ public final class SlotTopicFeed implements Activity {
   private final class ToInbox implements SlotReceiver {
 
     private final SharedSlotPlace shared;
-    private final RecentSlots recent;
+    private final SlotStartOffsets recent;
     private boolean tellsOfWhole;
     private boolean caughtUp;
 
     ToInbox(SlotPlace from, SharedSlotPlace shared) {
       this.shared = shared;
-      this.recent = new RecentSlots(slots, from);
+      this.recent = new SlotStartOffsets(slots, from);
       this.tellsOfWhole = isWhole(from);
     }
 

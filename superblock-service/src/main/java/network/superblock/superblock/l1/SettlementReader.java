@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.ContractCall;
-import network.superblock.contracts.MalformedAbiException;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.contracts.SettlementLog;
 import network.superblock.protocol.Address;
@@ -162,7 +162,7 @@ public final class SettlementReader {
         rpc.result(web3 -> L1Rpc.with(web3.ethCall(request, LATEST), request, byHash(at)));
     try {
       return call.read(Bytes.fromHex(returned));
-    } catch (MalformedAbiException e) {
+    } catch (AbiMismatchException e) {
       throw new UnavailableException("no settlement contract at " + settlement, e);
     }
   }

@@ -78,9 +78,10 @@ final class SenderClaims {
       case BlockRequest m -> Optional.of(m.chain());
       case SequencerClaim m -> Optional.of(m.chain());
       case Preconfirmation m -> Optional.of(m.chain());
-      case XtRequest _ -> Optional.empty();
+
       // No sequencer may write these anywhere.
-      case SlotRecord _,
+      case XtRequest _,
+          SlotRecord _,
           BlockVerdict _,
           XtOffer _,
           XtWithdrawal _,

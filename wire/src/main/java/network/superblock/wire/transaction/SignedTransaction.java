@@ -17,9 +17,9 @@ import network.superblock.wire.signature.Signer;
 public record SignedTransaction(Bytes raw, Hash32 hash, Address sender, Transaction body) {
 
   public static SignedTransaction sign(Transaction body, Signer key, ChainId chain) {
-    BigInteger id = BigInteger.valueOf(chain.value());
+    var id = BigInteger.valueOf(chain.value());
     var signature = key.signHashOf(TransactionFields.unsigned(body, id));
-    Bytes raw = TransactionFields.signed(body, id, signature);
+    var raw = TransactionFields.signed(body, id, signature);
     return new SignedTransaction(raw, Keccak256.hash(raw), key.address(), body);
   }
 

@@ -51,17 +51,9 @@ public record Transaction(
         List.of());
   }
 
-  public boolean createsContract() {
-    return recipient.isEmpty();
-  }
-
   /** The most that the transaction can cost its sender. */
   public Wei maxCost() {
     return feeCap.times(gasLimit).plus(value);
-  }
-
-  public boolean pays(Wei baseFee) {
-    return !feeCap.isLessThan(baseFee);
   }
 
   /**
@@ -70,14 +62,5 @@ public record Transaction(
    */
   public Wei highestTip() {
     return tipCap.min(feeCap);
-  }
-
-  /**
-   * What one gas pays above the base fee.
-   *
-   * @throws IllegalArgumentException if the fee cap does not reach the base fee
-   */
-  public Wei effectiveTip(Wei baseFee) {
-    return tipCap.min(feeCap.minus(baseFee));
   }
 }

@@ -4,7 +4,6 @@ import java.math.BigInteger;
 import java.util.Optional;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.rlp.MalformedRlpException;
 import network.superblock.protocol.rlp.RlpDecoder;
@@ -58,34 +57,34 @@ public final class TransactionDecoder {
   }
 
   private TransactionDecoding legacy(Bytes raw) throws MalformedRlpException {
-    RlpList fields = RlpDecoder.decode(raw, RlpLimits.TRANSACTION).asList().sized(9, 9);
-    Transaction body = TransactionFields.readLegacy(fields);
-    BigInteger v = fields.string(6).toUint256();
+    var fields = RlpDecoder.decode(raw, RlpLimits.TRANSACTION).asList().sized(9, 9);
+    var body = TransactionFields.readLegacy(fields);
+    var v = fields.string(6).toUint256();
     if (v.equals(BigInteger.valueOf(27)) || v.equals(BigInteger.valueOf(28)))
       return malformed("only replay-protected (EIP-155) transactions allowed over RPC");
     // EIP-155: v = 35 + 2 * chain + parity.
-    BigInteger shifted = v.subtract(BigInteger.valueOf(35));
+    var shifted = v.subtract(BigInteger.valueOf(35));
     if (shifted.signum() < 0) return invalidSignature();
-    BigInteger signedFor = shifted.shiftRight(1);
+    var signedFor = shifted.shiftRight(1);
     if (!signedFor.equals(chainNumber)) return new WrongChain(signedFor, chain);
     return recovered(raw, body, shifted.testBit(0) ? 1 : 0, fields, 7);
   }
 
   private TransactionDecoding typed(Transaction.Type type, Bytes raw) throws MalformedRlpException {
-    RlpList fields = RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.TRANSACTION).asList();
+    var fields = RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.TRANSACTION).asList();
     int unsigned = TransactionFields.countOf(type);
     fields.sized(unsigned + 3, unsigned + 3);
-    BigInteger signedFor = fields.string(0).toUint256();
-    Transaction body = TransactionFields.readTyped(type, fields);
+    var signedFor = fields.string(0).toUint256();
+    var body = TransactionFields.readTyped(type, fields);
     if (!signedFor.equals(chainNumber)) return new WrongChain(signedFor, chain);
-    BigInteger parity = fields.string(unsigned).toUint256();
+    var parity = fields.string(unsigned).toUint256();
     if (parity.bitLength() > 1) return invalidSignature();
     return recovered(raw, body, parity.intValue(), fields, unsigned + 1);
   }
 
   private TransactionDecoding recovered(
       Bytes raw, Transaction body, int parity, RlpList fields, int r) throws MalformedRlpException {
-    Hash32 signed = TransactionFields.signingHash(body, chainNumber);
+    var signed = TransactionFields.signingHash(body, chainNumber);
     return signature(fields.string(r).toUint256(), fields.string(r + 1).toUint256(), parity)
         .flatMap(signature -> signature.signerOf(signed))
         .<TransactionDecoding>map(
@@ -96,12 +95,12 @@ public final class TransactionDecoder {
   /** Packed as EIP-2098 does; a larger s is high and refused anyway (EIP-2). */
   private static Optional<Signature> signature(BigInteger r, BigInteger s, int parity) {
     if (s.bitLength() > 255) return Optional.empty();
-    BigInteger packed = parity == 1 ? s.setBit(255) : s;
+    var packed = parity == 1 ? s.setBit(255) : s;
     return Optional.of(new Signature(word(r).concat(word(packed))));
   }
 
   private static Bytes word(BigInteger number) {
-    byte[] bytes = number.toByteArray();
+    var bytes = number.toByteArray();
     var word = new byte[32];
     int length = Math.min(bytes.length, word.length);
     System.arraycopy(bytes, bytes.length - length, word, word.length - length, length);

@@ -35,7 +35,7 @@ final class TransactionFields {
   }
 
   static Transaction readLegacy(RlpList fields) throws MalformedRlpException {
-    Wei gasPrice = wei(fields, 1);
+    var gasPrice = wei(fields, 1);
     return new Transaction(
         Transaction.Type.LEGACY,
         fields.string(0).toLong(),
@@ -70,7 +70,7 @@ final class TransactionFields {
 
   /** The encoding whose hash is signed. */
   static Bytes unsigned(Transaction body, BigInteger chain) {
-    List<RlpItem> fields = write(body, chain);
+    var fields = write(body, chain);
     if (body.type() == Transaction.Type.LEGACY)
       fields.addAll(List.of(RlpString.of(chain), RlpString.EMPTY, RlpString.EMPTY));
     return enveloped(body.type(), RlpList.of(fields));
@@ -78,8 +78,8 @@ final class TransactionFields {
 
   /** The EIP-2718 encoding of a signed transaction. */
   static Bytes signed(Transaction body, BigInteger chain, Signature signature) {
-    List<RlpItem> fields = write(body, chain);
-    Bytes packed = signature.bytes();
+    var fields = write(body, chain);
+    var packed = signature.bytes();
     var s = new BigInteger(1, packed.slice(WORD, 2 * WORD).toArray());
     var parity = s.testBit(PARITY_BIT) ? BigInteger.ONE : BigInteger.ZERO;
     fields.add(
@@ -135,10 +135,10 @@ final class TransactionFields {
 
   private static List<AccessListEntry> accessList(RlpList list) throws MalformedRlpException {
     var entries = new ArrayList<AccessListEntry>();
-    for (RlpItem item : list.items()) {
-      RlpList entry = item.asList().sized(2, 2);
+    for (var item : list.items()) {
+      var entry = item.asList().sized(2, 2);
       var keys = new ArrayList<Hash32>();
-      for (RlpItem key : entry.list(1).items()) keys.add(key.asString().toHash());
+      for (var key : entry.list(1).items()) keys.add(key.asString().toHash());
       entries.add(new AccessListEntry(entry.string(0).toAddress(), keys));
     }
     return entries;

@@ -32,21 +32,21 @@ public final class TransactionSender {
   /** The sender; empty if the bytes are no signed transaction. */
   public static Optional<Address> of(Bytes raw) {
     try {
-      boolean typed = !raw.isEmpty() && raw.get(0) >= 0;
-      Bytes rlp = typed ? raw.slice(1, raw.size()) : raw;
-      RlpList fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
+      var typed = !raw.isEmpty() && raw.get(0) >= 0;
+      var rlp = typed ? raw.slice(1, raw.size()) : raw;
+      var fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
       int unsigned = fields.size() - SIGNATURE_FIELDS;
       if (unsigned < 0) return Optional.empty();
       List<RlpItem> signed = new ArrayList<>(fields.items().subList(0, unsigned));
-      BigInteger v = fields.string(unsigned).toUint256();
+      var v = fields.string(unsigned).toUint256();
       if (typed) {
-        Hash32 digest = Keccak256.hash(raw.slice(0, 1).concat(RlpList.of(signed).encoded()));
+        var digest = Keccak256.hash(raw.slice(0, 1).concat(RlpList.of(signed).encoded()));
         return signer(fields, v.testBit(0), digest);
       }
       // EIP-155: v = 35 + 2 * chain + parity, and the chain is signed too.
-      boolean isProtected = v.compareTo(FIRST_PROTECTED) >= 0;
+      var isProtected = v.compareTo(FIRST_PROTECTED) >= 0;
       if (isProtected) {
-        BigInteger chain = v.subtract(FIRST_PROTECTED).shiftRight(1);
+        var chain = v.subtract(FIRST_PROTECTED).shiftRight(1);
         signed.addAll(List.of(RlpString.of(chain), RlpString.EMPTY, RlpString.EMPTY));
       }
       return signer(fields, !v.testBit(0), RlpList.of(signed).hash());
@@ -57,13 +57,13 @@ public final class TransactionSender {
 
   private static Optional<Address> signer(RlpList fields, boolean oddY, Hash32 digest)
       throws MalformedRlpException {
-    Bytes r = word(fields.string(fields.size() - 2));
-    Bytes s = word(fields.string(fields.size() - 1));
+    var r = word(fields.string(fields.size() - 2));
+    var s = word(fields.string(fields.size() - 1));
     return Signature.ofParts(r.concat(s).toArray(), oddY).signerOf(digest);
   }
 
   private static Bytes word(RlpString number) throws MalformedRlpException {
-    byte[] bytes = number.toUint256().toByteArray();
+    var bytes = number.toUint256().toByteArray();
     var word = new byte[WORD];
     int length = Math.min(bytes.length, WORD);
     System.arraycopy(bytes, bytes.length - length, word, WORD - length, length);

@@ -19,25 +19,12 @@ public record Wei(BigInteger amount) implements Comparable<Wei> {
     return new Wei(amount.add(other.amount));
   }
 
-  /**
-   * The difference.
-   *
-   * @throws IllegalArgumentException if {@code other} is more
-   */
-  public Wei minus(Wei other) {
-    return new Wei(amount.subtract(other.amount));
-  }
-
   public Wei times(long factor) {
     return new Wei(amount.multiply(BigInteger.valueOf(factor)));
   }
 
   public Wei min(Wei other) {
     return compareTo(other) <= 0 ? this : other;
-  }
-
-  public boolean isLessThan(Wei other) {
-    return compareTo(other) < 0;
   }
 
   @Override

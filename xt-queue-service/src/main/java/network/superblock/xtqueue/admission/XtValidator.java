@@ -19,7 +19,7 @@ import network.superblock.wire.transaction.TransactionDecoder;
 import network.superblock.wire.transaction.TransactionDecoding.Decoded;
 import network.superblock.wire.transaction.TransactionDecoding.Malformed;
 import network.superblock.wire.transaction.TransactionDecoding.WrongChain;
-import network.superblock.xtqueue.Rollups;
+import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.Admission.Refused;
 import network.superblock.xtqueue.admission.Submission.SubmittedLeg;
@@ -35,10 +35,10 @@ import reactor.core.scheduler.Schedulers;
 public final class XtValidator {
 
   private final XtQueueProperties rules;
-  private final Rollups rollups;
+  private final RollupDirectory rollups;
   private final InstantSource clock;
 
-  XtValidator(XtQueueProperties rules, Rollups rollups, InstantSource clock) {
+  XtValidator(XtQueueProperties rules, RollupDirectory rollups, InstantSource clock) {
     this.rules = rules;
     this.rollups = rollups;
     this.clock = clock;
@@ -127,7 +127,7 @@ public final class XtValidator {
   }
 
   private Optional<Refused> objection(SortedSet<ChainId> chains) {
-    if (rollups.traffic() == Rollups.Traffic.HALTED)
+    if (rollups.traffic() == RollupDirectory.Traffic.HALTED)
       return refuse(
           Refusal.ADMISSION_PAUSED, "An operator has halted all cross-chain transactions");
     for (var chain : chains)

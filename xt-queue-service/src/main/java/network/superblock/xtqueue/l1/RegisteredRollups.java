@@ -7,9 +7,9 @@ import java.util.Optional;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.runtime.l1.RegistryReader;
-import network.superblock.xtqueue.Rollups;
-import network.superblock.xtqueue.Rollups.Registration;
-import network.superblock.xtqueue.Rollups.Traffic;
+import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupDirectory.Registration;
+import network.superblock.xtqueue.RollupDirectory.Traffic;
 import network.superblock.xtqueue.SequencerEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -17,15 +17,15 @@ import org.springframework.stereotype.Component;
 /** Asks the registry as of the last final L1 block. */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class RegisteredRollups implements Rollups, SequencerEndpoints {
+final class RegisteredRollups implements RollupDirectory, SequencerEndpoints {
 
   private final RegistryReader registry;
   private final SlotSchedule schedule;
   private final InstantSource clock;
-  private final HaltSwitch halt;
+  private final L1HaltWatcher halt;
 
   RegisteredRollups(
-      RegistryReader registry, SlotSchedule schedule, InstantSource clock, HaltSwitch halt) {
+      RegistryReader registry, SlotSchedule schedule, InstantSource clock, L1HaltWatcher halt) {
     this.halt = halt;
     this.registry = registry;
     this.schedule = schedule;

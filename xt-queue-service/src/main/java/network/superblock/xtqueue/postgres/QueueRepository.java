@@ -5,8 +5,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.runtime.postgres.JsonRows;
-import network.superblock.xtqueue.admission.AdmissionBatch;
-import network.superblock.xtqueue.admission.AdmissionBatch.SignerLoad;
+import network.superblock.xtqueue.admission.BatchLimitChecker;
+import network.superblock.xtqueue.admission.BatchLimitChecker.SignerLoad;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.SuperblockEntry;
@@ -60,7 +60,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
         WHERE n.chain = i.chain AND n.signer = i.signer AND n.nonce = i.nonce - 1) x
       WHERE x.rank IS NOT NULL
       """)
-  Flux<AdmissionBatch.EarlierRank> earlierRanks(JsonRows nonces);
+  Flux<BatchLimitChecker.EarlierRank> earlierRanks(JsonRows nonces);
 
   /** Queues new xTs. An xT that has failed enters again in its old row. */
   @Query(

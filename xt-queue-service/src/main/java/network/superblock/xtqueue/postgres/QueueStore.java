@@ -22,16 +22,16 @@ import network.superblock.runtime.postgres.TopicPositions;
 import network.superblock.runtime.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.Admission;
-import network.superblock.xtqueue.admission.AdmissionBatch;
+import network.superblock.xtqueue.admission.BatchLimitChecker;
 import network.superblock.xtqueue.admission.Validation.Passed;
 import network.superblock.xtqueue.fold.Fold;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.RecordBatch;
 import network.superblock.xtqueue.fold.SuperblockEntry;
-import network.superblock.xtqueue.xt.StatusFacts;
 import network.superblock.xtqueue.xt.StatusName;
 import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtStatusColumns;
 import network.superblock.xtqueue.xt.XtTransition;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -86,7 +86,7 @@ public final class QueueStore {
             .flatMap(row ->
                 Mono.zip(known, loads, ranks)
                     .map(found ->
-                        new AdmissionBatch(
+                        new BatchLimitChecker(
                             queue.queueRules(),
                             row.paused(),
                             row.waiting(),
@@ -114,7 +114,7 @@ public final class QueueStore {
                     List.of(row), new XtEvent.WithdrawalRequested(row.offeredSlot() != null), now));
     return locked(work)
         .timeout(TIMEOUT)
-        .map(fold -> StatusFacts.of(fold.entry(id).status()).status());
+        .map(fold -> XtStatusColumns.of(fold.entry(id).status()).status());
   }
 
   public Lease takeOver() {
@@ -211,10 +211,14 @@ public final class QueueStore {
   }
 
   private record NewEvent(
-      long xt, Instant at, String name, @JsonUnwrapped StatusFacts facts, Optional<String> reason) {
+      long xt,
+      Instant at,
+      String name,
+      @JsonUnwrapped XtStatusColumns facts,
+      Optional<String> reason) {
 
     static NewEvent of(XtTransition event) {
-      var facts = StatusFacts.of(event.xt().status());
+      var facts = XtStatusColumns.of(event.xt().status());
       var reason = event.reason().map(XtReason::toJson);
       return new NewEvent(event.xt().seq(), event.at(), event.name(), facts, reason);
     }
@@ -229,7 +233,7 @@ public final class QueueStore {
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   private record XtUpdate(
       long seq,
-      @JsonUnwrapped StatusFacts facts,
+      @JsonUnwrapped XtStatusColumns facts,
       Optional<Slot> offeredSlot,
       Optional<Instant> at,
       Optional<String> reason,
@@ -238,11 +242,11 @@ public final class QueueStore {
 
     static XtUpdate of(Fold.XtChange change) {
       var xt = change.after();
-      var facts = StatusFacts.of(xt.status());
+      var facts = XtStatusColumns.of(xt.status());
       // A start and its decision may come in one batch, and the row must still count that start.
       for (var each : change.transitions())
         if (each.xt().status() instanceof XtStatus.Started start)
-          facts = StatusFacts.of(xt.status()).withRunOf(start);
+          facts = XtStatusColumns.of(xt.status()).withRunOf(start);
       var last = change.transitions().reversed().stream().findFirst();
       var reason = last.flatMap(XtTransition::reason);
       return new XtUpdate(

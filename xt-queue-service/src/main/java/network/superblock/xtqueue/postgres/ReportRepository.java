@@ -8,10 +8,10 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.runtime.http.StreamEvent;
-import network.superblock.xtqueue.xt.StatusFacts;
 import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
+import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.relational.core.mapping.Embedded;
@@ -31,7 +31,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   record ReportRow(
       long seq,
       XtId id,
-      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) StatusFacts facts,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns facts,
       SortedSet<ChainId> chains,
       List<Address> signers,
       Instant queuedAt,
@@ -44,7 +44,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       XtId xtId,
       Instant at,
       String name,
-      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) StatusFacts facts,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns facts,
       @Nullable String reason) {
 
     EventReport report() {

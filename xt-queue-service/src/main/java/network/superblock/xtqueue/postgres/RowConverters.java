@@ -21,8 +21,8 @@ import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.queue.OfferWindow.Candidate;
 import network.superblock.runtime.postgres.ProtocolConverters;
 import network.superblock.xtqueue.postgres.OfferRepository.OfferRow;
-import network.superblock.xtqueue.xt.StatusFacts;
 import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -47,7 +47,7 @@ class RowConverters {
   private static XtRow xt(Row row) {
     var transaction = row.get("l1_transaction", byte[].class);
     var facts =
-        new StatusFacts(
+        new XtStatusColumns(
             StatusName.valueOf(get(row, "status", String.class)),
             row.get("attempts", Integer.class),
             number(row, "slot", Slot::new),

@@ -17,9 +17,9 @@ import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.wire.MessageCodec;
 import network.superblock.wire.XtDecoding;
 import network.superblock.xtqueue.fold.Inclusion;
-import network.superblock.xtqueue.xt.StatusFacts;
 import network.superblock.xtqueue.xt.XtEntry;
 import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of the table {@code xt} that a change of status needs. */
@@ -28,7 +28,7 @@ record XtRow(
     XtId id,
     SortedSet<ChainId> chains,
     Instant expiresAt,
-    StatusFacts facts,
+    XtStatusColumns facts,
     @Nullable String reason,
     @Nullable Slot offeredSlot) {
 

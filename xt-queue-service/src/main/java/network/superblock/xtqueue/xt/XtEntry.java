@@ -23,7 +23,7 @@ public record XtEntry(
 
   /** Returns the instance in which it runs or was committed. */
   public Optional<InstanceId> instance() {
-    return StatusFacts.of(status).instance();
+    return XtStatusColumns.of(status).instance();
   }
 
   public XtEntry with(XtStatus next) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record XtReport(
     XtId xtId,
-    @JsonUnwrapped StatusFacts status,
+    @JsonUnwrapped XtStatusColumns status,
     SortedSet<ChainId> chains,
     List<Address> signers,
     Instant queuedAt,
@@ -51,6 +51,6 @@ public record XtReport(
       XtId xtId,
       Instant at,
       String event,
-      @JsonUnwrapped StatusFacts status,
+      @JsonUnwrapped XtStatusColumns status,
       @Nullable XtReason reason) {}
 }

@@ -15,7 +15,7 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
     if (xt.status() instanceof XtStatus.Queued) return "REQUEUED";
     if (event instanceof XtEvent.ReorgedOut) return "REORGED";
     if (event instanceof XtEvent.RolledBackTo) return "ROLLED_BACK";
-    return StatusFacts.of(xt.status()).status().name();
+    return XtStatusColumns.of(xt.status()).status().name();
   }
 
   public Optional<XtReason> reason() {

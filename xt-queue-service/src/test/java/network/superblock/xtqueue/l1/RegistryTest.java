@@ -25,8 +25,8 @@ import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.xtqueue.Rollups;
-import network.superblock.xtqueue.Rollups.Registration;
+import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.SequencerEndpoints;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class RegistryTest {
               rollup(LATE, LATER, "ws://late.example")));
   private final ManualClock clock = new ManualClock(GENESIS);
   private final RegistryReader registry = new RegistryReader(client(), properties(), clock);
-  private final HaltSwitch halt = new HaltSwitch(client(), properties());
+  private final L1HaltWatcher halt = new L1HaltWatcher(client(), properties());
 
   @AfterEach
   void stop() {
@@ -90,11 +90,11 @@ class RegistryTest {
 
   @Test
   void aHaltCountsBeforeItIsFinal() {
-    await().until(halt::traffic, Rollups.Traffic.OPEN::equals);
+    await().until(halt::traffic, RollupDirectory.Traffic.OPEN::equals);
     l1.own(RegistryContract.haltXts(true));
-    await().until(halt::traffic, Rollups.Traffic.HALTED::equals);
+    await().until(halt::traffic, RollupDirectory.Traffic.HALTED::equals);
     l1.own(RegistryContract.haltXts(false));
-    await().until(halt::traffic, Rollups.Traffic.OPEN::equals);
+    await().until(halt::traffic, RollupDirectory.Traffic.OPEN::equals);
   }
 
   @Test
@@ -123,9 +123,9 @@ class RegistryTest {
   void isAskedOnlyWhereAnL1IsConfigured() {
     try (var without = context(Map.of());
         var with = context(Map.of("superblock.l1.url", l1.url().toString()))) {
-      assertThat(without.getBeansOfType(Rollups.class)).isEmpty();
+      assertThat(without.getBeansOfType(RollupDirectory.class)).isEmpty();
       assertThat(without.getBeansOfType(SequencerEndpoints.class)).isEmpty();
-      assertThat(with.getBean(Rollups.class)).isInstanceOf(RegisteredRollups.class);
+      assertThat(with.getBean(RollupDirectory.class)).isInstanceOf(RegisteredRollups.class);
       assertThat(with.getBean(SequencerEndpoints.class)).isInstanceOf(RegisteredRollups.class);
     }
   }
@@ -138,7 +138,7 @@ class RegistryTest {
     context.registerBean(InstantSource.class, () -> clock);
     context.registerBean(L1Client.class, this::client);
     context.registerBean(L1Properties.class, this::properties);
-    context.register(HaltSwitch.class, RegisteredRollups.class);
+    context.register(L1HaltWatcher.class, RegisteredRollups.class);
     context.refresh();
     return context;
   }

@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
  * Writes the sequencer's messages in their order, and keeps trying until Kafka has them. The caller
  * never waits: a thread of its own does.
  */
-public final class Outbox implements AutoCloseable {
+public final class SequencerWriter implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(Outbox.class);
+  private static final Logger log = LoggerFactory.getLogger(SequencerWriter.class);
 
   /** Longer than any outage that a rollup sits out. */
   private static final Duration PATIENCE = Duration.ofDays(7);
@@ -44,7 +44,7 @@ public final class Outbox implements AutoCloseable {
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("outbox").factory());
 
-  public Outbox(TopicClients topics) {
+  public SequencerWriter(TopicClients topics) {
     this.writer = topics.writer("sequencer", PATIENCE);
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A status as plain columns, for tables and JSON. A column that the status lacks is null. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record StatusFacts(
+public record XtStatusColumns(
     StatusName status,
     @Nullable Integer attempts,
     @Nullable Slot slot,
@@ -25,7 +25,7 @@ public record StatusFacts(
     @Nullable SuperblockNumber superblock,
     @Nullable Hash32 l1Transaction) {
 
-  public static StatusFacts of(XtStatus status) {
+  public static XtStatusColumns of(XtStatus status) {
     return switch (status) {
       case XtStatus.Queued s -> tried(StatusName.QUEUED, s.attempts());
       case XtStatus.Withdrawing s -> tried(StatusName.WITHDRAWING, s.attempts());
@@ -44,23 +44,24 @@ public record StatusFacts(
     };
   }
 
-  private static StatusFacts tried(StatusName name, int attempts) {
-    return new StatusFacts(name, attempts, null, null, null, null);
+  private static XtStatusColumns tried(StatusName name, int attempts) {
+    return new XtStatusColumns(name, attempts, null, null, null, null);
   }
 
-  private static StatusFacts ran(StatusName name, @Nullable Integer attempts, InstanceId instance) {
-    return new StatusFacts(name, attempts, instance.slot(), instance.sequence(), null, null);
+  private static XtStatusColumns ran(
+      StatusName name, @Nullable Integer attempts, InstanceId instance) {
+    return new XtStatusColumns(name, attempts, instance.slot(), instance.sequence(), null, null);
   }
 
-  private static StatusFacts settled(
+  private static XtStatusColumns settled(
       StatusName name, Blocks blocks, SuperblockNumber superblock, @Nullable Hash32 l1Transaction) {
     var instance = blocks.instance();
-    return new StatusFacts(
+    return new XtStatusColumns(
         name, null, instance.slot(), instance.sequence(), superblock, l1Transaction);
   }
 
-  private static StatusFacts ended(StatusName name) {
-    return new StatusFacts(name, null, null, null, null, null);
+  private static XtStatusColumns ended(StatusName name) {
+    return new XtStatusColumns(name, null, null, null, null, null);
   }
 
   /**
@@ -102,9 +103,9 @@ public record StatusFacts(
   }
 
   /** Takes the instance from another status, and the number of attempts if this has none. */
-  public StatusFacts withRunOf(XtStatus other) {
+  public XtStatusColumns withRunOf(XtStatus other) {
     var run = of(other);
-    return new StatusFacts(
+    return new XtStatusColumns(
         status,
         attempts == null ? run.attempts : attempts,
         run.slot,

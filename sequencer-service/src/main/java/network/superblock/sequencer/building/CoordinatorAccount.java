@@ -20,7 +20,7 @@ import network.superblock.wire.transaction.Wei;
  * The account that opens and closes the rollup's mailbox. It pays the base fee and no tip. See
  * docs/protocol.md, "The mailbox".
  */
-public final class Coordinator {
+public final class CoordinatorAccount {
 
   private static final long GAS_OF_A_CALL = 120_000;
   private static final long GAS_OF_A_MESSAGE = 120_000;
@@ -32,7 +32,7 @@ public final class Coordinator {
   private final ChainId chain;
   private final Address mailbox;
 
-  public Coordinator(Signer key, ChainId chain, Address mailbox) {
+  public CoordinatorAccount(Signer key, ChainId chain, Address mailbox) {
     this.key = key;
     this.chain = chain;
     this.mailbox = mailbox;

@@ -3,7 +3,7 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.InstantSource;
-import network.superblock.xtqueue.Rollups;
+import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +16,15 @@ import reactor.core.publisher.Mono;
 /** The operator's switch: while it is paused no new xT enters; those inside go on. */
 @RestController
 @RequestMapping("/api/v1/admission")
-class AdmissionController {
+class AdmissionPauseController {
 
   private final QueueStore queue;
   private final ReportRepository reader;
-  private final Rollups rollups;
+  private final RollupDirectory rollups;
   private final InstantSource clock;
 
-  AdmissionController(
-      QueueStore queue, ReportRepository reader, Rollups rollups, InstantSource clock) {
+  AdmissionPauseController(
+      QueueStore queue, ReportRepository reader, RollupDirectory rollups, InstantSource clock) {
     this.clock = clock;
     this.rollups = rollups;
     this.queue = queue;
@@ -37,7 +37,8 @@ class AdmissionController {
    * @param pausedSince absent while the admission is open
    * @param traffic whether the registry on L1 halts all xTs, also those that wait
    */
-  record AdmissionReport(boolean paused, @Nullable Instant pausedSince, Rollups.Traffic traffic) {}
+  record AdmissionReport(
+      boolean paused, @Nullable Instant pausedSince, RollupDirectory.Traffic traffic) {}
 
   @GetMapping
   @Operation(summary = "Show whether the queue admits new xTs")

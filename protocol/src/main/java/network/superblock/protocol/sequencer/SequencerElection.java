@@ -13,7 +13,7 @@ import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
  * only one gets as far as the block topic. Once it has read its claim in a topic, nothing of an
  * earlier process can follow there.
  */
-final class Tenure {
+final class SequencerElection {
 
   private enum Phase {
     READING,
@@ -28,7 +28,7 @@ final class Tenure {
   private Term term = new Term(0);
   private Term termOfBlocks = new Term(0);
 
-  Tenure(SequencerRules rules) {
+  SequencerElection(SequencerRules rules) {
     this.rules = rules;
   }
 

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Runs legs of xTs that nobody started, for people who ask, and keeps nothing of it. */
 @Component
-public final class LegTrials {
+public final class LegSimulator {
 
   private static final int AT_A_TIME = 4;
   private static final InstanceId NEVER = new InstanceId(new Slot(0), new SequenceNumber(0));
@@ -35,7 +35,7 @@ public final class LegTrials {
   private final InstantSource clock;
   private final Semaphore free = new Semaphore(AT_A_TIME);
 
-  public LegTrials(
+  public LegSimulator(
       BlockBuilder builder, BlockClock blockClock, ChainId chain, InstantSource clock) {
     this.builder = builder;
     this.blockClock = blockClock;

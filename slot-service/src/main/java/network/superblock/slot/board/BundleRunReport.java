@@ -22,7 +22,7 @@ import network.superblock.protocol.message.Words;
  * @param reason of an abort, for people
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
-public record InstanceReport(
+public record BundleRunReport(
     XtId xtId,
     int xtCount,
     SequenceNumber sequence,
@@ -32,8 +32,8 @@ public record InstanceReport(
     Optional<String> reason,
     Optional<Instant> decidedAt) {
 
-  static InstanceReport started(StartSc start, Instant at) {
-    return new InstanceReport(
+  static BundleRunReport started(StartSc start, Instant at) {
+    return new BundleRunReport(
         start.bundle().firstId(),
         start.bundle().size(),
         start.instance().sequence(),
@@ -44,12 +44,12 @@ public record InstanceReport(
         Optional.empty());
   }
 
-  InstanceReport decided(SlotRecord.Decided end, Instant at) {
+  BundleRunReport decided(SlotRecord.Decided end, Instant at) {
     var why =
         end.decision() instanceof Decision.Abort abort
             ? Optional.of(Words.of(abort.reason()))
             : Optional.<String>empty();
-    return new InstanceReport(
+    return new BundleRunReport(
         xtId, xtCount, sequence, chains, startedAt, decisionOf(end), why, Optional.of(at));
   }
 

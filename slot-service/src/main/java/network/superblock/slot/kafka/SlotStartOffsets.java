@@ -8,13 +8,13 @@ import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
 
 /** Remembers where the last slots start in the log: a replica may begin in front of any of them. */
-final class RecentSlots {
+final class SlotStartOffsets {
 
   private final int kept;
   private final Deque<SlotPlace> starts = new ArrayDeque<>();
   private SlotPlace end;
 
-  RecentSlots(int kept, SlotPlace from) {
+  SlotStartOffsets(int kept, SlotPlace from) {
     this.kept = kept;
     this.end = from;
   }

@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
  * Written by the driver's thread, read by many.
  */
 @Component
-public final class SlotBoard implements SlotObserver {
+public final class RecentSlotReports implements SlotObserver {
 
   /** How many slots are shown. */
   public static final int SLOTS_KEPT = 128;
@@ -48,7 +48,7 @@ public final class SlotBoard implements SlotObserver {
   private LeaderClaim leader = new LeaderClaim(new Term(0), "none");
   private String standing = "CATCHING_UP";
 
-  public SlotBoard(SlotSchedule schedule) {
+  public RecentSlotReports(SlotSchedule schedule) {
     this.schedule = schedule;
   }
 
@@ -56,7 +56,7 @@ public final class SlotBoard implements SlotObserver {
   private static final class Sheet {
     final SlotOpening opening;
     final Instant startedAt;
-    final SortedMap<InstanceId, InstanceReport> instances = new TreeMap<>();
+    final SortedMap<InstanceId, BundleRunReport> instances = new TreeMap<>();
     String state = "FREE";
     Optional<SlotReport.Closing> closing = Optional.empty();
 
@@ -128,7 +128,8 @@ public final class SlotBoard implements SlotObserver {
       }
       case StartSc start ->
           sheet(start.slot())
-              .ifPresent(s -> s.instances.put(start.instance(), InstanceReport.started(start, at)));
+              .ifPresent(
+                  s -> s.instances.put(start.instance(), BundleRunReport.started(start, at)));
       case Decided decided ->
           sheet(decided.slot())
               .ifPresent(s ->

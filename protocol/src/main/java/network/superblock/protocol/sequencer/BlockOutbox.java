@@ -13,7 +13,7 @@ import network.superblock.protocol.message.L2Block;
  * How far the rollup's blocks are sent and accepted. Blocks that wait are kept here only if they
  * are few or hold xTs; the others are read from the execution client when their turn comes.
  */
-final class Outbox {
+final class BlockOutbox {
 
   /** At most this many sent blocks wait for a verdict: the block store holds them in memory. */
   private static final int WINDOW = 64;
@@ -32,7 +32,7 @@ final class Outbox {
 
   private boolean hasGap;
 
-  Outbox(BlockRef head) {
+  BlockOutbox(BlockRef head) {
     this.accepted = new BlockRef(new BlockNumber(0), head.hash());
     this.sent = head;
   }
@@ -132,7 +132,7 @@ final class Outbox {
    */
   Optional<L2Block> probe() {
     var first = unjudged.values().stream().findFirst();
-    boolean isOverdue = first.equals(awaited);
+    var isOverdue = first.equals(awaited);
     awaited = first;
     return first.filter(_ -> isOverdue);
   }

@@ -1,9 +1,9 @@
 package network.superblock.contracts;
 
 /** Data does not match the contract's ABI. Usually the contract's address is wrong. */
-public final class MalformedAbiException extends RuntimeException {
+public final class AbiMismatchException extends RuntimeException {
 
-  MalformedAbiException(String message) {
+  AbiMismatchException(String message) {
     super(message);
   }
 }

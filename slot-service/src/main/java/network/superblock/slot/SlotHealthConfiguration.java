@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** Names the two parts of the health report. */
 @Configuration(proxyBeanMethods = false)
-class SlotServiceConfiguration {
+class SlotHealthConfiguration {
 
   @Bean
   HealthIndicator slotsHealthIndicator(SlotHealth health) {

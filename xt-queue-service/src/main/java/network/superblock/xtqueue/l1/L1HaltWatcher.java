@@ -6,7 +6,7 @@ import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.lifecycle.Reason;
-import network.superblock.xtqueue.Rollups.Traffic;
+import network.superblock.xtqueue.RollupDirectory.Traffic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -21,16 +21,16 @@ import reactor.core.publisher.Mono;
  */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class HaltSwitch implements AutoCloseable {
+final class L1HaltWatcher implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(HaltSwitch.class);
+  private static final Logger log = LoggerFactory.getLogger(L1HaltWatcher.class);
 
   private final Disposable polling;
   private volatile Traffic traffic = Traffic.NOT_READ_YET;
   private volatile long readAt = -1;
   private volatile boolean hasWarned;
 
-  HaltSwitch(L1Client l1, L1Properties properties) {
+  L1HaltWatcher(L1Client l1, L1Properties properties) {
     this.polling =
         Flux.interval(Duration.ZERO, properties.poll())
             .onBackpressureDrop()
@@ -48,7 +48,7 @@ final class HaltSwitch implements AutoCloseable {
         .filter(block -> block.number() > readAt)
         .flatMap(block ->
             l1.read(properties.registryAddress(), RegistryContract.xtsHalted(), block)
-                .onErrorReturn(HaltSwitch::hasNoSwitch, false)
+                .onErrorReturn(L1HaltWatcher::hasNoSwitch, false)
                 .doOnNext(_ -> readAt = block.number()));
   }
 

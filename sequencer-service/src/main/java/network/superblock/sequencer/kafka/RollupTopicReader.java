@@ -42,9 +42,9 @@ import org.slf4j.LoggerFactory;
  * Reads what concerns the rollup: first the history since the last StartSlot, then all that
  * follows. Kafka may come later; a thread of its own waits for it.
  */
-public final class RollupTopics implements AutoCloseable {
+public final class RollupTopicReader implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(RollupTopics.class);
+  private static final Logger log = LoggerFactory.getLogger(RollupTopicReader.class);
   private static final Set<Topic> OTHERS =
       EnumSet.of(
           Topic.VOTE, Topic.BLOCK, Topic.MAILBOX, Topic.BLOCK_VERDICT, Topic.PRECONF_COMMITMENT);
@@ -61,7 +61,7 @@ public final class RollupTopics implements AutoCloseable {
   private volatile Instant acceptedUpTo = Instant.EPOCH;
 
   /** Begins to read, as soon as Kafka is there. */
-  public RollupTopics(
+  public RollupTopicReader(
       TopicClients clients,
       ChainId chain,
       Inbox<SequencerInput> inbox,

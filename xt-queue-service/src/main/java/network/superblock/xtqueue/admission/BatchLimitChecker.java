@@ -21,7 +21,7 @@ import network.superblock.xtqueue.admission.Validation.Passed;
 import network.superblock.xtqueue.xt.StatusName;
 
 /** Applies the queue's limits to one batch of requests, in their order of arrival. */
-public final class AdmissionBatch {
+public final class BatchLimitChecker {
 
   /** Counts a signer's waiting xTs and recent aborts. */
   public record SignerLoad(Address signer, int waiting, int aborts) {}
@@ -54,7 +54,7 @@ public final class AdmissionBatch {
    * @param known the batch's xTs that are under way or committed already
    * @param loads one for each signer in the batch
    */
-  public AdmissionBatch(
+  public BatchLimitChecker(
       QueueRules rules,
       boolean paused,
       int waiting,
