@@ -111,8 +111,8 @@ class AbortedXtTest {
     return network.bothRollups().stream()
         .flatMap(rollup ->
             List.of(
-                rollup.tokens(user.address()),
-                rollup.ether(user.address(), rollup.height()),
+                rollup.tokens(user.address(), rollup.adoptedHeight()),
+                rollup.ether(user.address(), rollup.adoptedHeight()),
                 rollup.minedNonce(user),
                 rollup.nextNonce(user))
                 .stream())

@@ -31,8 +31,8 @@ record Heads(BigInteger a, BigInteger b) {
 
   /** The same, once all that is in the chains' blocks now is settled: an xT settles it. */
   static List<Heads> after(TestNetwork network) {
-    var a = network.rollup(A).height();
-    var b = network.rollup(B).height();
+    var a = network.rollup(A).adoptedHeight();
+    var b = network.rollup(B).adoptedHeight();
     var xt = network.send(Demo.PINGPONG, Accounts.user(Accounts.USERS - 1));
     assertThat(xt.end().get("status").asString()).isEqualTo("FINALIZED");
     var heads = read(network);

@@ -66,7 +66,7 @@ final class RollupView implements AutoCloseable {
 
   /** The nonce after those in blocks. */
   BigInteger minedNonce(DevKey user) {
-    return quantity(node.call("eth_getTransactionCount", user.address().toString(), "latest"));
+    return quantity(sequencer.call("eth_getTransactionCount", user.address().toString(), "latest"));
   }
 
   BigInteger ether(Address account, BigInteger block) {
@@ -103,6 +103,11 @@ final class RollupView implements AutoCloseable {
   private <R> R read(Address contract, ContractCall<R> call, String block) {
     var transaction = Map.of("to", contract.toString(), "input", call.input().toString());
     return call.read(Bytes.fromHex(node.call("eth_call", transaction, block).asString()));
+  }
+
+  /** Asks the sequencer, because anvil's own head may be a trial block. */
+  BigInteger adoptedHeight() {
+    return quantity(sequencer.call("eth_blockNumber"));
   }
 
   BigInteger height() {
