@@ -162,7 +162,7 @@ class CommittedXtTest {
     assertThat(onL1.slot().value()).isEqualTo(superblock.get("slot").asLong());
     for (var leg : request.transactions())
       for (var transaction : leg.transactions()) assertRanIn(superblock, leg.chain(), transaction);
-    assertDecidedIn(report.get("slot").asLong(), request.id());
+    assertDecidedIn(report.get("slot").asLong(), report.get("sequence").asLong());
   }
 
   private void assertRanIn(JsonNode superblock, ChainId chain, Bytes transaction) {
@@ -178,13 +178,13 @@ class CommittedXtTest {
     assertThat(stored.get("superblock").asLong()).isEqualTo(superblock.get("number").asLong());
   }
 
-  private void assertDecidedIn(long slot, XtId xt) {
+  private void assertDecidedIn(long slot, long sequence) {
     var instance =
         network
             .slot(slot)
             .get("instances")
             .valueStream()
-            .filter(each -> each.get("xtId").asString().equals(xt.toString()))
+            .filter(each -> each.get("sequence").asLong() == sequence)
             .findFirst()
             .orElseThrow();
     assertThat(instance.get("decision").asString()).isEqualTo("COMMITTED");
