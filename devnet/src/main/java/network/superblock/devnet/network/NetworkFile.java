@@ -31,7 +31,9 @@ public record NetworkFile(Path directory) {
     if (!Files.exists(path())) return Optional.empty();
     try {
       var json = JSON.readTree(path());
-      if (json.path("protocol").asInt(1) == SlotOpening.VERSION) return Optional.of(facts(json));
+      // Later versions only added fields to the records of version 2.
+      var version = json.path("protocol").asInt(1);
+      if (version >= 2 && version <= SlotOpening.VERSION) return Optional.of(facts(json));
     } catch (RuntimeException e) {
       throw new StartFailedException(path() + " is damaged: start with --clean", e);
     }

@@ -110,7 +110,7 @@ class CommittedXtTest {
    */
   private static void assertIsALife(List<Event> events) {
     var names = events.stream().map(Event::type).filter(name -> !name.equals("INCLUDED")).toList();
-    var begin = Math.max(0, names.lastIndexOf("REQUEUED"));
+    var begin = Math.max(0, Math.max(names.lastIndexOf("REQUEUED"), names.lastIndexOf("PUT_OFF")));
     assertThat(names.subList(begin + 1, names.size())).isEqualTo(LIFE.subList(1, LIFE.size()));
     assertThat(names.getFirst()).isEqualTo(LIFE.getFirst());
   }

@@ -63,9 +63,9 @@ class SubmissionTest {
     network.queue().submit(xt);
     var answer = network.queue().withdraw(xt.id());
     network.queue().end(running.id());
-    if (answer.status() == 200) return xt;
+    // The publisher may start it before it reads the withdrawal.
+    if (network.queue().end(xt.id()).get("status").asString().equals("WITHDRAWN")) return xt;
     assertThat(tries).as("tries left after %s", answer.body()).isPositive();
-    network.queue().end(xt.id());
     return withdrawn(tries - 1);
   }
 
