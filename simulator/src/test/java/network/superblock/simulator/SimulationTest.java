@@ -20,6 +20,9 @@ class SimulationTest {
 
   private static final int SEEDS = 1_000;
 
+  /** This row is so rare that the first seeds miss it. */
+  private static final long SEED_THAT_FETCHES_A_BLOCK = 3296;
+
   private final Coverage coverage = new Coverage();
   private boolean isDone;
 
@@ -32,6 +35,7 @@ class SimulationTest {
   void everyRowOfBothTablesIsTaken() {
     assumeThat(System.getProperty("seed")).isNull();
     runAll();
+    Simulation.run(SEED_THAT_FETCHES_A_BLOCK, coverage.of(Parts.SOUND));
     // Only a rollup that stays away for longer than a history's faults: see AbsenceTest.
     var rows = EnumSet.complementOf(EnumSet.of(PublisherRow.ADOPT_CANDIDATE));
     assertThat(coverage.publisherRows().keySet()).containsAll(rows);
