@@ -49,14 +49,14 @@ public final class MessageText {
       case LeaderClaim m -> "%s leads, term %s".formatted(m.leader(), m.term());
       case Opens m -> "slot %s starts: %s".formatted(m.slot(), blocks(m));
       case StartSc m ->
-          "slot %s %s starts on %s"
+          "slot %s   %s starts on %s"
               .formatted(m.slot(), xts(m.bundle().ids()), list(m.bundle().chains()));
       case VoteReleased m ->
           "slot %s   %s may vote again on instance %s".formatted(m.slot(), m.chain(), m.instance());
       case AdoptCandidate m ->
           "chain %s does not answer, so the publisher adopts its candidate block %s"
               .formatted(m.chain(), brief(m.candidate()));
-      case Decided m -> "slot %s %s %s".formatted(m.slot(), xts(m.xts()), decision(m));
+      case Decided m -> "slot %s   %s %s".formatted(m.slot(), xts(m.xts()), decision(m));
       case RequestSeal m -> "slot %s seals %s".formatted(m.slot(), xts(m.includedXts()));
       case SlotClosed m -> "slot %s closes: %s".formatted(m.slot(), outcome(m));
       case Vote m -> vote(m);
