@@ -11,7 +11,7 @@ import network.superblock.runtime.inbox.InboxStoppedException;
 import network.superblock.runtime.inbox.Inboxes;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.runtime.tracing.XtTracer;
-import network.superblock.xtqueue.admission.Admission;
+import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.Submission;
 import network.superblock.xtqueue.admission.Validation.Passed;
 import network.superblock.xtqueue.admission.XtValidator;
@@ -30,7 +30,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   private static final int MAX_BYTES_WAITING = 64 << 20;
   private static final int MAX_BYTES_PER_BATCH = 4 << 20;
 
-  private record Waiting(Passed request, int bytes, CompletableFuture<Admission> answer) {}
+  private record Waiting(Passed request, int bytes, CompletableFuture<AdmissionResult> answer) {}
 
   private final XtValidator validator;
   private final QueueStore store;
@@ -56,13 +56,13 @@ public final class AdmissionBatcher implements AutoCloseable {
    * Queues an xT durably, or says why not. It fails if too many requests wait or Postgres does not
    * answer. The xT may then be queued or not, and submitting it again is safe.
    */
-  public Mono<Admission> submit(Submission submission) {
+  public Mono<AdmissionResult> submit(Submission submission) {
     return validator
         .validate(submission)
         .flatMap(validation ->
             switch (validation) {
               case Passed passed -> Mono.fromFuture(enqueue(passed));
-              case Admission.Refused refused -> Mono.<Admission>just(refused);
+              case AdmissionResult.Refused refused -> Mono.<AdmissionResult>just(refused);
             })
         .onErrorMap(
             InboxStoppedException.class, e -> new UnavailableException("the service stops", e))
@@ -75,7 +75,7 @@ public final class AdmissionBatcher implements AutoCloseable {
     inbox.close();
   }
 
-  private CompletableFuture<Admission> enqueue(Passed request) {
+  private CompletableFuture<AdmissionResult> enqueue(Passed request) {
     var waiting =
         new Waiting(
             request,
@@ -105,8 +105,8 @@ public final class AdmissionBatcher implements AutoCloseable {
     }
   }
 
-  private void answer(Waiting waiting, Admission admission) {
-    if (admission instanceof Admission.Queued(var xt))
+  private void answer(Waiting waiting, AdmissionResult admission) {
+    if (admission instanceof AdmissionResult.Queued(var xt))
       tracer.admitted(xt, waiting.request().receivedAt());
     waiting.answer().complete(admission);
   }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
 import network.superblock.runtime.postgres.LeaderElection;
-import network.superblock.xtqueue.admission.Admission;
+import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.Depth;
 import network.superblock.xtqueue.xt.XtTransition;
@@ -45,12 +45,12 @@ public final class QueueMeters {
     meters.counter("superblock.queue.events", "event", "expired");
   }
 
-  void answered(Admission answer) {
+  void answered(AdmissionResult answer) {
     var result =
         switch (answer) {
-          case Admission.Queued _ -> "queued";
-          case Admission.AlreadyKnown _ -> "known";
-          case Admission.Refused refused -> tag(refused.reason().name());
+          case AdmissionResult.Queued _ -> "queued";
+          case AdmissionResult.AlreadyKnown _ -> "known";
+          case AdmissionResult.Refused refused -> tag(refused.reason().name());
         };
     meters.counter("superblock.queue.admissions", "result", result).increment();
   }

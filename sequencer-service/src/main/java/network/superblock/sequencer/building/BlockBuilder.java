@@ -58,7 +58,7 @@ public final class BlockBuilder {
 
   private final ExecutionClient client;
   private final CoordinatorAccount coordinator;
-  private final LegResults results;
+  private final LegResultReader results;
   private volatile @Nullable Parent lastParent;
 
   /** What the coordinator's transactions need to know of the block before theirs. */
@@ -67,7 +67,7 @@ public final class BlockBuilder {
   public BlockBuilder(ExecutionClient client, CoordinatorAccount coordinator) {
     this.client = client;
     this.coordinator = coordinator;
-    this.results = new LegResults(new MailboxView(coordinator.chain(), coordinator.mailbox()));
+    this.results = new LegResultReader(new MailboxView(coordinator.chain(), coordinator.mailbox()));
   }
 
   /** Does what is ordered. Whatever goes wrong is an answer too: the next block must come. */

@@ -27,7 +27,7 @@ class PromiseConfiguration {
     var slasher = properties.slasher();
     if (slasher == null) return BlockPromises.NONE;
     var signatures = new CommitmentSignatures(SigningDomain.ofText(properties.domain()));
-    return new SignedPromises(
+    return new PreconfirmationWriter(
         chain, schedule, signatures, Address.fromHex(slasher), signer, writer);
   }
 }

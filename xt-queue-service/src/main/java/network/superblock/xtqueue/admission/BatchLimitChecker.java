@@ -16,7 +16,7 @@ import network.superblock.protocol.queue.QueueOrder;
 import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.Refusal;
 import network.superblock.wire.MessageCodec;
-import network.superblock.xtqueue.admission.Admission.Refused;
+import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.Validation.Passed;
 import network.superblock.xtqueue.xt.StatusName;
 
@@ -71,9 +71,9 @@ public final class BatchLimitChecker {
           new Validation.LegNonce(each.chain(), each.signer(), each.nonce()), each.rank());
   }
 
-  public Admission admit(Passed request) {
+  public AdmissionResult admit(Passed request) {
     var status = known.get(request.id());
-    if (status != null) return new Admission.AlreadyKnown(request.id(), status);
+    if (status != null) return new AdmissionResult.AlreadyKnown(request.id(), status);
     if (paused)
       return new Refused(Refusal.ADMISSION_PAUSED, "An operator has paused the admission");
     if (request.objection().isPresent()) return request.objection().get();
@@ -87,7 +87,7 @@ public final class BatchLimitChecker {
             Refusal.SIGNER_LIMIT,
             "%d xTs signed by %s wait already".formatted(rules.maxPerSigner(), load.signer()));
     enter(request, signers);
-    return new Admission.Queued(request.id());
+    return new AdmissionResult.Queued(request.id());
   }
 
   public List<NewXt> entered() {

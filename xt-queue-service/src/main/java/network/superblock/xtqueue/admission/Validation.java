@@ -10,7 +10,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 
 /** The result of checking a submission by itself, without looking at the queue. */
-public sealed interface Validation permits Validation.Passed, Admission.Refused {
+public sealed interface Validation permits Validation.Passed, AdmissionResult.Refused {
 
   /**
    * The submission is a well-formed xT.
@@ -25,7 +25,7 @@ public sealed interface Validation permits Validation.Passed, Admission.Refused 
       BigInteger lowestTip,
       Instant receivedAt,
       Instant expiresAt,
-      Optional<Admission.Refused> objection)
+      Optional<AdmissionResult.Refused> objection)
       implements Validation {
 
     public List<Address> signers() {

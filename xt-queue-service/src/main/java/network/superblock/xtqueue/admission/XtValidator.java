@@ -21,7 +21,7 @@ import network.superblock.wire.transaction.TransactionDecoding.Malformed;
 import network.superblock.wire.transaction.TransactionDecoding.WrongChain;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.XtQueueProperties;
-import network.superblock.xtqueue.admission.Admission.Refused;
+import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.Submission.SubmittedLeg;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;

@@ -3,7 +3,7 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.xtqueue.QueueMeters;
-import network.superblock.xtqueue.admission.Admission;
+import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.Submission;
 import network.superblock.xtqueue.admission.Validation;
 import network.superblock.xtqueue.admission.XtValidator;
@@ -56,7 +56,7 @@ class SimulationController {
   private XtRequest admissible(Validation validation) {
     return switch (validation) {
       case Validation.Passed passed -> passed.objection().map(this::admissible).orElse(passed.xt());
-      case Admission.Refused(var reason, var detail) -> {
+      case AdmissionResult.Refused(var reason, var detail) -> {
         meters.simulated("refused");
         throw RefusalProblems.of(reason).exception(detail);
       }

@@ -14,7 +14,7 @@ import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemException;
 import network.superblock.runtime.http.ProblemType;
 import network.superblock.xtqueue.AdmissionBatcher;
-import network.superblock.xtqueue.admission.Admission;
+import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.Submission;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
@@ -130,11 +130,11 @@ class XtController {
         signer == null ? null : parameter(signer, Address::fromHex));
   }
 
-  private static ResponseEntity<StatusResponse> answer(Admission admission) {
+  private static ResponseEntity<StatusResponse> answer(AdmissionResult admission) {
     return switch (admission) {
-      case Admission.Queued(var xt) -> answer(HttpStatus.ACCEPTED, xt, StatusName.QUEUED);
-      case Admission.AlreadyKnown(var xt, var status) -> answer(HttpStatus.OK, xt, status);
-      case Admission.Refused(var reason, var detail) ->
+      case AdmissionResult.Queued(var xt) -> answer(HttpStatus.ACCEPTED, xt, StatusName.QUEUED);
+      case AdmissionResult.AlreadyKnown(var xt, var status) -> answer(HttpStatus.OK, xt, status);
+      case AdmissionResult.Refused(var reason, var detail) ->
           throw RefusalProblems.of(reason).exception(detail);
     };
   }

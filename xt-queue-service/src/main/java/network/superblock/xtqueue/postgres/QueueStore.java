@@ -21,14 +21,14 @@ import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.runtime.postgres.TopicPositions;
 import network.superblock.runtime.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
-import network.superblock.xtqueue.admission.Admission;
+import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchLimitChecker;
 import network.superblock.xtqueue.admission.Validation.Passed;
-import network.superblock.xtqueue.fold.Fold;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.RecordBatch;
 import network.superblock.xtqueue.fold.SuperblockEntry;
+import network.superblock.xtqueue.fold.XtEventApplier;
 import network.superblock.xtqueue.xt.StatusName;
 import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtStatusColumns;
@@ -71,7 +71,7 @@ public final class QueueStore {
   }
 
   /** Admits a batch in one transaction, and returns the answers in the order of the requests. */
-  public List<Admission> admit(List<Passed> requests) {
+  public List<AdmissionResult> admit(List<Passed> requests) {
     var known =
         rows.notFailed(JsonRows.of(requests, Passed::id))
             .collectMap(XtRow::id, row -> row.facts().status());
@@ -130,7 +130,7 @@ public final class QueueStore {
   }
 
   /** Stores the effects of a batch together with the position after it. */
-  public Fold fold(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
+  public XtEventApplier fold(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
     var saveSlot =
         Mono.justOrEmpty(batch.openedSlot())
             .flatMap(open -> rows.saveOpenSlot(open.slot(), new JsonRows(open.chains())));
@@ -161,7 +161,7 @@ public final class QueueStore {
     return result(locked(positions.save(lease, position).then(work)));
   }
 
-  private Mono<Fold> load(RecordBatch batch) {
+  private Mono<XtEventApplier> load(RecordBatch batch) {
     var instances = new JsonRows(batch.instances);
     var xts =
         Flux.concat(
@@ -181,19 +181,19 @@ public final class QueueStore {
         .map(found -> foldOf(found.getT1(), found.getT2(), found.getT3()));
   }
 
-  private Fold foldOf(
+  private XtEventApplier foldOf(
       List<XtRow> xts, List<SuperblockEntry> superblocks, List<Inclusion> inclusions) {
     var byInstance = inclusions.stream().collect(groupingBy(Inclusion::instance));
     var entries = xts.stream().map(row -> row.entry(byInstance)).toList();
-    return new Fold(lifecycle, entries, superblocks, inclusions);
+    return new XtEventApplier(lifecycle, entries, superblocks, inclusions);
   }
 
-  private Mono<Fold> apply(List<XtRow> xts, XtEvent event, Instant now) {
+  private Mono<XtEventApplier> apply(List<XtRow> xts, XtEvent event, Instant now) {
     var fold = foldOf(xts, List.of(), List.of()).applyToAll(event, now);
     return save(fold, now).thenReturn(fold);
   }
 
-  private Mono<Void> save(Fold fold, Instant now) {
+  private Mono<Void> save(XtEventApplier fold, Instant now) {
     var events = JsonRows.of(fold.transitions(), NewEvent::of);
     return Flux.concat(
             JsonRows.of(fold.changes(), XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
@@ -240,7 +240,7 @@ public final class QueueStore {
       Optional<ChainId> nonceGapOn,
       int waiting) {
 
-    static XtUpdate of(Fold.XtChange change) {
+    static XtUpdate of(XtEventApplier.XtChange change) {
       var xt = change.after();
       var facts = XtStatusColumns.of(xt.status());
       // A start and its decision may come in one batch, and the row must still count that start.

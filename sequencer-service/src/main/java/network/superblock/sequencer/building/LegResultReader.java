@@ -19,11 +19,11 @@ import network.superblock.wire.transaction.TransactionDecoder;
 import network.superblock.wire.transaction.TransactionDecoding;
 
 /** Reads from a block's call traces and receipts what the xTs of its top came to. */
-final class LegResults {
+final class LegResultReader {
 
   private final MailboxView mailbox;
 
-  LegResults(MailboxView mailbox) {
+  LegResultReader(MailboxView mailbox) {
     this.mailbox = mailbox;
   }
 

@@ -41,9 +41,9 @@ import org.slf4j.LoggerFactory;
  * Signs a promise for each accepted block and writes it to the topics, which also hold the old
  * ones. Confined to the thread that reads.
  */
-final class SignedPromises implements BlockPromises {
+final class PreconfirmationWriter implements BlockPromises {
 
-  private static final Logger log = LoggerFactory.getLogger(SignedPromises.class);
+  private static final Logger log = LoggerFactory.getLogger(PreconfirmationWriter.class);
   private static final int REMEMBERED = 256;
   private static final int SENT_AGAIN = 64;
 
@@ -83,7 +83,7 @@ final class SignedPromises implements BlockPromises {
     }
   }
 
-  SignedPromises(
+  PreconfirmationWriter(
       ChainId chain,
       SlotSchedule schedule,
       CommitmentSignatures signatures,

@@ -5,14 +5,14 @@ import network.superblock.protocol.queue.Refusal;
 import network.superblock.xtqueue.xt.StatusName;
 
 /** The queue's answer to a submission. */
-public sealed interface Admission {
+public sealed interface AdmissionResult {
 
   /** The xT is in the queue, durably. */
-  record Queued(XtId xt) implements Admission {}
+  record Queued(XtId xt) implements AdmissionResult {}
 
   /** The xT is under way or committed already. */
-  record AlreadyKnown(XtId xt, StatusName status) implements Admission {}
+  record AlreadyKnown(XtId xt, StatusName status) implements AdmissionResult {}
 
   /** The queue does not take the xT. The detail is for people. */
-  record Refused(Refusal reason, String detail) implements Admission, Validation {}
+  record Refused(Refusal reason, String detail) implements AdmissionResult, Validation {}
 }

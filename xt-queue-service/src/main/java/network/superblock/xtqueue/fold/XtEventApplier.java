@@ -40,7 +40,7 @@ import network.superblock.xtqueue.xt.XtTransition;
  * Applies events to the xTs that one transaction has loaded, and remembers what to store. It uses
  * each record's own time, so the same log always gives the same result.
  */
-public final class Fold {
+public final class XtEventApplier {
 
   /** An xT whose row must be written. It has no transitions if only its offer ended. */
   public record XtChange(XtEntry before, XtEntry after, List<XtTransition> transitions) {}
@@ -54,7 +54,7 @@ public final class Fold {
   private final List<Inclusion> newInclusions = new ArrayList<>();
   private final List<XtTransition> transitions = new ArrayList<>();
 
-  public Fold(
+  public XtEventApplier(
       XtLifecycle lifecycle,
       Collection<XtEntry> xts,
       Collection<SuperblockEntry> superblocks,
@@ -69,7 +69,7 @@ public final class Fold {
     inclusions.forEach(each -> inclusionsOf(each.instance()).add(each));
   }
 
-  public Fold on(RecordBatch batch) {
+  public XtEventApplier on(RecordBatch batch) {
     for (var record : batch.records) on(record.message(), record.at());
     return this;
   }
@@ -97,7 +97,7 @@ public final class Fold {
   }
 
   /** Applies an event to every loaded xT. */
-  public Fold applyToAll(XtEvent event, Instant at) {
+  public XtEventApplier applyToAll(XtEvent event, Instant at) {
     for (var id : loaded.keySet()) apply(id, event, at);
     return this;
   }

@@ -50,7 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The slot topic and the verdicts are read beside each other: any order comes to the same. */
-class FoldTest {
+class XtEventApplierTest {
 
   private static final ChainId A = new ChainId(1);
   private static final ChainId B = new ChainId(2);
@@ -109,7 +109,8 @@ class FoldTest {
   private void fold(List<ProtocolMessage> records) {
     var batch = new RecordBatch();
     records.forEach(record -> batch.add(record, NOW));
-    var result = new Fold(LIFECYCLE, entries.values(), superblocks.values(), inclusions).on(batch);
+    var result =
+        new XtEventApplier(LIFECYCLE, entries.values(), superblocks.values(), inclusions).on(batch);
     entries.put(XT.id(), result.entry(XT.id()));
     result.superblocks().forEach(superblock -> superblocks.put(superblock.hash(), superblock));
     inclusions.addAll(result.newInclusions());
