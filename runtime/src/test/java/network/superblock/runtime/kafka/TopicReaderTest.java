@@ -105,7 +105,7 @@ class TopicReaderTest extends TopicReading {
     assertThat(first.all).hasSize(1);
     var read = first.all.getFirst();
     assertThat(next.next())
-        .hasSize(8)
+        .hasSize(Topic.XT.defaultPartitions())
         .containsEntry("sbcp.xt-" + read.partition(), read.offset() + 1);
   }
 
