@@ -59,8 +59,8 @@ class SlotHealthTest {
     read(open(4, startOf(3), startOf(1)));
     assertThat(rollups()).isEqualTo(Status.DOWN);
     assertThat(health.rollups().getDetails())
-        .containsEntry("77777", "block 3 in slot 3, 1 xTs outstanding")
-        .containsEntry("88888", "block 3 in slot 1, 1 xTs outstanding");
+        .containsEntry("77777", "block 3 in slot 3, 1 bundles outstanding")
+        .containsEntry("88888", "block 3 in slot 1, 1 bundles outstanding");
     read(open(5, startOf(4), startOf(4)));
     assertThat(rollups()).isEqualTo(Status.UP);
   }

@@ -93,7 +93,7 @@ class SlotMetersTest {
   void saysWhatARollupOwesAndThatItWasLeftOut() {
     read(rollups, open(2));
     var owed = meters.get("superblock.xts.outstanding").tag("chain", "77777").gauge();
-    assertThat(owed.value()).isEqualTo(1);
+    assertThat(owed.value()).isEqualTo(2);
     read(rollups, closed(1, A));
     rollups.standing(new LeadershipState.Following(new Term(1), clock.instant()));
     read(rollups, closed(2, A));

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.protocol.BlockNumber;
@@ -15,10 +17,12 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
@@ -75,7 +79,7 @@ final class SlotRecords {
                 new Slot(number - 1),
                 new Slot(number - 1),
                 rollups,
-                LEDGER.unsettled(),
+                unsettled(),
                 0)));
   }
 
@@ -95,7 +99,14 @@ final class SlotRecords {
     return Hash32.fromHex("0x" + "%02x".formatted(filler).repeat(32));
   }
 
-  /** Owes one xT. */
+  private static SortedMap<InstanceId, CommittedBundle> unsettled() {
+    var bundle =
+        new CommittedBundle(
+            List.of(new XtId(hash(6)), new XtId(hash(7))), new TreeSet<>(List.of(A, B)));
+    return new TreeMap<>(Map.of(new InstanceId(new Slot(0), new SequenceNumber(0)), bundle));
+  }
+
+  /** The rollup owes one bundle of two xTs. */
   private static RollupLedger rollup(Instant last) {
     var owed = new TreeMap<InstanceId, Hash32>();
     owed.put(new InstanceId(new Slot(0), new SequenceNumber(0)), hash(5));
