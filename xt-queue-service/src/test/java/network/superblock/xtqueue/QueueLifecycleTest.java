@@ -255,10 +255,10 @@ class QueueLifecycleTest {
 
   @Test
   void aBundleThatIsPutOffCostsNoAttemptAndSaysWhy() {
-    var first = scene.submitted(81);
+    var first = scene.submitted(481);
     publisher.awaitStart(first);
-    var good = scene.submitted(82);
-    var bad = scene.submitted(83);
+    var good = scene.submitted(482);
+    var bad = scene.submitted(483);
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> {
@@ -282,7 +282,7 @@ class QueueLifecycleTest {
 
   @Test
   void aHigherTipDoesNotOvertakeTheWalletsEarlierNonce() {
-    var wallet = new Wallet(84);
+    var wallet = new Wallet(484);
     var xts = List.of(wallet.xt(BigInteger.ONE, Wallet.A, B), wallet.xt(Wallet.A, B));
     xts.forEach(client::submit);
 
