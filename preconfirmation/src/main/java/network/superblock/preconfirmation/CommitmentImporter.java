@@ -96,6 +96,11 @@ final class CommitmentImporter {
     if (recovered.malleated()) return ignored(ValidationReason.MALLEATED);
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
     var outcome = judge(known);
+    // Its sender gives up now, but all later blocks need it once L1 settles its parent.
+    if (outcome.status() == Status.PENDING && isOver(known.preconfirmation())) {
+      list.ifPresent(it -> txList(it, Origin.LOCAL));
+      waitWith(known, outcome.reason(), Optional.empty());
+    }
     if (!outcome.equals(ValidationOutcome.valid()))
       return outcome.isValid() ? ignored(outcome.reason()) : outcome;
     var kept = keep(known, list, Origin.LOCAL, outcome);

@@ -24,6 +24,7 @@ import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
+import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.Faults;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
@@ -72,6 +73,20 @@ class Section8PublishingTest {
     assertThat(storage.commitments(UInt256.ZERO, 10))
         .extracting(known -> known.signed())
         .containsExactly(blocks.get(0));
+  }
+
+  @Test
+  void lateCommitmentsBehindAGapFollowOnceL1SettlesTheGap() {
+    var blocks = chain(3);
+    node = Optional.of(TestNode.start(CONFIG, storage, lookahead, () -> END));
+    var sdk = node.orElseThrow().sdk();
+    failure(sdk.publish(blocks.get(1), txList(2)));
+    failure(sdk.publish(blocks.get(2), txList(3)));
+
+    sdk.updateHead(ConfirmedTip.at(1)).join();
+
+    assertThat(sdk.head().blockNumber()).isEqualTo(UInt256.of(3));
+    assertThat(storage.txList(txList(2).hash())).isPresent();
   }
 
   @Test

@@ -17,8 +17,7 @@ import network.superblock.wire.v1.RollupV1;
 /** Cross-chain requests and the queue's messages about them. */
 final class XtCodec {
 
-  // The wire's bounds; the queue's own are tighter (docs/protocol.md) and have reasons of their
-  // own.
+  // The queue has tighter limits of its own.
   private static final int MAX_LEGS = 256;
   private static final int MAX_TRANSACTIONS = 1024;
 

@@ -25,11 +25,7 @@ public final class ClientThread implements AutoCloseable {
           Thread.ofPlatform().daemon().name("execution-client").factory(),
           new ThreadPoolExecutor.DiscardOldestPolicy());
 
-  /**
-   * The thread starts with the first order.
-   *
-   * @param answered is given the order's number and the answer, on this thread
-   */
+  /** Calls {@code answered} on its own thread, with each order's number and answer. */
   public ClientThread(BlockBuilder builder, BiConsumer<Long, ClientAnswer> answered) {
     this.builder = builder;
     this.answered = answered;
