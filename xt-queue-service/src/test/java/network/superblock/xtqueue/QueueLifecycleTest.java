@@ -85,12 +85,12 @@ class QueueLifecycleTest {
   @Test
   void aRollBackLeavesXtsInTheirBlocksAndTheySettleAgain() {
     var lastValid = publisher.settled();
-    var first = scene.submitted(71);
+    var first = scene.submitted(5071);
     scene.settle(first);
     var isVoid = publisher.built();
     tell(finalized(isVoid));
     scene.awaitStatus(first, "FINALIZED");
-    var second = scene.submitted(72);
+    var second = scene.submitted(5072);
     scene.settle(second);
 
     publisher.rollBackTo(lastValid);
@@ -220,7 +220,7 @@ class QueueLifecycleTest {
     publisher.timeOut();
     scene.awaitStatus(xt, "QUEUED");
     // One that came later runs first: it would hold the chains else.
-    publisher.commitAll(List.of(scene.submitted(8)));
+    publisher.commitAll(List.of(scene.submitted(508)));
     assertThat(publisher.startsOf(xt)).isEqualTo(2);
     publisher.nextSlot();
     publisher.awaitStart(xt);
@@ -233,12 +233,12 @@ class QueueLifecycleTest {
 
   @Test
   void whatNoReaderMayBelieveIsPutAsideAndTheNextXtRuns() {
-    scene.settle(scene.submitted(6));
+    scene.settle(scene.submitted(506));
     var built = publisher.built();
     tell(new SuperblockStatus.Reorged(built.number(), built.hash()));
     try (var raw = new RawTopics(scene.network.bootstrapServers())) {
       var spoiled = SpoiledTopics.spoil(raw, client.service(), READ);
-      scene.settle(scene.submitted(7));
+      scene.settle(scene.submitted(507));
       spoiled.awaitPutAside();
     }
   }

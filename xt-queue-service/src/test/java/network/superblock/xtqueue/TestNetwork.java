@@ -117,7 +117,7 @@ final class TestNetwork implements AutoCloseable {
     var settings = new HashMap<String, String>();
     settings.put("server.port", "0");
     // Records carry the test clock's old time, so Kafka would delete them in the middle of a test.
-    settings.put("superblock.topics.retention", "36500d");
+    settings.put("superblock.kafka.retention", "36500d");
     settings.put("superblock.security.profile", "devnet");
     settings.put("superblock.security.limit.per-address", "1000000");
     settings.put("spring.kafka.bootstrap-servers", bootstrapServers());
