@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.runtime.http.ProblemType;
+import network.superblock.runtime.jsonrpc.JsonRpcSockets;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
 import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.cloud.gateway.route.RouteLocator;
@@ -97,7 +98,7 @@ class Routes {
             .onErrorMap(IOException::new);
     return (exchange, chain) ->
         "websocket".equalsIgnoreCase(exchange.getRequest().getHeaders().getUpgrade())
-            ? probe.then(chain.filter(exchange))
+            ? probe.then(chain.filter(exchange).subscribeOn(JsonRpcSockets.eventLoopOf(exchange)))
             : chain.filter(exchange);
   }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import network.superblock.runtime.security.RateLimits;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.reactive.socket.CloseStatus;
 import org.springframework.web.reactive.socket.WebSocketMessage;
@@ -18,6 +19,9 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+import reactor.netty.Connection;
 import reactor.netty.http.server.WebsocketServerSpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -59,19 +63,27 @@ public final class JsonRpcSockets {
   /** Upgrades a request, and answers its messages until the connection closes. */
   public Mono<Void> accept(ServerWebExchange exchange) {
     var caller = RateLimits.of(exchange);
-    return handshakes.handleRequest(
-        exchange,
-        session ->
-            Mono.using(
-                () -> connections.merge(caller.getName(), 1, Integer::sum),
-                open ->
-                    open > CONNECTIONS_PER_CALLER
-                        ? session.close(
-                            CloseStatus.POLICY_VIOLATION.withReason("too many connections"))
-                        : serve(session, caller),
-                _ ->
-                    connections.computeIfPresent(
-                        caller.getName(), (_, open) -> open == 1 ? null : open - 1)));
+    return handshakes
+        .handleRequest(
+            exchange,
+            session ->
+                Mono.using(
+                    () -> connections.merge(caller.getName(), 1, Integer::sum),
+                    open ->
+                        open > CONNECTIONS_PER_CALLER
+                            ? session.close(
+                                CloseStatus.POLICY_VIOLATION.withReason("too many connections"))
+                            : serve(session, caller),
+                    _ ->
+                        connections.computeIfPresent(
+                            caller.getName(), (_, open) -> open == 1 ? null : open - 1)))
+        .subscribeOn(eventLoopOf(exchange));
+  }
+
+  /** An upgrade on any other thread races with the caller's first frame, and may lose it. */
+  public static Scheduler eventLoopOf(ServerWebExchange exchange) {
+    Connection connection = ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest());
+    return Schedulers.fromExecutor(connection.channel().eventLoop());
   }
 
   /** Closes all connections, for which a graceful shutdown would otherwise wait. */
