@@ -15,9 +15,7 @@ import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.L2Block;
 
-/**
- * Whether a block that was sent can be the next one of its rollup, before anybody looks into it.
- */
+/** Whether a sent block can be its rollup's next one, whatever it holds. */
 sealed interface BlockPlace {
 
   /** It can, if it holds exactly these xTs. */

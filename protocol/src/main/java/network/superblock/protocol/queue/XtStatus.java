@@ -13,15 +13,6 @@ import network.superblock.protocol.message.Decision.AbortReason;
 /** Where an xT stands, as its user sees it. See docs/protocol.md, "The life of an xT". */
 public sealed interface XtStatus {
 
-  /** Whether nothing but a settlement rollback can change it any more. */
-  default boolean isEnd() {
-    return switch (this) {
-      case Queued _, Withdrawing _, Started _, Committed _, Included _, Settled _, Published _ ->
-          false;
-      case Finalized _, Aborted _, Exhausted _, Expired _, Withdrawn _ -> true;
-    };
-  }
-
   /**
    * It waits for its turn.
    *

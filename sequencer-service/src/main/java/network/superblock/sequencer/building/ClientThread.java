@@ -7,10 +7,7 @@ import java.util.function.BiConsumer;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
 
-/**
- * The one thread that works with the execution client. Of the orders that wait only the newest
- * counts: the sequencer wants nothing of the older ones any more.
- */
+/** Gives the execution client one order at a time. Of those that wait, only the newest counts. */
 public final class ClientThread implements AutoCloseable {
 
   private final BlockBuilder builder;

@@ -28,9 +28,8 @@ final class FinalChecks {
           isSettled(requireNonNull(statuses.get(xt))),
           "a good xT that meets no fault is settled",
           xt + " is " + statuses.get(xt));
-    statuses.forEach((xt, status) ->
-        require(
-            isSettled(status) || status.isEnd(), "every xT comes to an end", xt + ": " + status));
+    statuses.forEach(
+        (xt, status) -> require(hasEnded(status), "every xT comes to an end", xt + ": " + status));
   }
 
   /** No neighbour can make a good xT abort, or carry a bad one into a block. */
@@ -60,6 +59,14 @@ final class FinalChecks {
         block.number().value() > 0;
         block = blocks.parentOf(block)) held.addAll(block.transactions());
     return held;
+  }
+
+  static boolean hasEnded(XtStatus status) {
+    return isSettled(status)
+        || status instanceof XtStatus.Aborted
+        || status instanceof XtStatus.Exhausted
+        || status instanceof XtStatus.Expired
+        || status instanceof XtStatus.Withdrawn;
   }
 
   static boolean isSettled(XtStatus status) {

@@ -136,8 +136,7 @@ public final class World {
   }
 
   private boolean hasOpenXts() {
-    return xts.statuses().values().stream()
-        .anyMatch(status -> !status.isEnd() && !FinalChecks.isSettled(status));
+    return xts.statuses().values().stream().anyMatch(status -> !FinalChecks.hasEnded(status));
   }
 
   /** Tells every record of every topic, and every accident. */
