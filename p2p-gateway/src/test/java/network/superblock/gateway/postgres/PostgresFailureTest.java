@@ -56,7 +56,7 @@ class PostgresFailureTest {
     return contents;
   }
 
-  /** Where the first attempt fails, the process begins again. */
+  /** The process starts again if its first attempt fails. */
   private static PreconfirmationStorage open(FailingConnections connections, ChainId chain) {
     try {
       return TestDatabase.storage(connections, chain, CACHES);

@@ -3,8 +3,8 @@ package network.superblock.protocol.mailbox;
 import network.superblock.protocol.Hash32;
 
 /**
- * What one participant wrote to and consumed from one peer in one xT, each the fold from the zero
- * root in order. Two chains agree when each one's sent is the other's received.
+ * Sums up the messages that one participant exchanged with one peer in one xT. Each hash folds them
+ * in order, from the zero root. Two chains agree if each one sent what the other received.
  */
 public record MailboxDigest(Hash32 sent, Hash32 received) {
 

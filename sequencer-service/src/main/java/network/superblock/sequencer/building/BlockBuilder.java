@@ -155,7 +155,7 @@ public final class BlockBuilder {
     }
     if (order.pool() instanceof Pool.Mempool)
       return new Failed("a committed xT fails in block " + payload.header().ref());
-    // Nobody votes with this block, so it needs no proof. Only a trace tells why a leg failed.
+    // No vote uses this block, so it needs no proof. Only a trace tells why a leg failed.
     return new Built(
         block(payload, encoded, NO_PROOF), results.of(top, client.trace(payload), receipts));
   }
