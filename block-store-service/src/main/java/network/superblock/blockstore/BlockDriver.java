@@ -62,9 +62,9 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.stereotype.Component;
 
 /**
- * Judges every rollup's blocks on the leading replica, a batch of records at a time. It stores a
- * verdict, and all state before it, before it sends the verdict. Other changes may stay unstored,
- * because the next leader reads their records again.
+ * BlockJudgeFactory every rollup's blocks on the leading replica, a batch of records at a time. It
+ * stores a verdict, and all state before it, before it sends the verdict. Other changes may stay
+ * unstored, because the next leader reads their records again.
  */
 @Component
 @Scope("prototype")
@@ -94,7 +94,7 @@ final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
   private final TopicClients topics;
   private final TopicWriter verdictTopic;
   private final VerifyingClients clients;
-  private final Judges judges;
+  private final BlockJudgeFactory judges;
   private final BlockMetrics metrics;
   private final Duration retention;
   private final InstantSource clock;
@@ -112,7 +112,7 @@ final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
       TopicClients topics,
       TopicWriter verdictTopic,
       VerifyingClients clients,
-      Judges judges,
+      BlockJudgeFactory judges,
       BlockMetrics metrics,
       BlockStoreProperties settings,
       InstantSource clock) {

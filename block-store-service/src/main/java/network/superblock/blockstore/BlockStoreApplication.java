@@ -1,6 +1,6 @@
 package network.superblock.blockstore;
 
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.ServiceApplication;
@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Import;
 
 /** The block store as a service of its own. */
 @SpringBootApplication(proxyBeanMethods = false)
-@Import({LeaderElection.class, News.class})
+@Import({LeaderElection.class, NewEventSignal.class})
 @ConfigurationPropertiesScan
 public class BlockStoreApplication {
 

@@ -45,7 +45,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.BlockRef;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import network.superblock.wire.Decoding;
@@ -212,7 +212,7 @@ final class BridgeScene implements AutoCloseable {
   }
 
   /** Has a chain's sequencer write a message. */
-  void sequencerWrites(Topic topic, Preconfirmation message) {
+  void sequencerWrites(Topic topic, PreconfirmationRecord message) {
     var signer = new EnvelopeSigner(NETWORK, new Sender.Sequencer(message.chain()), KEY);
     write(signer.sign(topic, message));
   }
@@ -238,17 +238,17 @@ final class BridgeScene implements AutoCloseable {
         if (record.value() == null
             || !(MessageCodec.decode(Bytes.of(record.value()))
                 instanceof Decoding.Decoded(Sender.Publisher sender, ProtocolMessage message))
-            || !(message instanceof Preconfirmation told)
+            || !(message instanceof PreconfirmationRecord told)
             || !told.chain().equals(chain)) continue;
         written.add(new Written(sender.id(), idOf(told)));
       }
     return written;
   }
 
-  private static Hash32 idOf(Preconfirmation message) {
+  private static Hash32 idOf(PreconfirmationRecord message) {
     return switch (message) {
-      case Preconfirmation.TxList list -> list.hash();
-      case Preconfirmation.Commitment commitment ->
+      case PreconfirmationRecord.TxList list -> list.hash();
+      case PreconfirmationRecord.Commitment commitment ->
           Hash32.of(Keccak256.hash(commitment.signed().toArray()));
     };
   }

@@ -33,7 +33,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.hash.Keccak256;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SuperblockStatus;
@@ -95,13 +95,13 @@ class KafkaBridgeTest {
     scene.publisherWrites(
         Role.SUPERBLOCK_SERVICE, Topic.SUPERBLOCK, new Term(0), new RollBackSeen(1));
     var spoiled = SpoiledTopics.spoil(scene.raw(), service(first), READ);
-    var filled = new byte[Preconfirmation.Commitment.SIZE];
+    var filled = new byte[PreconfirmationRecord.Commitment.SIZE];
     Arrays.fill(filled, (byte) 0xff);
     scene.sequencerWrites(
-        Topic.PRECONF_COMMITMENT, new Preconfirmation.Commitment(OURS, Bytes.of(filled)));
+        Topic.PRECONF_COMMITMENT, new PreconfirmationRecord.Commitment(OURS, Bytes.of(filled)));
     scene.sequencerWrites(
         Topic.PRECONF_TXLIST,
-        new Preconfirmation.TxList(OURS, Promises.list(7).hash(), Bytes.of(new byte[] {1})));
+        new PreconfirmationRecord.TxList(OURS, Promises.list(7).hash(), Bytes.of(new byte[] {1})));
     scene.sequencerWrites(Topic.PRECONF_COMMITMENT, commitment(OURS, Promises.forged()));
     // One outage spans three refused blocks, and the lists between them do not end it.
     order(OURS, 5, Promises.chain(6).getLast());
@@ -192,7 +192,9 @@ class KafkaBridgeTest {
     until("the block", () -> headOf(sdk(first, OURS)) == 4);
   }
 
-  /** Preconfirmation section 7: everybody is told, and what stood is judged and found again. */
+  /**
+   * Preconfirmation section 7: everybody is told, and what stood is judged and found again.
+   */
   @Test
   @Order(4)
   void aReorgOfL1IsNoticed() throws InterruptedException {
@@ -214,13 +216,14 @@ class KafkaBridgeTest {
   private static void order(ChainId chain, int list, SignedCommitment signed) {
     scene.sequencerWrites(
         Topic.PRECONF_TXLIST,
-        new Preconfirmation.TxList(
+        new PreconfirmationRecord.TxList(
             chain, Promises.list(list).hash(), Bytes.of(Promises.body(list).toByteArray())));
     scene.sequencerWrites(Topic.PRECONF_COMMITMENT, commitment(chain, signed));
   }
 
-  private static Preconfirmation.Commitment commitment(ChainId chain, SignedCommitment signed) {
-    return new Preconfirmation.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
+  private static PreconfirmationRecord.Commitment commitment(
+      ChainId chain, SignedCommitment signed) {
+    return new PreconfirmationRecord.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
   }
 
   private static RunningService service(ConfigurableApplicationContext gateway) {

@@ -14,8 +14,8 @@ import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.sequencer.board.SequencerBoard;
 import network.superblock.sequencer.kafka.SequencerWriter;
+import network.superblock.sequencer.status.SequencerMonitor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,7 @@ final class SequencerLoop {
   private final BiConsumer<Long, ClientOrder> client;
   private final SequencerWriter outbox;
   private final InstantSource clock;
-  private final SequencerBoard board;
+  private final SequencerMonitor monitor;
   private final ServiceStop serviceStop;
   private Instant nextTick = Instant.MAX;
 
@@ -44,7 +44,7 @@ final class SequencerLoop {
       BiConsumer<Long, ClientOrder> client,
       SequencerWriter outbox,
       InstantSource clock,
-      SequencerBoard board,
+      SequencerMonitor monitor,
       ServiceStop serviceStop) {
     this.sequencer = sequencer;
     this.blockClock = blockClock;
@@ -52,7 +52,7 @@ final class SequencerLoop {
     this.client = client;
     this.outbox = outbox;
     this.clock = clock;
-    this.board = board;
+    this.monitor = monitor;
     this.serviceStop = serviceStop;
   }
 
@@ -66,7 +66,7 @@ final class SequencerLoop {
       outbox.flush();
     }
     var now = clock.instant();
-    board.stands(sequencer.status(now));
+    monitor.stands(sequencer.status(now));
     sequencer
         .wakeAt()
         .filter(nextTick::isAfter)
@@ -92,16 +92,16 @@ final class SequencerLoop {
       case SequencerEffect.Send(var term, var message) -> {
         Failpoints.reach("sequencer.sending", List.of(message));
         outbox.send(term, message);
-        board.sent(message, now);
+        monitor.sent(message, now);
       }
       case SequencerEffect.Claim(var topic, var claim) -> outbox.claim(topic, claim);
       case SequencerEffect.HeadMoved(var head, var timestamp) -> {
-        board.headMoved(timestamp, now);
+        monitor.headMoved(timestamp, now);
         plan(head, timestamp, now);
       }
       case SequencerEffect.Report(var alarm) -> {
         log.error("{}", alarm);
-        board.alarmed(alarm, now);
+        monitor.alarmed(alarm, now);
         // Started again it takes over, so the rollup goes on when the other one has ended.
         if (alarm instanceof Alarm.Replaced)
           serviceStop.because(

@@ -17,11 +17,11 @@ import network.superblock.runtime.lifecycle.Phases;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.sequencer.board.SequencerBoard;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThread;
 import network.superblock.sequencer.kafka.RollupTopicReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
+import network.superblock.sequencer.status.SequencerMonitor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,10 +42,10 @@ final class SequencerProcess implements SmartLifecycle {
   private final BlockClock blockClock;
   private final BlockBuilder builder;
   private final TopicClients topics;
-  private final BlockPromises promises;
+  private final BlockPreconfirmer promises;
   private final InstantSource clock;
   private final ServiceStop serviceStop;
-  private final SequencerBoard board;
+  private final SequencerMonitor monitor;
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   private @Nullable Thread starter;
 
@@ -54,10 +54,10 @@ final class SequencerProcess implements SmartLifecycle {
       BlockClock blockClock,
       BlockBuilder builder,
       TopicClients topics,
-      BlockPromises promises,
+      BlockPreconfirmer promises,
       InstantSource clock,
       ServiceStop serviceStop,
-      SequencerBoard board) {
+      SequencerMonitor monitor) {
     this.rules = rules;
     this.blockClock = blockClock;
     this.builder = builder;
@@ -65,7 +65,7 @@ final class SequencerProcess implements SmartLifecycle {
     this.promises = promises;
     this.clock = clock;
     this.serviceStop = serviceStop;
-    this.board = board;
+    this.monitor = monitor;
   }
 
   @Override
@@ -121,7 +121,7 @@ final class SequencerProcess implements SmartLifecycle {
       var sequencer = new Sequencer(rules, head.head(), head.timestamp());
       var made =
           new SequencerLoop(
-              sequencer, blockClock, inbox, client::give, outbox, clock, board, serviceStop);
+              sequencer, blockClock, inbox, client::give, outbox, clock, monitor, serviceStop);
       loop.complete(made);
       made.plan(head.head(), head.timestamp(), clock.instant());
       opened(new RollupTopicReader(topics, rules.chain(), inbox, promises, clock));
@@ -139,7 +139,7 @@ final class SequencerProcess implements SmartLifecycle {
           try {
             return builder.head();
           } catch (UnavailableException e) {
-            board.waiting(String.valueOf(e.getMessage()));
+            monitor.waiting(String.valueOf(e.getMessage()));
             throw e;
           }
         });

@@ -10,7 +10,7 @@ import network.superblock.protocol.slot.Publisher;
 import network.superblock.protocol.slot.PublisherEffect;
 import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
 import network.superblock.slot.kafka.KafkaSlotJournal;
 import org.slf4j.Logger;
@@ -110,7 +110,10 @@ final class PublisherLoop {
                 Failpoints.reach("slot.acknowledged", records);
                 later.at(now, new SlotInput.Acknowledged(records, Duration.between(started, now)));
               } else {
-                log.warn("term {} ends: the log did not acknowledge: {}", term, Reason.of(failure));
+                log.warn(
+                    "term {} ends: the log did not acknowledge: {}",
+                    term,
+                    Failures.describe(failure));
                 later.at(now, new SlotInput.Told(new PublisherInput.AppendFailed()));
               }
             });

@@ -14,10 +14,10 @@ import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.settings.NetworkProperties;
-import network.superblock.slot.board.RecentSlotReports;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
 import network.superblock.slot.kafka.KafkaSlotJournal;
 import network.superblock.slot.kafka.SlotTopicFeed;
+import network.superblock.slot.status.RecentSlotReports;
 import network.superblock.wire.Sender;
 import org.springframework.stereotype.Component;
 

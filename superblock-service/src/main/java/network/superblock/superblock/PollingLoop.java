@@ -6,9 +6,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.lifecycle.Threads;
 import org.slf4j.Logger;
@@ -82,12 +82,12 @@ final class PollingLoop {
       return true;
     } catch (RuntimeException e) {
       if (closed || !Outage.is(e)) throw e;
-      if (failures == 0) log.info("{} will try again: {}", name, Reason.of(e));
+      if (failures == 0) log.info("{} will try again: {}", name, Failures.describe(e));
       // A watch warns of its own dependency's outage, and one warning is enough.
       if (watches.stream().anyMatch(watch -> !watch.health().getStatus().equals(Status.UP)))
         unexplainedFailures = 0;
       else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING)
-        outage.failed(name + " keeps failing: " + Reason.of(e));
+        outage.failed(name + " keeps failing: " + Failures.describe(e));
       return false;
     }
   }

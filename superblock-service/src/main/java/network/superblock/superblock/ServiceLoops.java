@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.postgres.SettlementStore;
@@ -33,7 +33,7 @@ final class ServiceLoops implements Activity {
   private final Announcer announcer;
   private final PublishingProperties publishing;
   private final long deployedAt;
-  private final News news;
+  private final NewEventSignal news;
   private final List<DependencyWatch> watches;
   private final ServiceStop serviceStop;
   private final List<Runnable> closers = new ArrayList<>();
@@ -47,7 +47,7 @@ final class ServiceLoops implements Activity {
       Announcer announcer,
       PublishingProperties publishing,
       L1Properties l1,
-      News news,
+      NewEventSignal news,
       List<DependencyWatch> watches,
       ServiceStop serviceStop) {
     this.fence = fence;
@@ -100,7 +100,7 @@ final class ServiceLoops implements Activity {
       // L1 must be compared with the whole log.
       if (caughtUp) driver.look();
     } catch (RuntimeException e) {
-      driver.away(Reason.of(e));
+      driver.away(Failures.describe(e));
       throw e;
     }
   }

@@ -1,7 +1,7 @@
 package network.superblock.superblock;
 
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.l1.L1Client;
@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Import;
 /** Keeps superblocks and publishes them to L1. One process of it works at a time. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties(PublishingProperties.class)
-@Import(News.class)
+@Import(NewEventSignal.class)
 public class SuperblockServiceApplication {
 
   /** The service's name, and that of its settings file. */

@@ -9,7 +9,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
@@ -80,7 +80,7 @@ public final class MessageCodec {
   public static XtDecoding decodeXtRequest(Bytes value) {
     try {
       var bytes = value.toArray();
-      FieldCensus.require(bytes, RollupV1.XTRequest.getDescriptor());
+      FieldCounter.require(bytes, RollupV1.XTRequest.getDescriptor());
       var message = RollupV1.XTRequest.parseFrom(bytes);
       if (!Arrays.equals(message.toByteArray(), bytes))
         return new XtDecoding.Malformed("not in canonical form");
@@ -93,7 +93,7 @@ public final class MessageCodec {
   }
 
   private static Message parse(byte[] bytes) throws IOException {
-    FieldCensus.require(bytes, Message.getDescriptor());
+    FieldCounter.require(bytes, Message.getDescriptor());
     return Message.parseFrom(bytes);
   }
 
@@ -118,8 +118,8 @@ public final class MessageCodec {
       case BlockVerdict m -> out.setBlockVerdict(BlockCodec.toWire(m));
       case SuperblockStatus m -> out.setSuperblockStatus(SettlementCodec.toWire(m));
       case SettlementEvent m -> out.setSettlementEvent(SettlementCodec.toWire(m));
-      case Preconfirmation.Commitment m -> out.setPreconfCommitment(PreconfCodec.toWire(m));
-      case Preconfirmation.TxList m -> out.setPreconfTxlist(PreconfCodec.toWire(m));
+      case PreconfirmationRecord.Commitment m -> out.setPreconfCommitment(PreconfCodec.toWire(m));
+      case PreconfirmationRecord.TxList m -> out.setPreconfTxlist(PreconfCodec.toWire(m));
       case VoteWithdrawn m -> out.setVoteWithdrawn(InstanceCodec.toWire(m));
       case VoteReleased m -> out.setVoteReleased(InstanceCodec.toWire(m));
       case SequencerClaim m -> out.setSequencerClaim(SlotCodec.toWire(m));

@@ -5,8 +5,8 @@ import static network.superblock.wire.Scalars.chainId;
 import static network.superblock.wire.Scalars.hash;
 import static network.superblock.wire.Scalars.write;
 
-import network.superblock.protocol.message.Preconfirmation.Commitment;
-import network.superblock.protocol.message.Preconfirmation.TxList;
+import network.superblock.protocol.message.PreconfirmationRecord.Commitment;
+import network.superblock.protocol.message.PreconfirmationRecord.TxList;
 import network.superblock.wire.v1.RollupV1;
 
 /** Preconfirmations between the sequencers and the gossip network. */

@@ -10,7 +10,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
@@ -41,7 +41,7 @@ public final class RecordKey {
       case BlockRequest m -> of(m.chain());
       case SequencerClaim m -> of(m.chain());
       case BlockVerdict m -> of(m.chain());
-      case Preconfirmation m -> of(m.chain());
+      case PreconfirmationRecord m -> of(m.chain());
       case XtRequest m -> of(m.id());
       case XtOffer m -> of(m.id());
       case XtWithdrawal m -> of(m.xt());

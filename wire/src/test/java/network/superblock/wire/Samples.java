@@ -44,7 +44,7 @@ import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.RollupLedger.Membership;
@@ -161,8 +161,9 @@ public final class Samples {
         "xt_offer",
         new XtOffer(SLOT, 2, XT, XT.id(), -2, queuedAt, queuedAt.plusSeconds(30), List.of()));
     all.put("xt_withdrawal", new XtWithdrawal(SLOT, XT.id()));
-    all.put("preconf_commitment", new Preconfirmation.Commitment(A, Bytes.of(new byte[382])));
-    all.put("preconf_txlist", new Preconfirmation.TxList(A, hash(0x71), Bytes.fromHex("789c03")));
+    all.put("preconf_commitment", new PreconfirmationRecord.Commitment(A, Bytes.of(new byte[382])));
+    all.put(
+        "preconf_txlist", new PreconfirmationRecord.TxList(A, hash(0x71), Bytes.fromHex("789c03")));
     addVotes(all);
     all.putAll(PublisherSamples.all());
     return all;

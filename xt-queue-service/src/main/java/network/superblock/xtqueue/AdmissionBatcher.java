@@ -12,8 +12,8 @@ import network.superblock.runtime.inbox.Inboxes;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.runtime.tracing.XtTracer;
 import network.superblock.xtqueue.admission.AdmissionResult;
-import network.superblock.xtqueue.admission.Submission;
-import network.superblock.xtqueue.admission.Validation.Passed;
+import network.superblock.xtqueue.admission.XtSubmission;
+import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.postgres.QueueStore;
 import org.springframework.stereotype.Component;
@@ -56,7 +56,7 @@ public final class AdmissionBatcher implements AutoCloseable {
    * Queues an xT durably, or says why not. It fails if too many requests wait or Postgres does not
    * answer. The xT may then be queued or not, and submitting it again is safe.
    */
-  public Mono<AdmissionResult> submit(Submission submission) {
+  public Mono<AdmissionResult> submit(XtSubmission submission) {
     return validator
         .validate(submission)
         .flatMap(validation ->

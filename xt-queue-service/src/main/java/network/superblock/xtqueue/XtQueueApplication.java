@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.ServiceApplication;
@@ -17,7 +17,7 @@ import org.springframework.http.HttpMethod;
 /** The queue of cross-chain transactions: all replicas admit, one of them offers. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties(XtQueueProperties.class)
-@Import({LeaderElection.class, News.class})
+@Import({LeaderElection.class, NewEventSignal.class})
 public class XtQueueApplication {
 
   /** The service's name, and that of its settings file. */

@@ -45,8 +45,8 @@ import network.superblock.protocol.queue.OfferWindow.Candidate;
 import network.superblock.runtime.postgres.JsonRows;
 import network.superblock.runtime.postgres.LeaderElection;
 import network.superblock.runtime.postgres.TopicPositions.Lease;
-import network.superblock.xtqueue.admission.Validation;
-import network.superblock.xtqueue.admission.Validation.Passed;
+import network.superblock.xtqueue.admission.XtValidation;
+import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.fold.RecordBatch;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
@@ -164,7 +164,9 @@ class QueueStoreTest {
             List.of(new TransactionRequest(Wallet.A, raw), new TransactionRequest(Wallet.B, raw)));
     var signer = Address.fromHex("%040x".formatted(number % 64));
     var nonces =
-        xt.chains().stream().map(chain -> new Validation.LegNonce(chain, signer, number)).toList();
+        xt.chains().stream()
+            .map(chain -> new XtValidation.LegNonce(chain, signer, number))
+            .toList();
     return new Passed(
         xt, xt.id(), nonces, BigInteger.ONE, now, now.plusSeconds(600), Optional.empty());
   }

@@ -18,7 +18,7 @@ import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.PayloadStatus;
 import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,7 +94,7 @@ final class VerifyingClient implements AutoCloseable {
       trouble = Optional.empty();
       return status;
     } catch (RuntimeException e) {
-      trouble = Optional.of(Reason.of(e));
+      trouble = Optional.of(Failures.describe(e));
       throw e;
     }
   }

@@ -11,7 +11,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.runtime.http.Cursor;
 import network.superblock.runtime.http.EventHistory;
 import network.superblock.runtime.http.EventStreams;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.http.Page;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemType;
@@ -34,10 +34,10 @@ import reactor.core.publisher.Mono;
 class BlockController {
 
   private final BlockRepository blocks;
-  private final News news;
+  private final NewEventSignal news;
   private final EventStreams streams;
 
-  BlockController(BlockRepository blocks, News news, EventStreams streams) {
+  BlockController(BlockRepository blocks, NewEventSignal news, EventStreams streams) {
     this.blocks = blocks;
     this.news = news;
     this.streams = streams;

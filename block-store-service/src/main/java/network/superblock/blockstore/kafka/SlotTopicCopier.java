@@ -11,8 +11,8 @@ import network.superblock.protocol.Bytes;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.BackOff;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.postgres.JsonRows;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -76,7 +76,7 @@ final class SlotTopicCopier implements Activity {
           throw e;
         } catch (RuntimeException e) {
           if (Thread.currentThread().isInterrupted()) return;
-          outage.failed("the slot topic cannot be copied now: " + Reason.of(e));
+          outage.failed("the slot topic cannot be copied now: " + Failures.describe(e));
         }
         Thread.sleep(BackOff.DEFAULT.after(++failures));
       }

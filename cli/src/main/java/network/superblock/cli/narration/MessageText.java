@@ -14,8 +14,9 @@ import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -30,7 +31,6 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
-import network.superblock.protocol.message.Words;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
@@ -86,8 +86,8 @@ public final class MessageText {
           "slot %s   xT %s offered on %s".formatted(m.slot(), brief(m.id()), list(m.xt().chains()));
       case XtWithdrawal m -> "slot %s   xT %s withdrawn".formatted(m.slot(), brief(m.xt()));
       case XtRequest m -> "xT %s requested on %s".formatted(brief(m.id()), list(m.chains()));
-      case Preconfirmation.Commitment m -> "commitment of " + m.chain();
-      case Preconfirmation.TxList m ->
+      case PreconfirmationRecord.Commitment m -> "commitment of " + m.chain();
+      case PreconfirmationRecord.TxList m ->
           "transaction list %s of %s".formatted(brief(m.hash()), m.chain());
     };
   }
@@ -104,7 +104,7 @@ public final class MessageText {
     return switch (end.decision()) {
       case Decision.Commit _ -> "commits";
       case Decision.Abort abort ->
-          (end.putsOff() ? "will run again: " : "aborts: ") + Words.of(abort.reason());
+          (end.putsOff() ? "will run again: " : "aborts: ") + ReasonText.of(abort.reason());
     };
   }
 

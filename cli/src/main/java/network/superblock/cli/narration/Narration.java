@@ -8,7 +8,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.XtOffer;
@@ -34,7 +34,7 @@ public final class Narration {
           CandidateBlock _,
           BlockVerdict.CandidateAccepted _,
           BlockRequest _,
-          Preconfirmation _,
+          PreconfirmationRecord _,
           XtOffer _,
           XtRequest _,
           XtWithdrawal _ ->

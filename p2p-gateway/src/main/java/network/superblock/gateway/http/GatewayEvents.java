@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.gateway.GatewayNode;
 import network.superblock.preconfirmation.SdkEvent;
 import network.superblock.protocol.ChainId;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.http.RecentEvents;
 import network.superblock.runtime.http.StreamEvent;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ final class GatewayEvents {
   private static final int KEPT = 4_096;
 
   private final RecentEvents<GatewayEvent> recent = new RecentEvents<>(KEPT);
-  private final News news = new News();
+  private final NewEventSignal news = new NewEventSignal();
   private final AtomicLong last;
 
   // Ids grow over restarts too, for a client may come back with one from before.
@@ -31,7 +31,7 @@ final class GatewayEvents {
     return recent;
   }
 
-  News news() {
+  NewEventSignal news() {
     return news;
   }
 

@@ -23,7 +23,7 @@ import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.BackOff;
@@ -134,9 +134,10 @@ final class GossipToKafka {
       batch.put(
           id,
           signed == null
-              ? Outgoing.of(Topic.PRECONF_TXLIST, new Preconfirmation.TxList(chain, id, bytes))
+              ? Outgoing.of(
+                  Topic.PRECONF_TXLIST, new PreconfirmationRecord.TxList(chain, id, bytes))
               : Outgoing.of(
-                  Topic.PRECONF_COMMITMENT, new Preconfirmation.Commitment(chain, bytes)));
+                  Topic.PRECONF_COMMITMENT, new PreconfirmationRecord.Commitment(chain, bytes)));
       size += bytes.size();
       if (size >= MAX_BATCH_BYTES) break;
     }

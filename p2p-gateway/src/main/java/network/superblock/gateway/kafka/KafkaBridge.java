@@ -17,7 +17,7 @@ import network.superblock.gateway.postgres.ReaderPosition;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.InputOffsets;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.kafka.ReadFrom;
 import network.superblock.runtime.kafka.Received;
@@ -121,7 +121,7 @@ final class KafkaBridge implements Activity {
   private void receive(List<Received> batch, ReaderPosition stored) throws InterruptedException {
     var byChain =
         batch.stream()
-            .collect(Collectors.groupingBy(it -> ((Preconfirmation) it.message()).chain()));
+            .collect(Collectors.groupingBy(it -> ((PreconfirmationRecord) it.message()).chain()));
     var hasPublished = false;
     for (var chain : new TreeMap<>(byChain).entrySet()) {
       var publisher = publishers.get(chain.getKey());

@@ -16,7 +16,7 @@ import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.protocol.Hash32;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.lifecycle.OutageLog;
@@ -67,13 +67,13 @@ final class KafkaToGossip {
       // Other gateways write only what the network has already.
       var isOurs = publishes && record.sender() instanceof Sender.Sequencer;
       try {
-        switch ((Preconfirmation) record.message()) {
-          case Preconfirmation.Commitment(_, var bytes) -> {
+        switch ((PreconfirmationRecord) record.message()) {
+          case PreconfirmationRecord.Commitment(_, var bytes) -> {
             var signed = SignedCommitment.decode(ByteString.copyFrom(bytes.toArray()));
             ids.add(KnownRecords.idOf(signed));
             if (isOurs) commitments.add(signed);
           }
-          case Preconfirmation.TxList(_, var hash, var bytes) -> {
+          case PreconfirmationRecord.TxList(_, var hash, var bytes) -> {
             var list = new RawTxList(hash, ByteString.copyFrom(bytes.toArray()));
             if (!list.matches()) throw new MalformedSszException("the list has another hash");
             ids.add(hash);

@@ -23,7 +23,7 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
 
   record InsertRow(SignedCommitment boundTo, boolean added, boolean raised, boolean lacksList) {}
 
-  record ChainRow(
+  record NodeStateRow(
       @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) PreconfHead head,
       @Nullable UInt256 tipNumber,
       @Nullable Hash32 tipHash,
@@ -45,7 +45,7 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
         tip_hash, (SELECT count(*) FROM commitment WHERE chain_id = :chain) AS commitments
       FROM node_state WHERE chain_id = :chain
       """)
-  Mono<ChainRow> state(ChainId chain);
+  Mono<NodeStateRow> state(ChainId chain);
 
   @Query(
       """

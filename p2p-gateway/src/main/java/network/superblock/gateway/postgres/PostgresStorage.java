@@ -59,7 +59,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
 
   /** The storage's lock guards these fields. */
   private final class ChainCache {
-    final CommitmentRepository.ChainRow loaded = one(commitments.state(chain));
+    final CommitmentRepository.NodeStateRow loaded = one(commitments.state(chain));
     PreconfHead head = loaded.head();
     long count = loaded.commitments();
     long listBytes = one(lists.totals(chain)).charge();

@@ -2,7 +2,7 @@ package network.superblock.protocol.leadership;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import network.superblock.protocol.Step;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeadershipEffect.AppendClaim;
 import network.superblock.protocol.leadership.LeadershipEffect.StepDown;
@@ -30,18 +30,6 @@ public final class Leadership {
     this.rules = rules;
   }
 
-  /** What an event leads to. */
-  public record Step(LeadershipState state, List<LeadershipEffect> effects) {
-
-    public Step {
-      effects = List.copyOf(effects);
-    }
-
-    private static Step to(LeadershipState state, LeadershipEffect... effects) {
-      return new Step(state, List.of(effects));
-    }
-  }
-
   private record When(LeadershipState state, LeadershipEvent event) {}
 
   /** A replica that has read the log to its end. */
@@ -49,7 +37,8 @@ public final class Leadership {
     return new Following(term, now);
   }
 
-  public Step on(LeadershipState state, LeadershipEvent event, Instant now) {
+  public Step<LeadershipState, LeadershipEffect> on(
+      LeadershipState state, LeadershipEvent event, Instant now) {
     return switch (new When(state, event)) {
       case When(Following s, LeaderHeard _) -> Step.to(new Following(s.term(), now));
       // A claim of ours that we gave up waiting for leads nowhere: silence will end its term.
@@ -77,7 +66,7 @@ public final class Leadership {
     };
   }
 
-  private Step claim(Following s, Instant now) {
+  private Step<LeadershipState, LeadershipEffect> claim(Following s, Instant now) {
     var next = s.term().next();
     return Step.to(
         new Claiming(s.term(), next, now), new AppendClaim(new LeaderClaim(next, rules.replica())));

@@ -7,7 +7,7 @@ public sealed interface ProtocolMessage
         CandidateBlock,
         CircBatch,
         L2Block,
-        Preconfirmation,
+        PreconfirmationRecord,
         SequencerClaim,
         SettlementEvent,
         SlotRecord,

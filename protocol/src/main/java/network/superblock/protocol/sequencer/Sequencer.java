@@ -59,8 +59,8 @@ import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
 import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.Ready;
-import network.superblock.protocol.sequencer.SequencerState.Reason;
 import network.superblock.protocol.sequencer.SequencerState.Submission;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
 import network.superblock.protocol.sequencer.XtRun.Inherited;
 import network.superblock.protocol.sequencer.XtRun.Taken;
@@ -82,14 +82,14 @@ public final class Sequencer {
 
   private final SequencerRules rules;
   private final SequencerElection tenure;
-  private final History history = new History();
+  private final EarlierVotes history = new EarlierVotes();
   private final XtVoting voting;
   private final OutstandingXts outstanding;
   private final RollupBlocks blocks;
   private final EarlyMessages early = new EarlyMessages();
   private final CurrentOrder client = new CurrentOrder();
   private final List<SequencerEffect> effects = new ArrayList<>();
-  private SequencerState state = new Waiting(Reason.READING);
+  private SequencerState state = new Waiting(WaitReason.READING);
   private Optional<SlotOpening> opening = Optional.empty();
   private Instant heardAt = Instant.MIN;
   private boolean hasRunFailed;
@@ -276,7 +276,7 @@ public final class Sequencer {
   }
 
   private boolean isReading() {
-    return state instanceof Waiting(var reason) && reason == Reason.READING;
+    return state instanceof Waiting(var reason) && reason == WaitReason.READING;
   }
 
   private boolean isLater(Slot slot) {
@@ -361,10 +361,10 @@ public final class Sequencer {
 
   /** The state in which no xT of the rollup is running. */
   private SequencerState ready() {
-    if (!blocks.isJoined()) return new Waiting(Reason.NOT_JOINED);
+    if (!blocks.isJoined()) return new Waiting(WaitReason.NOT_JOINED);
     var slot = opening.orElseThrow();
-    if (slot.headOf(rules.chain()).isEmpty()) return new Waiting(Reason.NOT_NAMED);
-    if (slot.version() > SlotOpening.VERSION) return new Waiting(Reason.OUTDATED);
+    if (slot.headOf(rules.chain()).isEmpty()) return new Waiting(WaitReason.NOT_NAMED);
+    if (slot.version() > SlotOpening.VERSION) return new Waiting(WaitReason.OUTDATED);
     return outstanding.areOverdue() ? new Submission() : new BuildingFree();
   }
 

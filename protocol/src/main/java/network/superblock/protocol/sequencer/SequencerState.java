@@ -7,10 +7,10 @@ package network.superblock.protocol.sequencer;
 public sealed interface SequencerState {
 
   /** Not in step with the publisher: no xT is run. */
-  record Waiting(Reason reason) implements SequencerState {}
+  record Waiting(WaitReason reason) implements SequencerState {}
 
   /** Why a sequencer takes no xT. */
-  enum Reason {
+  enum WaitReason {
     READING("it reads the topics after its start"),
     NOT_JOINED("no slot has named the rollup so far"),
     NOT_NAMED("the slot does not name the rollup"),
@@ -18,7 +18,7 @@ public sealed interface SequencerState {
 
     private final String text;
 
-    Reason(String text) {
+    WaitReason(String text) {
       this.text = text;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import network.superblock.protocol.Step;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeadershipEffect.AppendClaim;
 import network.superblock.protocol.leadership.LeadershipEffect.StepDown;
@@ -85,12 +86,14 @@ class LeadershipTest {
         .isEqualTo(step(new Following(new Term(4), at(5)), new StepDown()));
   }
 
-  private static Leadership.Step on(LeadershipState state, LeadershipEvent event, long millis) {
+  private static Step<LeadershipState, LeadershipEffect> on(
+      LeadershipState state, LeadershipEvent event, long millis) {
     return new Leadership(RULES).on(state, event, at(millis));
   }
 
-  private static Leadership.Step step(LeadershipState state, LeadershipEffect... effects) {
-    return new Leadership.Step(state, List.of(effects));
+  private static Step<LeadershipState, LeadershipEffect> step(
+      LeadershipState state, LeadershipEffect... effects) {
+    return new Step<>(state, List.of(effects));
   }
 
   private static Instant at(long millis) {

@@ -20,8 +20,8 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
-import network.superblock.protocol.sequencer.SequencerState.Reason;
 import network.superblock.protocol.sequencer.SequencerState.Submission;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,7 @@ class SequencerTest {
     rollup.blocksDue(2);
     assertThat(rollup.client.contentOf(1)).isEqualTo("a");
     assertThat(rollup.blocksSent()).isEmpty();
-    assertThat(rollup.status().state()).isEqualTo(new Waiting(Reason.READING));
+    assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.READING));
     assertThat(rollup.status().keptBack()).isEqualTo(2);
   }
 
@@ -46,7 +46,7 @@ class SequencerTest {
     var rollup = TestRollup.started();
     rollup.blocksDue(2);
     rollup.readTopics();
-    assertThat(rollup.status().state()).isEqualTo(new Waiting(Reason.NOT_JOINED));
+    assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.NOT_JOINED));
     rollup.startSlot();
     rollup.blocksDue(1);
     rollup.assertSentUpTo(3);
@@ -71,7 +71,7 @@ class SequencerTest {
   void goesOnWithBlocksInASlotThatDoesNotNameIt() {
     var rollup = TestRollup.inStep();
     rollup.startSlot(SlotOpening.VERSION, PEER);
-    assertThat(rollup.status().state()).isEqualTo(new Waiting(Reason.NOT_NAMED));
+    assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.NOT_NAMED));
     rollup.blocksDue(1);
     rollup.assertSentUpTo(1);
   }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,7 @@ public final class EventStreams {
    *
    * @return fails, before anything is sent, when the first read of the history does
    */
-  public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, News news) {
+  public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, NewEventSignal news) {
     return Flux.defer(() -> {
       var greeted = new AtomicBoolean();
       var comment = ServerSentEvent.<T>builder().comment("keep-alive").build();
@@ -65,7 +65,8 @@ public final class EventStreams {
     });
   }
 
-  private <T> Flux<List<StreamEvent<T>>> chunks(long id, EventHistory<T> history, News news) {
+  private <T> Flux<List<StreamEvent<T>>> chunks(
+      long id, EventHistory<T> history, NewEventSignal news) {
     var seen = new AtomicLong(id);
     var next =
         Mono.defer(() -> history.after(seen.get(), CHUNK).collectList())
@@ -90,7 +91,7 @@ public final class EventStreams {
 
   /** The client comes back by itself and names the last event that it has seen. */
   private static <T> Flux<ServerSentEvent<T>> endAfter(Throwable failure) {
-    log.warn("an event stream ended early: {}", Reason.of(failure));
+    log.warn("an event stream ended early: {}", Failures.describe(failure));
     return Flux.empty();
   }
 

@@ -2,8 +2,8 @@ package network.superblock.runtime.http;
 
 import java.net.URI;
 import java.util.UUID;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.Reason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.Order;
@@ -56,7 +56,7 @@ final class ProblemResponder implements WebExceptionHandler {
 
   /** Health checks miss some outages, such as a full disk. Logs one in a hundred repeats. */
   private synchronized void logOutage(Throwable failure) {
-    var reason = Reason.of(failure);
+    var reason = Failures.describe(failure);
     var kind = reason.replaceAll("\\d+", "#");
     if (!kind.equals(lastOutage)) repeats = 0;
     lastOutage = kind;

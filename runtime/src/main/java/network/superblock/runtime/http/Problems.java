@@ -1,8 +1,8 @@
 package network.superblock.runtime.http;
 
 import java.util.Optional;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.Reason;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -25,7 +25,7 @@ final class Problems {
   static Optional<ProblemDetail> of(Throwable failure) {
     if (failure instanceof ProblemException problem) return Optional.of(problem.getBody());
     if (failure instanceof ContentTooLargeException
-        || Reason.find(failure, DataBufferLimitException.class).isPresent())
+        || Failures.find(failure, DataBufferLimitException.class).isPresent())
       return Optional.of(ProblemType.BODY_TOO_LARGE.detail("The body exceeds the limit"));
     if (Outage.is(failure))
       return Optional.of(ProblemType.UNAVAILABLE.detail("Try again in a moment"));
@@ -50,7 +50,7 @@ final class Problems {
   }
 
   private static ProblemDetail ofInput(ServerWebInputException input) {
-    var json = Reason.find(input, JacksonException.class);
+    var json = Failures.find(input, JacksonException.class);
     if (json.isPresent()) return ProblemType.MALFORMED_BODY.detail(explain(json.get()));
     if (input instanceof MissingRequestValueException missing)
       return ProblemType.INVALID_PARAMETER.detail(missing.getName() + " is missing");
@@ -80,7 +80,7 @@ final class Problems {
 
   /** The constructors of our value types say what is wrong. */
   private static Optional<String> whyInvalid(Throwable failure) {
-    return Reason.find(failure, IllegalArgumentException.class)
+    return Failures.find(failure, IllegalArgumentException.class)
         .map(Throwable::getMessage)
         .filter(message -> !message.contains("java.") && !message.contains("network.superblock"))
         .map(message -> " is not valid: " + message);

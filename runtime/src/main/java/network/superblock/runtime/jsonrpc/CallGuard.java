@@ -18,7 +18,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import reactor.core.publisher.Mono;
 
@@ -125,7 +125,8 @@ public final class CallGuard {
   }
 
   private UnavailableException unavailable(Throwable failure) {
-    return new UnavailableException(name + " does not answer: " + Reason.of(failure), failure);
+    return new UnavailableException(
+        name + " does not answer: " + Failures.describe(failure), failure);
   }
 
   private static boolean isOutage(Throwable failure) {

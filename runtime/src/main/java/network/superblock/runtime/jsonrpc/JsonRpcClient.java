@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.MediaType;
 import org.springframework.util.unit.DataSize;
@@ -187,6 +187,6 @@ public final class JsonRpcClient {
   }
 
   private static boolean isTooLarge(Throwable failure) {
-    return Reason.find(failure, DataBufferLimitException.class).isPresent();
+    return Failures.find(failure, DataBufferLimitException.class).isPresent();
   }
 }

@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,7 +97,7 @@ public final class JsonRpcServer {
   }
 
   private static JsonRpcException explained(Throwable failure) {
-    return switch (Reason.unwrapped(failure)) {
+    return switch (Failures.unwrapped(failure)) {
       case JsonRpcException known -> known;
       case UnavailableException _, MalformedResponseException _ ->
           JsonRpcException.internal("the execution client does not answer");

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.EnvelopeHeader;
 import network.superblock.wire.envelope.Verification;
@@ -43,7 +43,7 @@ final class DeadLetters implements AutoCloseable {
     template.setProducerListener(null);
     // They start at 0, so that Prometheus sees the first dead letter as an increase.
     for (var topic : Topic.values())
-      for (var reason : Verification.Reason.values()) counter(topic, reason);
+      for (var reason : Verification.Fault.values()) counter(topic, reason);
   }
 
   /** Does not wait for Kafka, because the next reader of the record writes the letter again. */
@@ -62,7 +62,9 @@ final class DeadLetters implements AutoCloseable {
     letter.headers().add(EnvelopeHeader.REFUSAL.key(), refusal.getBytes(UTF_8));
     Mono.fromFuture(() -> template.send(letter))
         .subscribe(
-            null, e -> log.error("cannot write the dead letter for {}: {}", origin, Reason.of(e)));
+            null,
+            e ->
+                log.error("cannot write the dead letter for {}: {}", origin, Failures.describe(e)));
   }
 
   @Override
@@ -70,7 +72,7 @@ final class DeadLetters implements AutoCloseable {
     template.getProducerFactory().reset();
   }
 
-  private Counter counter(Topic topic, Verification.Reason reason) {
+  private Counter counter(Topic topic, Verification.Fault reason) {
     var name = reason.name().toLowerCase(Locale.ROOT);
     return meters.counter("superblock.dead.letters", "topic", topic.topicName(), "reason", name);
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.runtime.lifecycle.Dependency;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.wire.Topic;
 import org.apache.kafka.clients.admin.Admin;
@@ -180,7 +180,8 @@ final class KafkaBroker implements Dependency, AutoCloseable {
       return question.apply(admin()).get();
     } catch (InterruptedException | ExecutionException | RuntimeException e) {
       if (e instanceof InterruptedException) Thread.currentThread().interrupt();
-      throw new UnavailableException("Kafka does not answer: " + Reason.of(e), Reason.unwrapped(e));
+      throw new UnavailableException(
+          "Kafka does not answer: " + Failures.describe(e), Failures.unwrapped(e));
     }
   }
 

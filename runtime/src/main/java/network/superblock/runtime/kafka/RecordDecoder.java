@@ -61,13 +61,13 @@ record RecordDecoder(
 
   private Verification verify(
       Topic topic, ConsumerRecord<byte[], byte[]> record, EnvelopeVerifier verifier) {
-    if (record.value() == null) return new Refused(Verification.Reason.MALFORMED, "no value");
+    if (record.value() == null) return new Refused(Verification.Fault.MALFORMED, "no value");
     var headers = new ArrayList<SignedRecord.Header>();
     for (var header : record.headers())
       headers.add(new SignedRecord.Header(header.key(), bytes(header.value())));
     var signed = new SignedRecord(topic, bytes(record.key()), headers, bytes(record.value()));
     var first = verifier.verify(signed);
-    if (!(first instanceof Refused(var reason, _)) || reason != Verification.Reason.UNKNOWN_KEY)
+    if (!(first instanceof Refused(var reason, _)) || reason != Verification.Fault.UNKNOWN_KEY)
       return first;
     try {
       ring.refresh();

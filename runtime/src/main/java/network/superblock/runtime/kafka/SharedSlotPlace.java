@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.slf4j.Logger;
@@ -50,7 +50,7 @@ public final class SharedSlotPlace {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while Kafka was asked", e);
     } catch (ExecutionException e) {
-      log.warn("the place of the group {} is not known: {}", group, Reason.of(e));
+      log.warn("the place of the group {} is not known: {}", group, Failures.describe(e));
       return Optional.empty();
     }
   }
@@ -68,7 +68,8 @@ public final class SharedSlotPlace {
     var _ =
         stored.whenComplete((_, e) -> {
           if (e == null) outage.worked();
-          else outage.failed("the group " + group + " cannot keep its place: " + Reason.of(e));
+          else
+            outage.failed("the group " + group + " cannot keep its place: " + Failures.describe(e));
         });
   }
 }

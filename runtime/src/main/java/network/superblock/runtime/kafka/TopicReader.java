@@ -19,9 +19,9 @@ import java.util.function.Function;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.runtime.inbox.InboxStoppedException;
 import network.superblock.runtime.lifecycle.BackOff;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -217,7 +217,7 @@ public final class TopicReader implements AutoCloseable {
         }
         // Retention has deleted records that the receiver still needs.
         case InvalidOffsetException _ -> fail(thrown);
-        default -> outage.failed(name + " will try again: " + Reason.of(thrown));
+        default -> outage.failed(name + " will try again: " + Failures.describe(thrown));
       }
     }
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.tracing.XtTracer;
 import network.superblock.wire.envelope.EnvelopeSigner;
 import network.superblock.wire.envelope.SignedRecord;
@@ -137,8 +137,9 @@ public final class TopicWriter implements AutoCloseable {
   }
 
   private static AppendFailedException failed(Throwable failure) {
-    var cause = Reason.unwrapped(failure);
-    return new AppendFailedException("Kafka did not acknowledge: " + Reason.of(cause), cause);
+    var cause = Failures.unwrapped(failure);
+    return new AppendFailedException(
+        "Kafka did not acknowledge: " + Failures.describe(cause), cause);
   }
 
   private static ProducerRecord<byte[], byte[]> toKafka(SignedRecord signed, Instant at) {

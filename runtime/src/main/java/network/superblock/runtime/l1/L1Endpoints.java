@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.runtime.lifecycle.Dependency;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.Reason;
 import okhttp3.HttpUrl;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
@@ -112,7 +112,7 @@ final class L1Endpoints implements Interceptor {
         endpoint.lastError = errors.incrementAndGet();
       return response;
     } catch (IOException e) {
-      endpoint.leaveOut(Reason.of(e));
+      endpoint.leaveOut(Failures.describe(e));
       throw e;
     }
   }
@@ -179,7 +179,7 @@ final class L1Endpoints implements Interceptor {
         head = number("eth_blockNumber");
       } catch (IOException | RuntimeException e) {
         head = UNKNOWN;
-        leaveOut(Reason.of(e));
+        leaveOut(Failures.describe(e));
       }
     }
 

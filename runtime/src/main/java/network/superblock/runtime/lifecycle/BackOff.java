@@ -47,7 +47,7 @@ public record BackOff(Duration first, Duration longest) {
     retry
         .getEventPublisher()
         .onRetry(event -> {
-          var reason = Reason.of(requireNonNull(event.getLastThrowable()));
+          var reason = Failures.describe(requireNonNull(event.getLastThrowable()));
           outage.failed(what + " will be tried again: " + reason);
         })
         .onSuccess(_ -> outage.worked());

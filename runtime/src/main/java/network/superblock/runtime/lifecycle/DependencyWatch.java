@@ -110,7 +110,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
     try {
       dependency.open();
     } catch (Exception e) {
-      fault = Reason.of(e);
+      fault = Failures.describe(e);
       throw e;
     }
     fault = null;
@@ -124,8 +124,8 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
       fault = null;
     } catch (Exception e) {
       if (!isRunning()) throw new InterruptedException();
-      outage.failed(name() + " cannot be used: " + Reason.of(e));
-      fault = Reason.of(e);
+      outage.failed(name() + " cannot be used: " + Failures.describe(e));
+      fault = Failures.describe(e);
     }
   }
 }

@@ -10,11 +10,11 @@ import java.time.InstantSource;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.lifecycle.Activity;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.Reason;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.lifecycle.UnavailableException;
@@ -46,7 +46,7 @@ public final class LeaderElection implements Activity {
 
   private final ConnectionFactory connections;
   private final ObjectProvider<LeaderLoop<?>> loops;
-  private final News news;
+  private final NewEventSignal news;
   private final InstantSource clock;
   private final ServiceStop serviceStop;
   private final OutageLog outage = new OutageLog(log, "this replica works again");
@@ -56,7 +56,7 @@ public final class LeaderElection implements Activity {
   LeaderElection(
       ConnectionFactory connections,
       ObjectProvider<LeaderLoop<?>> loops,
-      News news,
+      NewEventSignal news,
       InstantSource clock,
       ServiceStop serviceStop) {
     this.connections = connections instanceof ConnectionPool pool ? pool.unwrap() : connections;
@@ -93,7 +93,7 @@ public final class LeaderElection implements Activity {
           serviceStop.because("The replica cannot go on", failure);
           return;
         }
-        outage.failed("this replica cannot work and will try again: " + Reason.of(failure));
+        outage.failed("this replica cannot work and will try again: " + Failures.describe(failure));
         Thread.sleep(BETWEEN_ATTEMPTS);
       }
     } catch (InterruptedException _) {

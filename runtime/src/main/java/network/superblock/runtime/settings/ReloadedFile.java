@@ -9,8 +9,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.Reason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +64,7 @@ public final class ReloadedFile<T> implements Supplier<T>, AutoCloseable {
       outage.worked();
     } catch (IOException | IllegalArgumentException e) {
       outage.failed(
-          "keeps %s, because %s cannot be used: %s".formatted(content, file, Reason.of(e)));
+          "keeps %s, because %s cannot be used: %s".formatted(content, file, Failures.describe(e)));
     }
   }
 

@@ -12,7 +12,7 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.wire.signature.Signature;
 import network.superblock.wire.signature.Signer;
@@ -82,7 +82,7 @@ final class RemoteSigner implements Signer {
     } catch (IllegalArgumentException e) {
       throw unavailable("answers with something else than a signature");
     } catch (IOException e) {
-      throw unavailable("does not answer: " + Reason.of(e));
+      throw unavailable("does not answer: " + Failures.describe(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unavailable("was not waited for");

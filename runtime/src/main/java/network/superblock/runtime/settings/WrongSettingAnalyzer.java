@@ -1,7 +1,7 @@
 package network.superblock.runtime.settings;
 
 import java.util.Locale;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
@@ -25,8 +25,8 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
 
   @Override
   public @Nullable FailureAnalysis analyze(Throwable failure) {
-    var binding = Reason.find(failure, BindException.class).orElse(null);
-    for (var cause : Reason.causes(failure).toList()) {
+    var binding = Failures.find(failure, BindException.class).orElse(null);
+    for (var cause : Failures.causes(failure).toList()) {
       if (cause instanceof BindValidationException invalid) {
         var errors = invalid.getValidationErrors();
         var first = (FieldError) errors.getAllErrors().getFirst();

@@ -39,7 +39,7 @@ public final class XtTracer implements AutoCloseable {
 
   private final @Nullable SdkTracerProvider provider;
   private final InstantSource clock;
-  private final Subjects subjects = new Subjects();
+  private final MessageXts subjects = new MessageXts();
   // An xT's latest span in this process is the parent of its next one.
   private final ConcurrentLruCache<XtId, AtomicReference<SpanContext>> latest =
       new ConcurrentLruCache<>(4096, xt -> new AtomicReference<>(RootIds.root(xt)));

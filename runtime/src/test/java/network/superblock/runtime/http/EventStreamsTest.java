@@ -22,7 +22,7 @@ class EventStreamsTest {
   private final EventStreams streams =
       new EventStreams(new HttpProperties(DataSize.ofMegabytes(1), Duration.ofMillis(50)));
   private final RecentEvents<Long> events = new RecentEvents<>(MANY);
-  private final News news = new News();
+  private final NewEventSignal news = new NewEventSignal();
 
   @Test
   void losesNothingHoweverFastEventsComeAndHoweverSlowTheClientIs() {

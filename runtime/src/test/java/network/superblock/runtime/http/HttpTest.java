@@ -55,7 +55,7 @@ class HttpTest {
   static class Api {
 
     final RecentEvents<String> events = new RecentEvents<>(3);
-    final News news = new News();
+    final NewEventSignal news = new NewEventSignal();
     private final EventStreams streams;
 
     Api(EventStreams streams) {

@@ -13,7 +13,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +43,7 @@ class ExpiredCertificateTest {
               resource("ca.pem").toString());
       try (var admin = Admin.create(login)) {
         var failure = catchThrowable(() -> admin.describeCluster().clusterId().get());
-        assertThat(Reason.of(failure))
+        assertThat(Failures.describe(failure))
             .contains("the certificate has expired: renew it in its Secret and restart");
       }
     }

@@ -12,7 +12,7 @@ import network.superblock.embedded.Port;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.protocol.ChainId;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.wire.Sender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,7 +85,7 @@ class MutualTlsTest {
       broker.probe();
       return "none";
     } catch (Exception e) {
-      return Reason.of(e);
+      return Failures.describe(e);
     }
   }
 }

@@ -18,7 +18,7 @@ import network.superblock.embedded.Port;
 import network.superblock.embedded.junit.ScramUsers;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.protocol.ChainId;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
@@ -129,7 +129,7 @@ class TopicAccessTest {
       assertThatThrownBy(() ->
               producer.send(new ProducerRecord<>(Topic.SLOT.topicName(), 0, null, RECORD)).get())
           .satisfies(refused ->
-              assertThat(Reason.of(refused))
+              assertThat(Failures.describe(refused))
                   .contains("TopicAuthorizationException", "sbcp.slot", "lacks an ACL")
                   .contains("docs/operators/security.md"));
     }
@@ -166,7 +166,7 @@ class TopicAccessTest {
       broker.open();
       throw new AssertionError("it came in");
     } catch (Exception e) {
-      return Reason.of(e);
+      return Failures.describe(e);
     }
   }
 

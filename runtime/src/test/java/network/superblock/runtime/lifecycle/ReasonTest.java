@@ -13,12 +13,12 @@ class ReasonTest {
   @Test
   void aNodeThatIsAwayIsNamedWithWhatToDo() {
     var refused = new CompletionException(new ConnectException("Connection refused"));
-    assertThat(Reason.of(refused))
+    assertThat(Failures.describe(refused))
         .isEqualTo(
             "ConnectException: Connection refused; check that it runs, and its address in the"
                 + " service's settings");
     var open =
         CallNotPermittedException.createCallNotPermittedException(CircuitBreaker.ofDefaults("l1"));
-    assertThat(Reason.of(open)).contains("is soon asked anew: check that it runs");
+    assertThat(Failures.describe(open)).contains("is soon asked anew: check that it runs");
   }
 }

@@ -6,7 +6,7 @@ import network.superblock.runtime.http.HttpProperties;
 import network.superblock.runtime.jsonrpc.JsonRpcServer;
 import network.superblock.runtime.jsonrpc.JsonRpcSockets;
 import network.superblock.runtime.security.RateLimits;
-import network.superblock.sequencer.board.SequencerBoard;
+import network.superblock.sequencer.status.SequencerMonitor;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.http.MediaType;
@@ -25,9 +25,9 @@ class RpcController {
   private final JsonRpcServer server;
   private final JsonRpcSockets sockets;
 
-  RpcController(RpcMethods methods, SequencerBoard board, HttpProperties http) {
+  RpcController(RpcMethods methods, SequencerMonitor monitor, HttpProperties http) {
     this.server = new JsonRpcServer(methods::call);
-    this.sockets = new JsonRpcSockets(methods::call, () -> board.report().head(), http.maxBody());
+    this.sockets = new JsonRpcSockets(methods::call, () -> monitor.report().head(), http.maxBody());
   }
 
   @PostMapping(path = "/", produces = MediaType.APPLICATION_JSON_VALUE)

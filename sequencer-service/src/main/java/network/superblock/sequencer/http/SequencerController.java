@@ -2,9 +2,9 @@ package network.superblock.sequencer.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import network.superblock.runtime.http.EventStreams;
-import network.superblock.sequencer.board.SequencerBoard;
-import network.superblock.sequencer.board.SequencerNews;
-import network.superblock.sequencer.board.SequencerReport;
+import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.sequencer.status.SequencerReport;
+import network.superblock.sequencer.status.SequencerStreamEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -18,25 +18,25 @@ import reactor.core.publisher.Flux;
 @RequestMapping("/api/v1/sequencer")
 class SequencerController {
 
-  private final SequencerBoard board;
+  private final SequencerMonitor monitor;
   private final EventStreams streams;
 
-  SequencerController(SequencerBoard board, EventStreams streams) {
-    this.board = board;
+  SequencerController(SequencerMonitor monitor, EventStreams streams) {
+    this.monitor = monitor;
     this.streams = streams;
   }
 
   @GetMapping
   @Operation(summary = "Get the sequencer's status")
   SequencerReport report() {
-    return board.report();
+    return monitor.report();
   }
 
   @GetMapping("/events")
   @Operation(summary = "Stream the sequencer's events")
-  Flux<ServerSentEvent<SequencerNews>> events(
+  Flux<ServerSentEvent<SequencerStreamEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
-    var from = EventStreams.lastEventId(lastEventId, board.events().lastId());
-    return streams.after(from, board.events(), board.news());
+    var from = EventStreams.lastEventId(lastEventId, monitor.events().lastId());
+    return streams.after(from, monitor.events(), monitor.news());
   }
 }

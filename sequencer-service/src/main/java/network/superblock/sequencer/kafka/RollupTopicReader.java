@@ -32,7 +32,7 @@ import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.Threads;
-import network.superblock.sequencer.BlockPromises;
+import network.superblock.sequencer.BlockPreconfirmer;
 import network.superblock.wire.Topic;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
@@ -55,7 +55,7 @@ public final class RollupTopicReader implements AutoCloseable {
   private final TopicClients clients;
   private final ChainId chain;
   private final Inbox<SequencerInput> inbox;
-  private final BlockPromises promises;
+  private final BlockPreconfirmer promises;
   private final Thread thread;
   private volatile Instant historyStart;
   private volatile Instant acceptedUpTo = Instant.EPOCH;
@@ -65,7 +65,7 @@ public final class RollupTopicReader implements AutoCloseable {
       TopicClients clients,
       ChainId chain,
       Inbox<SequencerInput> inbox,
-      BlockPromises promises,
+      BlockPreconfirmer promises,
       InstantSource clock) {
     this.clients = clients;
     this.chain = chain;

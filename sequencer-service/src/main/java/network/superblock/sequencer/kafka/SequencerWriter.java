@@ -21,7 +21,7 @@ import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.wire.Topic;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -95,7 +95,7 @@ public final class SequencerWriter implements AutoCloseable {
     var _ =
         written.whenComplete((_, failure) -> {
           if (failure == null) Failpoints.reach("sequencer.sent", messages);
-          else log.error("a {} is lost: {}", kind, Reason.of(failure));
+          else log.error("a {} is lost: {}", kind, Failures.describe(failure));
         });
   }
 

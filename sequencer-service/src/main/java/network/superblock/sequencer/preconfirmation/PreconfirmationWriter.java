@@ -26,12 +26,12 @@ import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.Reason;
-import network.superblock.sequencer.BlockPromises;
+import network.superblock.runtime.lifecycle.Failures;
+import network.superblock.sequencer.BlockPreconfirmer;
 import network.superblock.wire.Topic;
 import network.superblock.wire.signature.Signer;
 import org.slf4j.Logger;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Signs a promise for each accepted block and writes it to the topics, which also hold the old
  * ones. Confined to the thread that reads.
  */
-final class PreconfirmationWriter implements BlockPromises {
+final class PreconfirmationWriter implements BlockPreconfirmer {
 
   private static final Logger log = LoggerFactory.getLogger(PreconfirmationWriter.class);
   private static final int REMEMBERED = 256;
@@ -110,7 +110,7 @@ final class PreconfirmationWriter implements BlockPromises {
           when verdict.chain().equals(chain)
               && verdict.reason().equals(BlockFault.WRONG_PARENT.label()) ->
           mayHaveLost.set(true);
-      case Preconfirmation.Commitment commitment when commitment.chain().equals(chain) ->
+      case PreconfirmationRecord.Commitment commitment when commitment.chain().equals(chain) ->
           note(commitment);
       default -> {}
     }
@@ -129,7 +129,7 @@ final class PreconfirmationWriter implements BlockPromises {
     return block != null;
   }
 
-  private void note(Preconfirmation.Commitment commitment) {
+  private void note(PreconfirmationRecord.Commitment commitment) {
     try {
       var promise =
           SignedCommitment.decode(ByteString.copyFrom(commitment.signed().toArray()))
@@ -143,7 +143,7 @@ final class PreconfirmationWriter implements BlockPromises {
   private void promise(L2Block block) {
     // A second promise of the same number could be punished.
     if (made.containsKey(UInt256.of(block.number().value()))) return;
-    var promised = PromisedBlock.of(block);
+    var promised = PreconfirmedBlock.of(block);
     if (promised.txList().txList().size() > RawTxList.MAX_TXLIST) {
       log.warn("block {} is not promised: its list is too large", block.number());
       return;
@@ -165,12 +165,13 @@ final class PreconfirmationWriter implements BlockPromises {
 
   /** The list first: whoever has the commitment looks for it. One block after the other. */
   private void send(BlockNumber number, Optional<RawTxList> list, SignedCommitment signed) {
-    var commitment = new Preconfirmation.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
+    var commitment =
+        new PreconfirmationRecord.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
     // Not on the producer's own thread, which must not wait for its own work.
     Executor thread = task -> Thread.ofVirtual().start(task);
     if (list.isPresent()) {
       var txList =
-          new Preconfirmation.TxList(
+          new PreconfirmationRecord.TxList(
               chain, list.get().hash(), Bytes.of(list.get().txList().toByteArray()));
       sent =
           sent.thenComposeAsync(
@@ -181,7 +182,10 @@ final class PreconfirmationWriter implements BlockPromises {
                 _ -> writer.append(Outgoing.of(Topic.PRECONF_COMMITMENT, commitment)), thread)
             .handle((_, failure) -> {
               if (failure != null && !mayHaveLost.getAndSet(true))
-                log.warn("will send the promise of block {} again: {}", number, Reason.of(failure));
+                log.warn(
+                    "will send the promise of block {} again: {}",
+                    number,
+                    Failures.describe(failure));
               return null;
             });
   }

@@ -19,7 +19,7 @@ import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.SequencerState;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.Ready;
-import network.superblock.protocol.sequencer.SequencerState.Reason;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
 import network.superblock.protocol.sequencer.XtRun;
 
@@ -57,7 +57,7 @@ public enum SequencerRow {
     if (keptBack > 0) rows.add(Q8_KEPT_BACK);
     if (input instanceof SlotRecordRead(Opens _)) {
       if (after instanceof Ready) rows.add(Q1_IN_STEP);
-      if (after instanceof Waiting(var reason) && reason == Reason.NOT_NAMED)
+      if (after instanceof Waiting(var reason) && reason == WaitReason.NOT_NAMED)
         rows.add(Q1B_NOT_NAMED);
     }
     if (before instanceof Ready && after instanceof BuildingLocked) rows.add(Q2_RUN);

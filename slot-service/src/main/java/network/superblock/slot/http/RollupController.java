@@ -9,8 +9,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.runtime.l1.RegistryReader;
-import network.superblock.slot.board.RecentSlotReports;
-import network.superblock.slot.board.SlotReport;
+import network.superblock.slot.status.RecentSlotReports;
+import network.superblock.slot.status.SlotReport;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -23,11 +23,11 @@ import org.springframework.web.bind.annotation.RestController;
 class RollupController {
 
   private final RegistryReader registry;
-  private final RecentSlotReports board;
+  private final RecentSlotReports reports;
 
-  RollupController(RegistryReader registry, RecentSlotReports board) {
+  RollupController(RegistryReader registry, RecentSlotReports reports) {
     this.registry = registry;
-    this.board = board;
+    this.reports = reports;
   }
 
   /**
@@ -72,7 +72,7 @@ class RollupController {
   @Operation(summary = "Every registered rollup, as of the last finalized L1 block")
   Registry rollups() {
     var view = registry.finalized();
-    var current = board.latest().map(SlotReport::rollups).orElse(List.of());
+    var current = reports.latest().map(SlotReport::rollups).orElse(List.of());
     return new Registry(
         view.at(),
         view.rollups().values().stream().map(rollup -> RollupReport.of(rollup, current)).toList());

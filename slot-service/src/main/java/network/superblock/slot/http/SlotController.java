@@ -12,9 +12,9 @@ import network.superblock.runtime.http.EventStreams;
 import network.superblock.runtime.http.Page;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemType;
-import network.superblock.slot.board.RecentSlotReports;
-import network.superblock.slot.board.SlotNews;
-import network.superblock.slot.board.SlotReport;
+import network.superblock.slot.status.RecentSlotReports;
+import network.superblock.slot.status.SlotReport;
+import network.superblock.slot.status.SlotStreamEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -30,14 +30,14 @@ import reactor.core.publisher.Flux;
 @RequestMapping("/api/v1/slots")
 class SlotController {
 
-  private final RecentSlotReports board;
+  private final RecentSlotReports reports;
   private final SlotSchedule schedule;
   private final InstantSource clock;
   private final EventStreams streams;
 
   SlotController(
-      RecentSlotReports board, SlotSchedule schedule, InstantSource clock, EventStreams streams) {
-    this.board = board;
+      RecentSlotReports reports, SlotSchedule schedule, InstantSource clock, EventStreams streams) {
+    this.reports = reports;
     this.schedule = schedule;
     this.clock = clock;
     this.streams = streams;
@@ -61,21 +61,21 @@ class SlotController {
   @Operation(summary = "The slot in progress and who leads")
   Current current() {
     var now = clock.instant();
-    var leader = board.leader();
+    var leader = reports.leader();
     return new Current(
         now,
         schedule.slotAt(now),
         leader.term(),
         leader.leader(),
-        board.standing(),
-        board.latest());
+        reports.standing(),
+        reports.latest());
   }
 
   @GetMapping("/{slot}")
   @Operation(summary = "One of the last slots")
   SlotReport slot(@PathVariable long slot) {
     if (slot < 0) throw ProblemType.INVALID_PARAMETER.exception("slot must not be negative");
-    return board
+    return reports
         .report(new Slot(slot))
         .orElseThrow(() ->
             ProblemType.NOT_FOUND.exception(
@@ -91,14 +91,16 @@ class SlotController {
     var before =
         request.after().map(Cursor::asLong).map(Slot::new).orElse(new Slot(Long.MAX_VALUE));
     return Page.of(
-        board.before(before, request.fetch()), request, report -> Cursor.of(report.slot().value()));
+        reports.before(before, request.fetch()),
+        request,
+        report -> Cursor.of(report.slot().value()));
   }
 
   @GetMapping("/events")
   @Operation(summary = "Every record of the slot topic as it is written")
-  Flux<ServerSentEvent<SlotNews>> events(
+  Flux<ServerSentEvent<SlotStreamEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
-    var from = EventStreams.lastEventId(lastEventId, board.events().lastId());
-    return streams.after(from, board.events(), board.news());
+    var from = EventStreams.lastEventId(lastEventId, reports.events().lastId());
+    return streams.after(from, reports.events(), reports.news());
   }
 }

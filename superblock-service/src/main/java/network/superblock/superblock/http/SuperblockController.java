@@ -10,7 +10,7 @@ import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.superblock.BlocksTree;
 import network.superblock.runtime.http.Cursor;
 import network.superblock.runtime.http.EventStreams;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.http.Page;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.http.ProblemException;
@@ -41,11 +41,11 @@ class SuperblockController {
 
   private final ArchiveRepository archive;
   private final EventStreams streams;
-  private final News news;
+  private final NewEventSignal news;
   private final Address settlement;
 
   SuperblockController(
-      ArchiveRepository archive, EventStreams streams, News news, L1Properties l1) {
+      ArchiveRepository archive, EventStreams streams, NewEventSignal news, L1Properties l1) {
     this.archive = archive;
     this.streams = streams;
     this.news = news;

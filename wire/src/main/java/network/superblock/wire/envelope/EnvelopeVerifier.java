@@ -7,7 +7,7 @@ import network.superblock.wire.Decoding;
 import network.superblock.wire.MessageCodec;
 import network.superblock.wire.MessageType;
 import network.superblock.wire.RecordKey;
-import network.superblock.wire.envelope.Verification.Reason;
+import network.superblock.wire.envelope.Verification.Fault;
 import network.superblock.wire.envelope.Verification.Refused;
 import network.superblock.wire.envelope.Verification.Verified;
 
@@ -28,12 +28,12 @@ public final class EnvelopeVerifier {
   /** Never throws, whatever the record. */
   public Verification verify(SignedRecord received) {
     if (received.size() > received.topic().maxMessageBytes())
-      return new Refused(Reason.TOO_LARGE, received.size() + " bytes");
+      return new Refused(Fault.TOO_LARGE, received.size() + " bytes");
     EnvelopeReading envelope;
     try {
       envelope = EnvelopeReading.of(received);
     } catch (IllegalArgumentException e) {
-      return new Refused(Reason.BAD_HEADER, String.valueOf(e.getMessage()));
+      return new Refused(Fault.BAD_HEADER, String.valueOf(e.getMessage()));
     }
     var refusal = againstEnvelope(received, envelope);
     return refusal.isPresent() ? refusal.get() : open(received, envelope);
@@ -46,11 +46,11 @@ public final class EnvelopeVerifier {
     if (misplaced.isPresent()) return misplaced;
     if (!keys.keysOf(envelope.sender()).contains(envelope.keyId())) {
       var detail = envelope.keyId() + " is no key of " + envelope.sender();
-      return Optional.of(new Refused(Reason.UNKNOWN_KEY, detail));
+      return Optional.of(new Refused(Fault.UNKNOWN_KEY, detail));
     }
     return isSigned(received, envelope)
         ? Optional.empty()
-        : Optional.of(new Refused(Reason.BAD_SIGNATURE, "not signed by " + envelope.keyId()));
+        : Optional.of(new Refused(Fault.BAD_SIGNATURE, "not signed by " + envelope.keyId()));
   }
 
   private boolean isSigned(SignedRecord received, EnvelopeReading envelope) {
@@ -75,7 +75,7 @@ public final class EnvelopeVerifier {
 
   private static Verification open(SignedRecord received, EnvelopeReading envelope) {
     return switch (MessageCodec.decode(received.value())) {
-      case Decoding.Malformed(var reason) -> new Refused(Reason.MALFORMED, reason);
+      case Decoding.Malformed(var reason) -> new Refused(Fault.MALFORMED, reason);
       case Decoding.Decoded decoded -> compare(received, envelope, decoded);
     };
   }
@@ -85,12 +85,12 @@ public final class EnvelopeVerifier {
     var message = decoded.message();
     if (!decoded.sender().equals(envelope.sender()) || MessageType.of(message) != envelope.type())
       return new Refused(
-          Reason.HEADER_MISMATCH,
+          Fault.HEADER_MISMATCH,
           decoded.sender() + " wrote " + MessageType.of(message).wireName() + " into the value");
     var impersonation = SenderClaims.againstContent(envelope.term(), envelope.sender(), message);
     if (impersonation.isPresent()) return impersonation.get();
     if (!RecordKey.of(message).equals(received.key()))
-      return new Refused(Reason.WRONG_RECORD_KEY, received.key().toString());
+      return new Refused(Fault.WRONG_RECORD_KEY, received.key().toString());
     return new Verified(message, envelope.sender(), envelope.term());
   }
 }

@@ -8,7 +8,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
@@ -23,7 +23,7 @@ import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.wire.MessageType;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.Verification.Reason;
+import network.superblock.wire.envelope.Verification.Fault;
 import network.superblock.wire.envelope.Verification.Refused;
 
 /** What a sender may say: nobody speaks for another role, chain, replica or term. */
@@ -35,11 +35,11 @@ final class SenderClaims {
   static Optional<Refused> againstPlace(Topic topic, Term term, Sender sender, MessageType type) {
     if (!topic.admits(sender.role(), type)) {
       var detail = sender + " may not write " + type.wireName() + " to " + topic.topicName();
-      return Optional.of(new Refused(Reason.NOT_ALLOWED_HERE, detail));
+      return Optional.of(new Refused(Fault.NOT_ALLOWED_HERE, detail));
     }
     if (term.equals(EnvelopeSigner.NO_TERM) ? topic == Topic.SLOT : !topic.hasTerms()) {
       var detail = "term " + term + " on " + topic.topicName();
-      return Optional.of(new Refused(Reason.NOT_ALLOWED_HERE, detail));
+      return Optional.of(new Refused(Fault.NOT_ALLOWED_HERE, detail));
     }
     return Optional.empty();
   }
@@ -61,7 +61,7 @@ final class SenderClaims {
   }
 
   private static Refused impersonation(String detail) {
-    return new Refused(Reason.IMPERSONATION, detail);
+    return new Refused(Fault.IMPERSONATION, detail);
   }
 
   private static boolean isOwn(LeaderClaim claim, Sender.Publisher publisher, Term term) {
@@ -77,7 +77,7 @@ final class SenderClaims {
       case CandidateBlock m -> Optional.of(m.block().chain());
       case BlockRequest m -> Optional.of(m.chain());
       case SequencerClaim m -> Optional.of(m.chain());
-      case Preconfirmation m -> Optional.of(m.chain());
+      case PreconfirmationRecord m -> Optional.of(m.chain());
 
       // No sequencer may write these anywhere.
       case XtRequest _,

@@ -19,10 +19,10 @@ public sealed interface Verification {
    *
    * @param detail for people
    */
-  record Refused(Reason reason, String detail) implements Verification {}
+  record Refused(Fault reason, String detail) implements Verification {}
 
   /** The kinds of refusal; their names are metric labels. */
-  enum Reason {
+  enum Fault {
     /** Larger than the topic allows. */
     TOO_LARGE,
     /** A header of the envelope is missing, repeated or not in its one form. */

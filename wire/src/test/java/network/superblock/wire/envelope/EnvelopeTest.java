@@ -28,7 +28,7 @@ import network.superblock.wire.RecordKey;
 import network.superblock.wire.Role;
 import network.superblock.wire.Samples;
 import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.Verification.Reason;
+import network.superblock.wire.envelope.Verification.Fault;
 import network.superblock.wire.envelope.Verification.Refused;
 import network.superblock.wire.envelope.Verification.Verified;
 import org.junit.jupiter.api.Test;
@@ -77,10 +77,10 @@ class EnvelopeTest {
         signed.headers().stream().filter(header -> !header.key().equals(name.key())).toList();
     var repeated = Stream.concat(signed.headers().stream(), Stream.of(header(signed, name)));
 
-    assertRefused(withHeaders(signed, without), Reason.BAD_HEADER);
-    assertRefused(withHeaders(signed, repeated.toList()), Reason.BAD_HEADER);
+    assertRefused(withHeaders(signed, without), Fault.BAD_HEADER);
+    assertRefused(withHeaders(signed, repeated.toList()), Fault.BAD_HEADER);
     for (var spoilt : List.of("", text + " ", " " + text, "0" + text, text + "\u00e9", "X"))
-      assertRefused(signed.with(name, spoilt), Reason.BAD_HEADER);
+      assertRefused(signed.with(name, spoilt), Fault.BAD_HEADER);
     for (int i = 0; i < text.length(); i++) {
       char other = text.charAt(i) == '1' ? '2' : '1';
       var changed = text.substring(0, i) + other + text.substring(i + 1);
@@ -93,25 +93,24 @@ class EnvelopeTest {
     var signed = sequencerA.sign(Topic.VOTE, vote);
     var other = sequencerA.sign(Topic.VOTE, Samples.named("vote-abort"));
 
+    assertRefused(signed.with(EnvelopeHeader.MESSAGE_TYPE, "circ_message"), Fault.NOT_ALLOWED_HERE);
+    assertRefused(signed.with(EnvelopeHeader.SENDER, SEQUENCER_B.id()), Fault.UNKNOWN_KEY);
     assertRefused(
-        signed.with(EnvelopeHeader.MESSAGE_TYPE, "circ_message"), Reason.NOT_ALLOWED_HERE);
-    assertRefused(signed.with(EnvelopeHeader.SENDER, SEQUENCER_B.id()), Reason.UNKNOWN_KEY);
-    assertRefused(
-        signed.with(EnvelopeHeader.KEY_ID, KEY_B.address().toString()), Reason.UNKNOWN_KEY);
+        signed.with(EnvelopeHeader.KEY_ID, KEY_B.address().toString()), Fault.UNKNOWN_KEY);
     assertRefused(
         signed.with(EnvelopeHeader.KEY_ID, ROTATED_KEY_A.address().toString()),
-        Reason.BAD_SIGNATURE);
+        Fault.BAD_SIGNATURE);
     assertRefused(
         signed.with(EnvelopeHeader.SIGNATURE, text(other, EnvelopeHeader.SIGNATURE)),
-        Reason.BAD_SIGNATURE);
-    assertRefused(signed.with(EnvelopeHeader.TERM, "1"), Reason.BAD_SIGNATURE);
+        Fault.BAD_SIGNATURE);
+    assertRefused(signed.with(EnvelopeHeader.TERM, "1"), Fault.BAD_SIGNATURE);
   }
 
   @Test
   void refusesAnotherTerm() {
     var signed = slotService.sign(Topic.SLOT, TERM, Samples.named("request_seal"));
-    assertRefused(signed.with(EnvelopeHeader.TERM, "5"), Reason.BAD_SIGNATURE);
-    assertRefused(signed.with(EnvelopeHeader.TERM, "0"), Reason.NOT_ALLOWED_HERE);
+    assertRefused(signed.with(EnvelopeHeader.TERM, "5"), Fault.BAD_SIGNATURE);
+    assertRefused(signed.with(EnvelopeHeader.TERM, "0"), Fault.NOT_ALLOWED_HERE);
   }
 
   @Test
@@ -120,7 +119,7 @@ class EnvelopeTest {
     for (int i = 0; i < signed.value().size(); i++) {
       var changed = signed.value().toArray();
       changed[i] ^= 1;
-      assertRefused(withValue(signed, Bytes.of(changed)), Reason.BAD_SIGNATURE);
+      assertRefused(withValue(signed, Bytes.of(changed)), Fault.BAD_SIGNATURE);
     }
   }
 
@@ -129,7 +128,7 @@ class EnvelopeTest {
     var signed = sequencerA.sign(Topic.VOTE, vote);
     var moved =
         new SignedRecord(signed.topic(), RecordKey.of(Samples.B), signed.headers(), signed.value());
-    assertRefused(moved, Reason.BAD_SIGNATURE);
+    assertRefused(moved, Fault.BAD_SIGNATURE);
   }
 
   @ParameterizedTest
@@ -162,14 +161,14 @@ class EnvelopeTest {
   @Test
   void refusesAnotherNetworksRecord() {
     var foreign = new EnvelopeSigner(new NetworkId("mainnet"), SEQUENCER_A, KEY_A);
-    assertRefused(foreign.sign(Topic.VOTE, vote), Reason.BAD_SIGNATURE);
+    assertRefused(foreign.sign(Topic.VOTE, vote), Fault.BAD_SIGNATURE);
   }
 
   @Test
   void refusesWhatIsTooLargeBeforeItLooksAtIt() {
     var signed = sequencerA.sign(Topic.VOTE, vote);
     var large = Bytes.of(new byte[Topic.VOTE.maxMessageBytes()]);
-    assertRefused(withValue(signed, large), Reason.TOO_LARGE);
+    assertRefused(withValue(signed, large), Fault.TOO_LARGE);
     var tooMany = Topic.SLOT.maxMessageBytes() / 32;
     var xts = Stream.generate(() -> Samples.XT.id()).limit(tooMany).toList();
     assertThatThrownBy(() -> slotService.sign(Topic.SLOT, TERM, new RequestSeal(Samples.SLOT, xts)))

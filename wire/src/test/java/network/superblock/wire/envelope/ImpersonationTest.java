@@ -29,7 +29,7 @@ import network.superblock.wire.Role;
 import network.superblock.wire.Samples;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.Verification.Reason;
+import network.superblock.wire.envelope.Verification.Fault;
 import network.superblock.wire.envelope.Verification.Verified;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +55,7 @@ class ImpersonationTest {
     var signerB = new EnvelopeSigner(NETWORK, SEQUENCER_B, KEY_B);
 
     assertThatThrownBy(() -> signerB.sign(topic, message)).hasMessageContaining("speaks for chain");
-    assertRefused(forged(topic, NO_TERM, SEQUENCER_B, KEY_B, message), Reason.IMPERSONATION);
+    assertRefused(forged(topic, NO_TERM, SEQUENCER_B, KEY_B, message), Fault.IMPERSONATION);
   }
 
   @Test
@@ -64,18 +64,18 @@ class ImpersonationTest {
         List.of(new LeaderClaim(TERM, "slot-2"), new LeaderClaim(TERM.next(), "slot-1"))) {
       assertThatThrownBy(() -> slotService.sign(Topic.SLOT, TERM, claim))
           .hasMessageContaining("writes");
-      assertRefused(forged(Topic.SLOT, TERM, SLOT_SERVICE, SLOT_KEY, claim), Reason.IMPERSONATION);
+      assertRefused(forged(Topic.SLOT, TERM, SLOT_SERVICE, SLOT_KEY, claim), Fault.IMPERSONATION);
     }
   }
 
   @Test
   void refusesAnUnknownKeyAndAnUnknownSender() {
     var stranger = new EnvelopeSigner(NETWORK, SEQUENCER_A, KEY_B);
-    assertRefused(stranger.sign(Topic.VOTE, vote), Reason.UNKNOWN_KEY);
+    assertRefused(stranger.sign(Topic.VOTE, vote), Fault.UNKNOWN_KEY);
     var nobody = new Sender.Sequencer(new ChainId(99999));
     assertRefused(
         sequencerA.sign(Topic.VOTE, vote).with(EnvelopeHeader.SENDER, nobody.id()),
-        Reason.UNKNOWN_KEY);
+        Fault.UNKNOWN_KEY);
   }
 
   @Test
@@ -88,11 +88,11 @@ class ImpersonationTest {
   @Test
   void refusesSignedGarbageAndAValueOfAnotherTypeOrSender() {
     var key = RecordKey.of(Samples.A);
-    assertRefused(signedByA(key, Bytes.fromHex("ffff")), Reason.MALFORMED);
+    assertRefused(signedByA(key, Bytes.fromHex("ffff")), Fault.MALFORMED);
     var circ = MessageCodec.encode(SEQUENCER_A, Samples.circMessage());
-    assertRefused(signedByA(key, circ), Reason.HEADER_MISMATCH);
+    assertRefused(signedByA(key, circ), Fault.HEADER_MISMATCH);
     var fromB = MessageCodec.encode(SEQUENCER_B, vote);
-    assertRefused(signedByA(key, fromB), Reason.HEADER_MISMATCH);
+    assertRefused(signedByA(key, fromB), Fault.HEADER_MISMATCH);
   }
 
   /** A sender that signs a wrong key itself puts a record into a partition it has no place in. */
@@ -100,7 +100,7 @@ class ImpersonationTest {
   void refusesARecordKeyThatIsNotTheMessagesOwn() {
     assertRefused(
         signedByA(RecordKey.of(Samples.B), MessageCodec.encode(SEQUENCER_A, vote)),
-        Reason.WRONG_RECORD_KEY);
+        Fault.WRONG_RECORD_KEY);
   }
 
   private static SignedRecord signedByA(Bytes key, Bytes value) {

@@ -14,7 +14,7 @@ import network.superblock.wire.Role;
 import network.superblock.wire.Samples;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.Verification.Reason;
+import network.superblock.wire.envelope.Verification.Fault;
 import network.superblock.wire.envelope.Verification.Refused;
 import network.superblock.wire.signature.SigningKey;
 
@@ -73,7 +73,7 @@ final class Network {
     return forged(topic, term, RecordKey.of(message), sender, signingKey, type, value);
   }
 
-  static void assertRefused(SignedRecord received, Reason reason) {
+  static void assertRefused(SignedRecord received, Fault reason) {
     assertThat(VERIFIER.verify(received))
         .isInstanceOfSatisfying(
             Refused.class, refused -> assertThat(refused.reason()).isEqualTo(reason));

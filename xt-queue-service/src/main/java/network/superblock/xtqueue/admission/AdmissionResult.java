@@ -14,5 +14,5 @@ public sealed interface AdmissionResult {
   record AlreadyKnown(XtId xt, StatusName status) implements AdmissionResult {}
 
   /** The queue does not take the xT. The detail is for people. */
-  record Refused(Refusal reason, String detail) implements AdmissionResult, Validation {}
+  record Refused(Refusal reason, String detail) implements AdmissionResult, XtValidation {}
 }

@@ -17,7 +17,7 @@ import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.Refusal;
 import network.superblock.wire.MessageCodec;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
-import network.superblock.xtqueue.admission.Validation.Passed;
+import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.xt.StatusName;
 
 /** Applies the queue's limits to one batch of requests, in their order of arrival. */
@@ -35,7 +35,7 @@ public final class BatchLimitChecker {
       Bytes request,
       SortedSet<ChainId> chains,
       List<Address> signers,
-      List<Validation.LegNonce> nonces,
+      List<XtValidation.LegNonce> nonces,
       long rank,
       Instant queuedAt,
       Instant expiresAt) {}
@@ -45,7 +45,7 @@ public final class BatchLimitChecker {
   private final int waiting;
   private final Map<XtId, StatusName> known;
   private final Map<Address, SignerLoad> loads = new HashMap<>();
-  private final Map<Validation.LegNonce, Long> earlierRanks = new HashMap<>();
+  private final Map<XtValidation.LegNonce, Long> earlierRanks = new HashMap<>();
   private final List<NewXt> entered = new ArrayList<>();
 
   /**
@@ -68,7 +68,7 @@ public final class BatchLimitChecker {
     loads.forEach(load -> this.loads.put(load.signer(), load));
     for (var each : ranks)
       earlierRanks.put(
-          new Validation.LegNonce(each.chain(), each.signer(), each.nonce()), each.rank());
+          new XtValidation.LegNonce(each.chain(), each.signer(), each.nonce()), each.rank());
   }
 
   public AdmissionResult admit(Passed request) {
@@ -118,7 +118,9 @@ public final class BatchLimitChecker {
       rank = Math.max(rank, earlierRanks.getOrDefault(nonce, Long.MIN_VALUE) + 1);
     for (var each : request.nonces())
       earlierRanks.merge(
-          new Validation.LegNonce(each.chain(), each.signer(), each.nonce() + 1), rank, Math::min);
+          new XtValidation.LegNonce(each.chain(), each.signer(), each.nonce() + 1),
+          rank,
+          Math::min);
     return rank;
   }
 }

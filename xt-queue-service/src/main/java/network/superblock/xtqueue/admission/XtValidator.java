@@ -22,7 +22,7 @@ import network.superblock.wire.transaction.TransactionDecoding.WrongChain;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
-import network.superblock.xtqueue.admission.Submission.SubmittedLeg;
+import network.superblock.xtqueue.admission.XtSubmission.SubmittedLeg;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -47,11 +47,11 @@ public final class XtValidator {
   /**
    * Validates off the network threads. It fails as unavailable until the registry has been read.
    */
-  public Mono<Validation> validate(Submission submission) {
+  public Mono<XtValidation> validate(XtSubmission submission) {
     return Mono.fromCallable(() -> check(submission)).subscribeOn(Schedulers.parallel());
   }
 
-  private Validation check(Submission submission) {
+  private XtValidation check(XtSubmission submission) {
     // Offers carry milliseconds.
     var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     var shape = misshapen(submission);
@@ -66,16 +66,16 @@ public final class XtValidator {
     return readLegs(submission, now, now.plus(expiresIn));
   }
 
-  private Validation readLegs(Submission submission, Instant now, Instant expiresAt) {
+  private XtValidation readLegs(XtSubmission submission, Instant now, Instant expiresAt) {
 
-    var nonces = new ArrayList<Validation.LegNonce>();
+    var nonces = new ArrayList<XtValidation.LegNonce>();
     var tips = new TreeSet<BigInteger>();
     for (var leg : submission.transactions()) {
       var decoder = new TransactionDecoder(leg.chainId());
       for (var i = 0; i < leg.rawTransactions().size(); i++)
         switch (decoder.decode(leg.rawTransactions().get(i))) {
           case Decoded(var signed) -> {
-            nonces.add(new Validation.LegNonce(leg.chainId(), signed.sender(), signed.nonce()));
+            nonces.add(new XtValidation.LegNonce(leg.chainId(), signed.sender(), signed.nonce()));
             tips.add(signed.body().highestTip().amount());
           }
           case WrongChain wrong -> {
@@ -88,12 +88,12 @@ public final class XtValidator {
         }
     }
     var xt = new XtRequest(submission.transactions().stream().map(XtValidator::toRequest).toList());
-    return new Validation.Passed(
+    return new XtValidation.Passed(
         xt, xt.id(), nonces, tips.first(), now, expiresAt, objection(xt.chains()));
   }
 
   /** Checks the number and the sizes of the legs. */
-  public static Optional<Refused> misshapen(Submission submission) {
+  public static Optional<Refused> misshapen(XtSubmission submission) {
     var legs = submission.transactions();
     if (legs.size() < 2)
       return refuse(Refusal.SINGLE_CHAIN, "An xT spans at least two chains, not " + legs.size());

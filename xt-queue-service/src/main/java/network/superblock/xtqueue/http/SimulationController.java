@@ -4,8 +4,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.admission.AdmissionResult;
-import network.superblock.xtqueue.admission.Submission;
-import network.superblock.xtqueue.admission.Validation;
+import network.superblock.xtqueue.admission.XtSubmission;
+import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.simulation.SimulationException;
 import network.superblock.xtqueue.simulation.SimulationReport;
@@ -37,7 +37,7 @@ class SimulationController {
       description =
           "It is run on the rollups' heads as they are, with its messages exchanged, and"
               + " forgotten. What happens later may still change the answer.")
-  Mono<SimulationReport> simulate(@RequestBody Submission body) {
+  Mono<SimulationReport> simulate(@RequestBody XtSubmission body) {
     return simulator
         .simulate(validator.validate(body).map(this::admissible))
         .doOnNext(report -> meters.simulated(report.wouldCommit() ? "commits" : "aborts"))
@@ -53,9 +53,10 @@ class SimulationController {
     return simulate(XtRequestBody.read(body));
   }
 
-  private XtRequest admissible(Validation validation) {
+  private XtRequest admissible(XtValidation validation) {
     return switch (validation) {
-      case Validation.Passed passed -> passed.objection().map(this::admissible).orElse(passed.xt());
+      case XtValidation.Passed passed ->
+          passed.objection().map(this::admissible).orElse(passed.xt());
       case AdmissionResult.Refused(var reason, var detail) -> {
         meters.simulated("refused");
         throw RefusalProblems.of(reason).exception(detail);

@@ -15,7 +15,7 @@ import network.superblock.runtime.http.ProblemException;
 import network.superblock.runtime.http.ProblemType;
 import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
-import network.superblock.xtqueue.admission.Submission;
+import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.XtReports;
@@ -69,7 +69,7 @@ class XtController {
       description = "An xT that has ended without being committed may be submitted again.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
-  Mono<ResponseEntity<StatusResponse>> submit(@RequestBody Submission body) {
+  Mono<ResponseEntity<StatusResponse>> submit(@RequestBody XtSubmission body) {
     return admissions.submit(body).map(XtController::answer);
   }
 

@@ -3,7 +3,7 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import network.superblock.runtime.http.EventHistory;
 import network.superblock.runtime.http.EventStreams;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.postgres.PrunedEvents;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
@@ -26,9 +26,9 @@ class XtEventController {
 
   private final ReportRepository reader;
   private final EventStreams streams;
-  private final News news;
+  private final NewEventSignal news;
 
-  XtEventController(ReportRepository reader, EventStreams streams, News news) {
+  XtEventController(ReportRepository reader, EventStreams streams, NewEventSignal news) {
     this.reader = reader;
     this.streams = streams;
     this.news = news;

@@ -9,7 +9,7 @@ import network.superblock.runtime.http.ProblemType;
 import network.superblock.wire.MessageCodec;
 import network.superblock.wire.XtDecoding;
 import network.superblock.wire.v1.RollupV1;
-import network.superblock.xtqueue.admission.Submission;
+import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.admission.XtValidator;
 
 /**
@@ -28,30 +28,30 @@ final class XtRequestBody {
    * @throws network.superblock.runtime.http.ProblemException if it is no XTRequest in its one
    *     canonical form
    */
-  static Submission read(byte[] body) {
+  static XtSubmission read(byte[] body) {
     if (body.length > MAX_BODY)
       throw ProblemType.BODY_TOO_LARGE.exception(
           "The body has " + body.length + " bytes; the limit is " + MAX_BODY);
     return switch (MessageCodec.decodeXtRequest(Bytes.of(body))) {
-      case XtDecoding.Decoded decoded -> Submission.of(decoded.request());
+      case XtDecoding.Decoded decoded -> XtSubmission.of(decoded.request());
       case XtDecoding.Malformed malformed ->
           misshapen(body).orElseThrow(() -> malformed(malformed.reason()));
     };
   }
 
   /** Reads a request that is valid protobuf but no xT, so that the validator can say why. */
-  private static Optional<Submission> misshapen(byte[] body) {
+  private static Optional<XtSubmission> misshapen(byte[] body) {
     try {
       var legs =
           RollupV1.XTRequest.parseFrom(body).getTransactionsList().stream()
               .map(leg ->
-                  new Submission.SubmittedLeg(
+                  new XtSubmission.SubmittedLeg(
                       chain(leg.getChainId().toByteArray()),
                       leg.getTransactionList().stream()
                           .map(raw -> Bytes.of(raw.toByteArray()))
                           .toList()))
               .toList();
-      var submission = new Submission(legs, null);
+      var submission = new XtSubmission(legs, null);
       return XtValidator.misshapen(submission).map(_ -> submission);
     } catch (InvalidProtocolBufferException | IllegalArgumentException | ArithmeticException e) {
       return Optional.empty();

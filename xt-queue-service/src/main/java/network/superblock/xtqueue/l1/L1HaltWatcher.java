@@ -5,7 +5,7 @@ import network.superblock.contracts.RegistryContract;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.lifecycle.Reason;
+import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.xtqueue.RollupDirectory.Traffic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +60,8 @@ final class L1HaltWatcher implements AutoCloseable {
   /** After the first answer, the watch over L1 reports outages. */
   private void report(Throwable failure) {
     if (traffic == Traffic.NOT_READ_YET && !hasWarned)
-      log.warn("no xT starts until the registry's halt switch is read: {}", Reason.of(failure));
+      log.warn(
+          "no xT starts until the registry's halt switch is read: {}", Failures.describe(failure));
     hasWarned = true;
   }
 

@@ -23,7 +23,7 @@ import network.superblock.runtime.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchLimitChecker;
-import network.superblock.xtqueue.admission.Validation.Passed;
+import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.RecordBatch;

@@ -12,7 +12,7 @@ import network.superblock.runtime.http.Cursor;
 import network.superblock.runtime.http.Page;
 import network.superblock.runtime.http.PageRequest;
 import network.superblock.runtime.postgres.JsonRows;
-import network.superblock.xtqueue.admission.Submission;
+import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
@@ -90,7 +90,7 @@ public final class XtReports {
             .toList();
     var legs =
         row.request() != null && row.facts().wasCommitted()
-            ? Submission.of(XtRow.request(row.request())).transactions()
+            ? XtSubmission.of(XtRow.request(row.request())).transactions()
             : null;
     return new XtReport(
         row.id(),

@@ -12,7 +12,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.xtqueue.admission.Submission;
+import network.superblock.xtqueue.admission.XtSubmission;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ public record XtReport(
     Instant expiresAt,
     @Nullable XtReason reason,
     @Nullable List<XtBlock> blocks,
-    @Nullable List<Submission.SubmittedLeg> transactions,
+    @Nullable List<XtSubmission.SubmittedLeg> transactions,
     @Nullable List<SharedRun> bundles,
     @Nullable List<EventReport> timeline) {
 

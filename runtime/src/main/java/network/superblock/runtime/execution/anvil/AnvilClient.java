@@ -58,7 +58,7 @@ public final class AnvilClient implements ExecutionClient {
 
   private final EthereumRpc rpc;
   private final TransactionDecoder decoder;
-  private final Mempool mempool;
+  private final AnvilMempool mempool;
   private final AnvilFilters filters;
   private final AnvilReads reads;
 
@@ -86,7 +86,7 @@ public final class AnvilClient implements ExecutionClient {
   public AnvilClient(JsonRpcClient rpc, ChainId chain) {
     this.rpc = new EthereumRpc(rpc, chain, "is it an anvil?");
     this.decoder = new TransactionDecoder(chain);
-    this.mempool = new Mempool(decoder);
+    this.mempool = new AnvilMempool(decoder);
     this.filters = new AnvilFilters(this.rpc);
     this.reads = new AnvilReads(this.rpc);
   }
@@ -298,7 +298,7 @@ public final class AnvilClient implements ExecutionClient {
     var replaced = new ArrayList<Payload>();
     for (var above = number.value() + 1; above <= head.number().value(); above++)
       replaced.add(rpc.payload(rpc.header(new BlockNumber(above)).orElseThrow()));
-    var codes = CodeRescue.before(rpc);
+    var codes = ContractCodeBackup.before(rpc);
     rpc.callOnce("anvil_rollback", depth);
     codes.restore();
     filters.wentBackTo(number);

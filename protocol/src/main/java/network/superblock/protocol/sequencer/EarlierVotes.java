@@ -15,7 +15,7 @@ import network.superblock.protocol.sequencer.XtRun.Inherited;
  * What the topics tell a sequencer after its start of the instance that the rollup may be in. They
  * are read side by side, so a vote may be read before its instance's start or after its decision.
  */
-final class History {
+final class EarlierVotes {
 
   private final SortedMap<InstanceId, XtId> started = new TreeMap<>();
   private final SortedMap<InstanceId, VoteNumber> votes = new TreeMap<>();

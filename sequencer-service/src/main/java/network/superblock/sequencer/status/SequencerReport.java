@@ -1,4 +1,4 @@
-package network.superblock.sequencer.board;
+package network.superblock.sequencer.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;

@@ -13,10 +13,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param domain what signatures cover before the commitment, 32 characters
  */
 @ConfigurationProperties("superblock.sequencer.preconfirmation")
-public record PromiseProperties(
+public record PreconfirmationProperties(
     @Nullable String slasher, @DefaultValue("TAIKO_PRECONF_DOMAIN_PLACEHOLDER") String domain) {
 
-  public PromiseProperties {
+  public PreconfirmationProperties {
     if (slasher != null) {
       var _ = Address.fromHex(slasher);
     }

@@ -1,4 +1,4 @@
-package network.superblock.slot.board;
+package network.superblock.slot.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
@@ -8,9 +8,9 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
-import network.superblock.protocol.message.Words;
 
 /**
  * One run of a bundle.
@@ -47,7 +47,7 @@ public record BundleRunReport(
   BundleRunReport decided(SlotRecord.Decided end, Instant at) {
     var why =
         end.decision() instanceof Decision.Abort abort
-            ? Optional.of(Words.of(abort.reason()))
+            ? Optional.of(ReasonText.of(abort.reason()))
             : Optional.<String>empty();
     return new BundleRunReport(
         xtId, xtCount, sequence, chains, startedAt, decisionOf(end), why, Optional.of(at));

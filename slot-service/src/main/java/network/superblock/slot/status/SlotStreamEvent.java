@@ -1,4 +1,4 @@
-package network.superblock.slot.board;
+package network.superblock.slot.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
@@ -10,6 +10,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -19,7 +20,6 @@ import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
-import network.superblock.protocol.message.Words;
 import network.superblock.runtime.kafka.SlotEntry;
 
 /**
@@ -33,7 +33,7 @@ import network.superblock.runtime.kafka.SlotEntry;
  * @param detail what happened, in words
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
-public record SlotNews(
+public record SlotStreamEvent(
     Slot slot,
     String state,
     Instant at,
@@ -43,14 +43,14 @@ public record SlotNews(
     Optional<SuperblockNumber> superblock,
     String detail) {
 
-  static SlotNews of(Slot slot, String state, SlotEntry entry) {
+  static SlotStreamEvent of(Slot slot, String state, SlotEntry entry) {
     var at = entry.timestamp();
     return switch (entry.record()) {
       case LeaderClaim claim -> news(slot, state, at, List.of(), claim.leader() + " leads");
       case Opens opens ->
           news(slot, state, at, List.of(), opens.opening().heads().size() + " rollups take part");
       case StartSc start ->
-          new SlotNews(
+          new SlotStreamEvent(
               slot,
               state,
               at,
@@ -62,7 +62,7 @@ public record SlotNews(
       case VoteReleased released ->
           news(slot, state, at, List.of(), "chain " + released.chain() + " may vote again");
       case Decided decided ->
-          new SlotNews(
+          new SlotStreamEvent(
               slot,
               state,
               at,
@@ -84,10 +84,10 @@ public record SlotNews(
     };
   }
 
-  private static SlotNews closed(Slot slot, String state, Instant at, SlotClosed closed) {
+  private static SlotStreamEvent closed(Slot slot, String state, Instant at, SlotClosed closed) {
     return switch (closed.outcome()) {
       case Outcome.Built b ->
-          new SlotNews(
+          new SlotStreamEvent(
               slot,
               state,
               at,
@@ -100,15 +100,16 @@ public record SlotNews(
     };
   }
 
-  private static SlotNews news(Slot slot, String state, Instant at, List<XtId> xts, String detail) {
-    return new SlotNews(
+  private static SlotStreamEvent news(
+      Slot slot, String state, Instant at, List<XtId> xts, String detail) {
+    return new SlotStreamEvent(
         slot, state, at, xts, List.of(), Optional.empty(), Optional.empty(), detail);
   }
 
   private static String inWords(Decision decision) {
     return switch (decision) {
       case Decision.Commit _ -> "committed";
-      case Decision.Abort(var reason, _) -> "aborted: " + Words.of(reason);
+      case Decision.Abort(var reason, _) -> "aborted: " + ReasonText.of(reason);
     };
   }
 }

@@ -11,7 +11,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
@@ -35,7 +35,7 @@ import network.superblock.protocol.message.XtWithdrawal;
  * The xTs that a message speaks of. A verdict and a superblock's status name a hash alone; which
  * xTs stand behind it was in the block or the closed slot before. Safe for many threads.
  */
-final class Subjects {
+final class MessageXts {
 
   // A slot's blocks of a hundred rollups, and many superblocks on their way to L1.
   private static final int REMEMBERED = 1024;
@@ -74,7 +74,7 @@ final class Subjects {
           SequencerClaim _,
           BlockRequest _,
           SettlementEvent _,
-          Preconfirmation _ ->
+          PreconfirmationRecord _ ->
           List.of();
     };
   }

@@ -1,4 +1,4 @@
-package network.superblock.sequencer.board;
+package network.superblock.sequencer.status;
 
 import java.time.Instant;
 import java.util.List;
@@ -10,9 +10,9 @@ import network.superblock.protocol.XtId;
  * @param xts the xTs that it is about
  * @param detail what happened, in words
  */
-public record SequencerNews(Instant at, List<XtId> xts, String detail) {
+public record SequencerStreamEvent(Instant at, List<XtId> xts, String detail) {
 
-  public SequencerNews {
+  public SequencerStreamEvent {
     xts = List.copyOf(xts);
   }
 }

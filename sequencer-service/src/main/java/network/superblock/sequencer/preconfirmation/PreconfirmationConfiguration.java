@@ -6,7 +6,7 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.sequencer.BlockPromises;
+import network.superblock.sequencer.BlockPreconfirmer;
 import network.superblock.wire.signature.Signer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -14,18 +14,18 @@ import org.springframework.context.annotation.Configuration;
 
 /** Promises blocks where a slasher is configured. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(PromiseProperties.class)
-class PromiseConfiguration {
+@EnableConfigurationProperties(PreconfirmationProperties.class)
+class PreconfirmationConfiguration {
 
   @Bean
-  BlockPromises blockPromises(
-      PromiseProperties properties,
+  BlockPreconfirmer blockPromises(
+      PreconfirmationProperties properties,
       ChainId chain,
       SlotSchedule schedule,
       Signer signer,
       TopicWriter writer) {
     var slasher = properties.slasher();
-    if (slasher == null) return BlockPromises.NONE;
+    if (slasher == null) return BlockPreconfirmer.NONE;
     var signatures = new CommitmentSignatures(SigningDomain.ofText(properties.domain()));
     return new PreconfirmationWriter(
         chain, schedule, signatures, Address.fromHex(slasher), signer, writer);

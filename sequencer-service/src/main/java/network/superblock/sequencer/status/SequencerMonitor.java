@@ -1,4 +1,4 @@
-package network.superblock.sequencer.board;
+package network.superblock.sequencer.status;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,15 +22,15 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.Alarm;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerStatus;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.http.RecentEvents;
 import network.superblock.runtime.http.StreamEvent;
-import network.superblock.sequencer.board.SequencerReport.AlarmReport;
+import network.superblock.sequencer.status.SequencerReport.AlarmReport;
 import org.springframework.stereotype.Component;
 
 /** What people see of the sequencer. Written by the loop's thread, read by many. */
 @Component
-public final class SequencerBoard {
+public final class SequencerMonitor {
 
   private static final int EVENTS_KEPT = 4_096;
   private static final int ALARMS_KEPT = 20;
@@ -38,15 +38,15 @@ public final class SequencerBoard {
   private final ChainId chain;
   private final Duration blockTime;
   private final MeterRegistry meters;
-  private final RecentEvents<SequencerNews> events = new RecentEvents<>(EVENTS_KEPT);
-  private final News news = new News();
+  private final RecentEvents<SequencerStreamEvent> events = new RecentEvents<>(EVENTS_KEPT);
+  private final NewEventSignal news = new NewEventSignal();
   private final Deque<AlarmReport> alarms = new ArrayDeque<>();
   private final AtomicLong lastNews;
   private final Timer delay;
   private volatile Optional<SequencerStatus> status = Optional.empty();
   private volatile String waiting = "starting";
 
-  public SequencerBoard(
+  public SequencerMonitor(
       ChainId chain, BlockClock blocks, MeterRegistry meters, InstantSource clock) {
     this.chain = chain;
     this.blockTime = blocks.blockTime();
@@ -125,17 +125,18 @@ public final class SequencerBoard {
         .orElseGet(() -> SequencerReport.waiting(chain, blockTime, waiting, last));
   }
 
-  public RecentEvents<SequencerNews> events() {
+  public RecentEvents<SequencerStreamEvent> events() {
     return events;
   }
 
-  public News news() {
+  public NewEventSignal news() {
     return news;
   }
 
   private void tell(String kind, List<XtId> xts, String detail, Instant now) {
     events.add(
-        new StreamEvent<>(lastNews.incrementAndGet(), kind, new SequencerNews(now, xts, detail)));
+        new StreamEvent<>(
+            lastNews.incrementAndGet(), kind, new SequencerStreamEvent(now, xts, detail)));
     news.tell();
   }
 

@@ -10,7 +10,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 
 /** The result of checking a submission by itself, without looking at the queue. */
-public sealed interface Validation permits Validation.Passed, AdmissionResult.Refused {
+public sealed interface XtValidation permits XtValidation.Passed, AdmissionResult.Refused {
 
   /**
    * The submission is a well-formed xT.
@@ -26,7 +26,7 @@ public sealed interface Validation permits Validation.Passed, AdmissionResult.Re
       Instant receivedAt,
       Instant expiresAt,
       Optional<AdmissionResult.Refused> objection)
-      implements Validation {
+      implements XtValidation {
 
     public List<Address> signers() {
       return nonces.stream().map(LegNonce::signer).distinct().sorted().toList();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param expiresIn how long it may wait to be started, in ISO 8601; absent for the default
  */
-public record Submission(List<SubmittedLeg> transactions, @Nullable Duration expiresIn) {
+public record XtSubmission(List<SubmittedLeg> transactions, @Nullable Duration expiresIn) {
 
   /** Signed transactions for one chain, in order. */
   public record SubmittedLeg(ChainId chainId, List<Bytes> rawTransactions) {
@@ -24,15 +24,15 @@ public record Submission(List<SubmittedLeg> transactions, @Nullable Duration exp
     }
   }
 
-  public Submission {
+  public XtSubmission {
     require(transactions, "transactions");
     transactions.forEach(leg -> require(leg, "transactions"));
   }
 
-  public static Submission of(XtRequest xt) {
+  public static XtSubmission of(XtRequest xt) {
     var legs =
         xt.transactions().stream().map(leg -> new SubmittedLeg(leg.chain(), leg.transactions()));
-    return new Submission(legs.toList(), null);
+    return new XtSubmission(legs.toList(), null);
   }
 
   // JSON may leave out anything, or say null.

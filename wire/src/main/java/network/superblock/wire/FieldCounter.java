@@ -10,21 +10,21 @@ import java.io.IOException;
  * Counts a message's fields before anything is built of them: two bytes of input can ask for an
  * object of forty, so the size of the input alone does not bound the memory.
  */
-final class FieldCensus {
+final class FieldCounter {
 
   private static final int MAX_FIELDS = 1 << 19;
   private static final int MAX_DEPTH = 16;
 
   private int fields;
 
-  private FieldCensus() {}
+  private FieldCounter() {}
 
   /**
    * @throws IllegalArgumentException if there are too many fields, too deep
    * @throws IOException if the bytes are not protobuf
    */
   static void require(byte[] message, Descriptor type) throws IOException {
-    new FieldCensus().count(CodedInputStream.newInstance(message), type, 0);
+    new FieldCounter().count(CodedInputStream.newInstance(message), type, 0);
   }
 
   private void count(CodedInputStream in, Descriptor type, int depth) throws IOException {

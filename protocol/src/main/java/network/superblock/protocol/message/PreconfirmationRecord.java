@@ -8,7 +8,7 @@ import network.superblock.protocol.Hash32;
  * What a rollup's sequencer promises before L1 knows, on its way between the sequencer and the
  * gossip network. Opaque to the protocol; the gateway reads and checks it.
  */
-public sealed interface Preconfirmation extends ProtocolMessage {
+public sealed interface PreconfirmationRecord extends ProtocolMessage {
 
   ChainId chain();
 
@@ -17,7 +17,7 @@ public sealed interface Preconfirmation extends ProtocolMessage {
    *
    * @param signed the 382 bytes of the SSZ SignedCommitment
    */
-  record Commitment(ChainId chain, Bytes signed) implements Preconfirmation {
+  record Commitment(ChainId chain, Bytes signed) implements PreconfirmationRecord {
 
     /** Bytes of a SignedCommitment. */
     public static final int SIZE = 382;
@@ -34,7 +34,7 @@ public sealed interface Preconfirmation extends ProtocolMessage {
    * @param hash keccak256 of {@code raw}, by which a commitment names it
    * @param raw the zlib-compressed RLP list; not empty
    */
-  record TxList(ChainId chain, Hash32 hash, Bytes raw) implements Preconfirmation {
+  record TxList(ChainId chain, Hash32 hash, Bytes raw) implements PreconfirmationRecord {
 
     /** The most bytes of a list in the gossip network. */
     public static final int MAX_SIZE = 2 << 20;

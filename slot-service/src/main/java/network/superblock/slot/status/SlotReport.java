@@ -1,4 +1,4 @@
-package network.superblock.slot.board;
+package network.superblock.slot.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
@@ -43,7 +43,7 @@ public record SlotReport(
    *     missing
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
-  public record Closing(Instant at, Optional<SuperblockReport> superblock, List<ChainId> leftOut) {}
+  public record Closing(Instant at, Optional<BuiltSuperblock> superblock, List<ChainId> leftOut) {}
 
   /**
    * A superblock.
@@ -51,13 +51,13 @@ public record SlotReport(
    * @param blocks the last settled block of each rollup that it moves on
    * @param xts that it settles, in sequence order
    */
-  public record SuperblockReport(
+  public record BuiltSuperblock(
       SuperblockNumber number, Hash32 hash, SortedMap<ChainId, BlockRef> blocks, List<XtId> xts) {
 
-    static SuperblockReport of(Outcome.Built built) {
+    static BuiltSuperblock of(Outcome.Built built) {
       var blocks = new TreeMap<ChainId, BlockRef>();
       built.heads().forEach((chain, head) -> blocks.put(chain, head.ref()));
-      return new SuperblockReport(
+      return new BuiltSuperblock(
           built.number(), built.hash(), blocks, CommittedBundle.idsOf(built.xts()));
     }
   }

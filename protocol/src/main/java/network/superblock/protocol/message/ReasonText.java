@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 import network.superblock.protocol.message.Decision.AbortReason;
 
 /** Reasons in words, for people. */
-public final class Words {
+public final class ReasonText {
 
-  private Words() {}
+  private ReasonText() {}
 
   public static String of(AbortReason reason) {
     return switch (reason) {

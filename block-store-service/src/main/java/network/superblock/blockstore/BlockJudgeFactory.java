@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Makes the judge of a rollup's blocks from the settings and the registry. */
 @Component
-record Judges(
+record BlockJudgeFactory(
     RegistryReader registry,
     VerifyingClients clients,
     SlotSchedule schedule,

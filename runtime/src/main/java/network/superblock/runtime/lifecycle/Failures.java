@@ -18,23 +18,23 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Explains a failure in one line. */
-public final class Reason {
+public final class Failures {
 
   private static final int LONGEST = 300;
   private static final String NO_LOGIN =
       "sasl.jaas.config is missing or wrong: is the Kafka Secret there, with that key?";
 
-  private Reason() {}
+  private Failures() {}
 
   /** Names the innermost cause, and the remedy if one is known. */
-  public static String of(Throwable failure) {
+  public static String describe(Throwable failure) {
     var causes = causes(failure).toList().reversed();
     var message = causes.getFirst().getMessage();
     var name = causes.getFirst().getClass().getSimpleName();
     var text = message == null || message.isBlank() ? name : name + ": " + message;
     var line = text.replaceAll("\\s+", " ").strip();
     var shown = line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
-    var remedies = causes.stream().map(Reason::remedy).filter(remedy -> !remedy.isEmpty());
+    var remedies = causes.stream().map(Failures::remedy).filter(remedy -> !remedy.isEmpty());
     return remedies.findFirst().map(remedy -> shown + "; " + remedy).orElse(shown);
   }
 

@@ -9,7 +9,7 @@ import network.superblock.wire.transaction.TransactionDecoder;
 import network.superblock.wire.transaction.TransactionDecoding.Decoded;
 
 /** Transactions that wait for a block, in the order in which they came. */
-final class Mempool {
+final class AnvilMempool {
 
   /** Some may wait for ever, for a nonce or for funds: the oldest make room. */
   private static final int CAPACITY = 2_000;
@@ -17,7 +17,7 @@ final class Mempool {
   private final TransactionDecoder decoder;
   private final List<SignedTransaction> waiting = new ArrayList<>();
 
-  Mempool(TransactionDecoder decoder) {
+  AnvilMempool(TransactionDecoder decoder) {
     this.decoder = decoder;
   }
 

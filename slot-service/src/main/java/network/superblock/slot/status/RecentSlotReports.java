@@ -1,4 +1,4 @@
-package network.superblock.slot.board;
+package network.superblock.slot.status;
 
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.slot.SlotState;
-import network.superblock.runtime.http.News;
+import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.http.RecentEvents;
 import network.superblock.runtime.http.StreamEvent;
 import network.superblock.runtime.kafka.SlotEntry;
@@ -43,8 +43,8 @@ public final class RecentSlotReports implements SlotObserver {
 
   private final SlotSchedule schedule;
   private final NavigableMap<Slot, Sheet> sheets = new TreeMap<>();
-  private final RecentEvents<SlotNews> events = new RecentEvents<>(EVENTS_KEPT);
-  private final News news = new News();
+  private final RecentEvents<SlotStreamEvent> events = new RecentEvents<>(EVENTS_KEPT);
+  private final NewEventSignal news = new NewEventSignal();
   private LeaderClaim leader = new LeaderClaim(new Term(0), "none");
   private String standing = "CATCHING_UP";
 
@@ -91,11 +91,11 @@ public final class RecentSlotReports implements SlotObserver {
     return standing;
   }
 
-  public RecentEvents<SlotNews> events() {
+  public RecentEvents<SlotStreamEvent> events() {
     return events;
   }
 
-  public News news() {
+  public NewEventSignal news() {
     return news;
   }
 
@@ -153,7 +153,7 @@ public final class RecentSlotReports implements SlotObserver {
         new StreamEvent<>(
             entry.offset() + 1,
             entry.record().getClass().getSimpleName(),
-            SlotNews.of(slot, shown, entry)));
+            SlotStreamEvent.of(slot, shown, entry)));
     return true;
   }
 
@@ -176,8 +176,8 @@ public final class RecentSlotReports implements SlotObserver {
   private static SlotReport.Closing closing(SlotClosed closed, Instant at) {
     var superblock =
         switch (closed.outcome()) {
-          case Outcome.Built built -> Optional.of(SlotReport.SuperblockReport.of(built));
-          case Outcome.NothingToSettle _ -> Optional.<SlotReport.SuperblockReport>empty();
+          case Outcome.Built built -> Optional.of(SlotReport.BuiltSuperblock.of(built));
+          case Outcome.NothingToSettle _ -> Optional.<SlotReport.BuiltSuperblock>empty();
         };
     return new SlotReport.Closing(at, superblock, List.copyOf(closed.leftOut()));
   }

@@ -12,27 +12,28 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
-import network.superblock.protocol.message.Preconfirmation;
+import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.runtime.kafka.ReadFrom;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.wire.Topic;
 
 /** Reads what sequencers promise. */
-final class PromiseReader implements AutoCloseable {
+final class PreconfirmationReader implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final List<Preconfirmation> read = new CopyOnWriteArrayList<>();
+  private final List<PreconfirmationRecord> read = new CopyOnWriteArrayList<>();
   private final TopicReader reader;
 
-  PromiseReader(TopicClients topics) {
+  PreconfirmationReader(TopicClients topics) {
     this.reader =
         topics.read(
             "promises",
             EnumSet.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST),
             ReadFrom.beginning(),
-            records -> records.forEach(record -> read.add((Preconfirmation) record.message())));
+            records ->
+                records.forEach(record -> read.add((PreconfirmationRecord) record.message())));
   }
 
   /** The commitments of a chain in order, each once; waits until there are so many. */
@@ -45,8 +46,8 @@ final class PromiseReader implements AutoCloseable {
   private List<SignedCommitment> commitments(ChainId chain) {
     return read.stream()
         .filter(message -> message.chain().equals(chain))
-        .filter(Preconfirmation.Commitment.class::isInstance)
-        .map(Preconfirmation.Commitment.class::cast)
+        .filter(PreconfirmationRecord.Commitment.class::isInstance)
+        .map(PreconfirmationRecord.Commitment.class::cast)
         .map(message -> SignedCommitment.decode(ByteString.copyFrom(message.signed().toArray())))
         .distinct()
         .toList();
@@ -59,7 +60,7 @@ final class PromiseReader implements AutoCloseable {
         .until(() ->
             read.stream()
                     .filter(message ->
-                        message instanceof Preconfirmation.Commitment each
+                        message instanceof PreconfirmationRecord.Commitment each
                             && each.signed().toHex().equals(bytes))
                     .count()
                 > 1);
@@ -72,7 +73,8 @@ final class PromiseReader implements AutoCloseable {
         .until(() ->
             read.stream()
                 .anyMatch(message ->
-                    message instanceof Preconfirmation.TxList list && list.hash().equals(hash)));
+                    message instanceof PreconfirmationRecord.TxList list
+                        && list.hash().equals(hash)));
   }
 
   @Override

@@ -4,7 +4,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
 /** Tells event streams that there is something new in their history. Safe for many threads. */
-public final class News {
+public final class NewEventSignal {
 
   private final Sinks.Many<Boolean> sink = Sinks.many().multicast().directBestEffort();
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Each accepted block is promised once, on the promise of its parent. */
 @Timeout(300)
-class PromisesTest {
+class PreconfirmationsTest {
 
   private final TestNetwork network = TestNetwork.shared();
   private final ScriptedPublisher publisher = network.publisher();
@@ -24,7 +24,7 @@ class PromisesTest {
     var gateway = new Sender.Publisher(Role.P2P_GATEWAY, "test");
     try (var rollup = TestRollup.onAnvil(71_031);
         var _ = network.sequencer(rollup);
-        var reader = new PromiseReader(network.topicsOf(gateway))) {
+        var reader = new PreconfirmationReader(network.topicsOf(gateway))) {
       publisher.open(rollup);
       var made = reader.commitments(rollup.chain(), 3);
       var parent = rollup.anchor().hash();

@@ -3,10 +3,10 @@ package network.superblock.sequencer;
 import network.superblock.protocol.message.ProtocolMessage;
 
 /** Tells the preconfirmation network of the rollup's blocks, before L1 knows of them. */
-public interface BlockPromises {
+public interface BlockPreconfirmer {
 
   /** For a rollup that promises nothing. */
-  BlockPromises NONE = _ -> {};
+  BlockPreconfirmer NONE = _ -> {};
 
   /**
    * A message was read in a topic; it may be another rollup's. Each accepted block is promised

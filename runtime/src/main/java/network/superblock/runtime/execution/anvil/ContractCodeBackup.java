@@ -22,19 +22,19 @@ import tools.jackson.databind.json.JsonMapper;
  * Gives contracts back the code that anvil loses: the past states of a restarted anvil hold the
  * hashes of code but not the code, so that a rollback to one of them leaves contracts empty.
  */
-record CodeRescue(EthereumRpc rpc, SortedMap<Address, Bytes> codes) {
+record ContractCodeBackup(EthereumRpc rpc, SortedMap<Address, Bytes> codes) {
 
-  private static final Logger log = LoggerFactory.getLogger(CodeRescue.class);
+  private static final Logger log = LoggerFactory.getLogger(ContractCodeBackup.class);
 
   /** Remembers the code of every contract as it is now. */
-  static CodeRescue before(EthereumRpc rpc) {
+  static ContractCodeBackup before(EthereumRpc rpc) {
     var codes = new TreeMap<Address, Bytes>();
     var accounts = Hex.required(dump(rpc), "accounts");
     for (var account : accounts.properties()) {
       var code = Hex.bytes(Hex.required(account.getValue(), "code"));
       if (!code.isEmpty()) codes.put(Address.fromHex(account.getKey()), code);
     }
-    return new CodeRescue(rpc, codes);
+    return new ContractCodeBackup(rpc, codes);
   }
 
   /** Restores what was lost since. */
