@@ -3,9 +3,11 @@ package network.superblock.protocol.sequencer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.XtId;
@@ -21,8 +23,8 @@ import network.superblock.protocol.sequencer.ClientOrder.Pool;
 final class BlockProduction {
 
   /**
-   * How long after it was due a block may wait for its part of the mempool. The one after it then
-   * waits as long as it takes: else a slow client would never take anything from its mempool.
+   * A due block waits this long for its pool part. If that fails, the next block waits without a
+   * limit, or a slow client would never take anything from its mempool.
    */
   private static final Duration POOL_PATIENCE = Duration.ofMillis(500);
 
@@ -35,19 +37,21 @@ final class BlockProduction {
   /** Its attributes are not known yet. */
   private record Unplanned() implements Next {}
 
-  /** It is not due yet. */
+  /** Trials may run on it. */
   private record Planned(BlockAttributes attributes) implements Next {}
 
-  /** It is due and to be built. */
-  private record Due(Build build, Instant since) implements Next {}
+  /** The client builds it. No trial runs any more, so the draft is final. */
+  private record Building(Build build, Instant since) implements Next {}
 
-  /** It is due, built and to be adopted. */
+  /** The client has built it, and adopts it once it is due. */
   private record Executed(L2Block block) implements Next {}
 
   private final SequencerRules rules;
   private BlockRef head;
   private Instant timestamp;
   private Next next = new Unplanned();
+  private Optional<Instant> dueSince = Optional.empty();
+  private Duration buildTime = Duration.ZERO;
   private boolean hasMoved;
   private boolean isFull;
   private Duration trialTimePerLeg = Duration.ZERO;
@@ -81,6 +85,7 @@ final class BlockProduction {
     head = newHead;
     timestamp = newTimestamp;
     next = new Unplanned();
+    dueSince = Optional.empty();
     hasMoved = true;
     isFull = false;
     draft.clear();
@@ -100,16 +105,34 @@ final class BlockProduction {
 
   /** Whether this is the next block, and it was not due before. */
   boolean awaits(BlockAttributes attributes) {
-    return attributes.parent().equals(head)
-        && (next instanceof Unplanned || next instanceof Planned);
+    return attributes.parent().equals(head) && dueSince.isEmpty();
   }
 
   /** The next block is due. */
   void start(BlockAttributes attributes, SortedSet<Bytes> withheld, Instant now) {
     plan(attributes);
+    dueSince = Optional.of(now);
+    startBuilding(withheld, now);
+  }
+
+  /** Whether it is time to build the planned block, so that it is ready when it is due. */
+  boolean mayBuildAhead(Instant now) {
+    return buildAt().filter(at -> !now.isBefore(at)).isPresent();
+  }
+
+  /** The lead is twice the last block's build time, within the time in which nobody votes. */
+  private Optional<Instant> buildAt() {
+    if (!(next instanceof Planned(var attributes)) || !buildTime.isPositive())
+      return Optional.empty();
+    var lead = Collections.min(List.of(buildTime.multipliedBy(2), SequencerRules.VOTE_MARGIN));
+    return Optional.of(attributes.timestamp().minus(lead));
+  }
+
+  /** Fixes the block's content. The caller must have no open vote, unless the block is due. */
+  void startBuilding(SortedSet<Bytes> withheld, Instant now) {
     if (!(next instanceof Planned(var planned))) return;
     var pool = isPlain(planned.number()) ? new Pool.Empty() : new Pool.Mempool(withheld);
-    next = new Due(new Build(planned, draft, pool), now);
+    next = new Building(new Build(planned, draft, pool), now);
   }
 
   /** Adds a committed bundle behind the draft. */
@@ -121,10 +144,10 @@ final class BlockProduction {
     trialTimePerLeg = took.dividedBy(trial.top().size());
   }
 
-  /** The client works on one order at a time, so a trial should end before the block is due. */
+  /** The client works on one order at a time, so a trial should end before the block begins. */
   boolean hasTimeFor(Build trial, Instant now) {
-    return isDueAfter(now.plus(LONGEST_GUESS))
-        || isDueAfter(now.plus(trialTimePerLeg.multipliedBy(trial.top().size())));
+    var end = now.plus(trialTimePerLeg.multipliedBy(trial.top().size()));
+    return isDueAfter(now.plus(LONGEST_GUESS)) || (isDueAfter(end) && !mayBuildAhead(end));
   }
 
   /** The draft leaves no room for the running bundle, which waits for the next block. */
@@ -148,8 +171,7 @@ final class BlockProduction {
   /** Whether the time of the block with this number has come. */
   boolean isDue(BlockNumber number) {
     return number.compareTo(head.number()) <= 0
-        || (number.equals(head.number().next())
-            && (next instanceof Due || next instanceof Executed));
+        || (number.equals(head.number().next()) && dueSince.isPresent());
   }
 
   /** Whether the next block is planned and due after {@code time}. */
@@ -165,39 +187,44 @@ final class BlockProduction {
     return Optional.of(new Build(attributes, top, new Pool.Empty()));
   }
 
-  /** What the client must do for a block that is due. */
+  /** Returns the client's next order for this block. */
   Optional<ClientOrder> order(boolean mayAdopt) {
     return switch (next) {
-      case Due due -> Optional.of(due.build());
-      case Executed executed when mayAdopt -> Optional.of(new Adopt(executed.block()));
+      case Building building -> Optional.of(building.build());
+      case Executed executed when mayAdopt && dueSince.isPresent() ->
+          Optional.of(new Adopt(executed.block()));
       case Unplanned _, Planned _, Executed _ -> Optional.empty();
     };
   }
 
-  /** When the block that is being built goes without the mempool. */
-  Optional<Instant> wakeAt() {
-    return next instanceof Due(var build, var since)
+  Stream<Instant> alarms() {
+    return Stream.concat(buildAt().stream(), poolDeadline().stream());
+  }
+
+  private Optional<Instant> poolDeadline() {
+    return next instanceof Building(var build, _)
             && build.pool() instanceof Pool.Mempool
             && !wasCutShort
-        ? Optional.of(since.plus(POOL_PATIENCE))
+        ? dueSince.map(since -> since.plus(POOL_PATIENCE))
         : Optional.empty();
   }
 
   /** Does without the mempool if it has taken too long. */
   void expire(Instant now) {
-    if (wakeAt().filter(limit -> !now.isBefore(limit)).isEmpty()) return;
+    if (poolDeadline().filter(limit -> !now.isBefore(limit)).isEmpty()) return;
     dropPool();
     wasCutShort = true;
   }
 
-  /** Whether {@code order} is the one for the block that is due. */
+  /** Whether {@code order} builds the next block, as opposed to a trial. */
   boolean isBuilding(Build order) {
-    return next instanceof Due due && due.build().equals(order);
+    return next instanceof Building building && building.build().equals(order);
   }
 
-  /** The block that is due was built and executed. */
-  void build(Built built) {
-    if (!(next instanceof Due(var build, _))) return;
+  /** The client has built and executed the next block. */
+  void build(Built built, Instant now) {
+    if (!(next instanceof Building(var build, var since))) return;
+    buildTime = Duration.between(since, now);
     if (build.pool() instanceof Pool.Mempool) wasCutShort = false;
     if (built.results().stream().allMatch(Succeeded.class::isInstance))
       next = new Executed(rules.block(built.block(), build.top()));
@@ -209,8 +236,8 @@ final class BlockProduction {
    * which is adopted as it is once the draft no longer promises them.
    */
   void dropPool() {
-    if (!(next instanceof Due(var build, var since))) return;
+    if (!(next instanceof Building(var build, var since))) return;
     draft.clear();
-    next = new Due(new Build(build.attributes(), List.of(), new Pool.Empty()), since);
+    next = new Building(new Build(build.attributes(), List.of(), new Pool.Empty()), since);
   }
 }

@@ -174,7 +174,7 @@ final class RollupBlocks {
   }
 
   Stream<Instant> alarms() {
-    return Stream.concat(restoration.wakeAt().stream(), production.wakeAt().stream());
+    return Stream.concat(restoration.wakeAt().stream(), production.alarms());
   }
 
   /**
@@ -182,10 +182,10 @@ final class RollupBlocks {
    *
    * @return why nothing came of it; empty if something did
    */
-  Optional<String> answered(ClientOrder order, ClientAnswer answer) {
+  Optional<String> answered(ClientOrder order, ClientAnswer answer, Instant now) {
     return switch (answer) {
       case Built a -> {
-        production.build(a);
+        production.build(a, now);
         yield Optional.empty();
       }
       case TopRefused a -> {

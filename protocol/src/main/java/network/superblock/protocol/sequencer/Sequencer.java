@@ -434,7 +434,7 @@ public final class Sequencer {
         && !(answer instanceof HeadIs)
         && state instanceof BuildingLocked(Unvoted run))
       return new BuildingLocked(simulated(run, build, answer, now));
-    var trouble = blocks.answered(order, answer);
+    var trouble = blocks.answered(order, answer, now);
     if (trouble.isEmpty()) client.succeed();
     else if (client.fail(now)) effects.add(new Report(new Alarm.ClientFailed(trouble.get())));
     return state;
@@ -443,6 +443,9 @@ public final class Sequencer {
   /** Does what the state asks for, whatever has led to it. */
   private void pursue(Instant now) {
     if (state instanceof BuildingLocked(Unvoted run)) blameOverdue(run, now);
+    // Q6: an open vote may still add to the draft.
+    if (blocks.next().mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _)))
+      blocks.next().startBuilding(withheld(), now);
     blocks.next().expire(now);
     blocks.include(outstanding);
     if (maySend()) blocks.send(this::send);
