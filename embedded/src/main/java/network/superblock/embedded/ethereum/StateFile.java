@@ -1,6 +1,7 @@
 package network.superblock.embedded.ethereum;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import java.io.IOException;
@@ -37,7 +38,7 @@ record StateFile(Path path) {
     try {
       if (isEmpty() || isCopied()) return;
       var next = path.resolveSibling("state-next.json");
-      Files.copy(path, next, REPLACE_EXISTING);
+      Files.copy(path, next, REPLACE_EXISTING, COPY_ATTRIBUTES);
       // If anvil wrote meanwhile, the copy may mix two versions.
       if (!isWhole(next) || Files.mismatch(next, path) != -1) return;
       Files.move(next, copy(), ATOMIC_MOVE, REPLACE_EXISTING);
@@ -47,7 +48,8 @@ record StateFile(Path path) {
   }
 
   private boolean isCopied() throws IOException {
-    return Files.exists(copy()) && Files.mismatch(path, copy()) == -1;
+    return Files.exists(copy())
+        && Files.getLastModifiedTime(path).equals(Files.getLastModifiedTime(copy()));
   }
 
   /**
