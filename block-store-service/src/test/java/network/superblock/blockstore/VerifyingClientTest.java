@@ -48,7 +48,6 @@ import org.springframework.http.MediaType;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.reactive.function.client.WebClient;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A rollup on a real geth, and a second geth that executes its blocks before they count. */
 @Timeout(240)
@@ -154,15 +153,13 @@ class VerifyingClientTest {
 
   /** The rollup's own client, by the means that the store has for its verifying clients. */
   private ExecutionClient client(ConfigurableApplicationContext store) {
-    var guard =
-        new CallGuard("builder", Duration.ofSeconds(10), store.getBean(CallGuard.Registries.class));
-    var http = store.getBean(WebClient.Builder.class);
-    var json = store.getBean(JsonMapper.class);
+    var guard = new CallGuard("builder", store.getBean(CallGuard.Registries.class));
+    var timeout = Duration.ofSeconds(10);
     var token = EngineToken.of(builder.jwtSecret(), InstantSource.system());
     var size = DataSize.ofMegabytes(16);
     return new GethClient(
-        new JsonRpcClient(http.clone().filter(token), json, builder.engine(), size, guard),
-        new JsonRpcClient(http.clone(), json, builder.node().rpc(), size, guard),
+        new JsonRpcClient(builder.engine(), timeout, size, guard, token),
+        new JsonRpcClient(builder.node().rpc(), timeout, size, guard),
         CHAIN);
   }
 

@@ -27,8 +27,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
 import org.springframework.util.unit.DataSize;
-import org.springframework.web.reactive.function.client.WebClient;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Puts the sequencer together. */
 @Configuration(proxyBeanMethods = false)
@@ -45,20 +43,14 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  JsonRpcClient l2Rpc(
-      WebClient.Builder http,
-      JsonMapper json,
-      SequencerProperties sequencer,
-      CallGuard.Registries registries) {
-    var guard = new CallGuard("l2", sequencer.nodeTimeout(), registries);
-    return new JsonRpcClient(http, json, sequencer.node(), LARGEST_ANSWER, guard);
+  JsonRpcClient l2Rpc(SequencerProperties sequencer, CallGuard.Registries registries) {
+    var guard = new CallGuard("l2", registries);
+    return new JsonRpcClient(sequencer.node(), sequencer.nodeTimeout(), LARGEST_ANSWER, guard);
   }
 
   @Bean
   ExecutionClient executionClient(
       JsonRpcClient rpc,
-      WebClient.Builder http,
-      JsonMapper json,
       SequencerProperties sequencer,
       CallGuard.Registries registries,
       ChainId chain,
@@ -66,10 +58,12 @@ class SequencerServiceConfiguration {
     var engine = sequencer.engine();
     var secret = sequencer.jwtSecretFile();
     if (engine == null || secret == null) return new AnvilClient(rpc, chain);
-    var guard = new CallGuard("l2-engine", sequencer.nodeTimeout(), registries);
-    var authorized = http.clone().filter(EngineToken.of(secret, clock));
+    var guard = new CallGuard("l2-engine", registries);
+    var token = EngineToken.of(secret, clock);
     return new GethClient(
-        new JsonRpcClient(authorized, json, engine, LARGEST_ANSWER, guard), rpc, chain);
+        new JsonRpcClient(engine, sequencer.nodeTimeout(), LARGEST_ANSWER, guard, token),
+        rpc,
+        chain);
   }
 
   @Bean

@@ -20,10 +20,8 @@ import network.superblock.runtime.execution.geth.GethClient;
 import network.superblock.runtime.jsonrpc.CallGuard;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import okhttp3.Interceptor;
 import org.springframework.util.unit.DataSize;
-import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
-import org.springframework.web.reactive.function.client.WebClient;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A rollup's geth with nothing around it but somebody who asks it for a block each second. */
 final class BareClient implements AutoCloseable {
@@ -40,11 +38,7 @@ final class BareClient implements AutoCloseable {
     var chain = rollup.chain();
     this.geth = Geth.start(GethOptions.of(Genesis.of(chain.value())).with(GenesisState.of(rollup)));
     var token = EngineToken.of(geth.jwtSecret(), InstantSource.system());
-    this.client =
-        new GethClient(
-            rpc(geth.engine(), token),
-            rpc(geth.node().rpc(), (request, next) -> next.exchange(request)),
-            chain);
+    this.client = new GethClient(rpc(geth.engine(), token), rpc(geth.node().rpc()), chain);
     this.users = new ChainClient(geth.node().rpc(), chain.value());
     this.thread = Thread.ofVirtual().start(this::makeBlocks);
   }
@@ -53,14 +47,9 @@ final class BareClient implements AutoCloseable {
     return new BareClient(rollup);
   }
 
-  private static JsonRpcClient rpc(URI at, ExchangeFilterFunction filter) {
-    var guard = new CallGuard("bare", PATIENCE, CallGuard.Registries.defaults());
-    return new JsonRpcClient(
-        WebClient.builder().filter(filter),
-        JsonMapper.shared(),
-        at,
-        DataSize.ofMegabytes(8),
-        guard);
+  private static JsonRpcClient rpc(URI at, Interceptor... token) {
+    var guard = new CallGuard("bare", CallGuard.Registries.defaults());
+    return new JsonRpcClient(at, PATIENCE, DataSize.ofMegabytes(8), guard, token);
   }
 
   /** Where people send their transactions. */

@@ -28,8 +28,6 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
-import org.springframework.web.reactive.function.client.WebClient;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The second execution clients that some rollups have, to check what their sequencers built. */
 @Component
@@ -51,8 +49,6 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
       BlockStoreProperties settings,
       ChainArchive archive,
       RegistryReader registry,
-      WebClient.Builder http,
-      JsonMapper json,
       CallGuard.Registries guards,
       InstantSource clock,
       MeterRegistry meters) {
@@ -60,9 +56,10 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
         .verifyingClients()
         .forEach((id, client) -> {
           var chain = new ChainId(id);
-          var guard = new CallGuard("verifying-" + chain, client.timeout(), guards);
-          var authorized = http.clone().filter(EngineToken.of(client.jwtSecretFile(), clock));
-          var engine = new JsonRpcClient(authorized, json, client.engine(), LARGEST_ANSWER, guard);
+          var guard = new CallGuard("verifying-" + chain, guards);
+          var token = EngineToken.of(client.jwtSecretFile(), clock);
+          var engine =
+              new JsonRpcClient(client.engine(), client.timeout(), LARGEST_ANSWER, guard, token);
           clients.put(
               chain, new VerifyingClient(chain, new GethClient(engine, engine, chain), archive));
         });

@@ -1,31 +1,54 @@
 package network.superblock.runtime.jsonrpc;
 
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import network.superblock.runtime.lifecycle.Failures;
-import org.springframework.core.io.buffer.DataBufferLimitException;
-import org.springframework.http.MediaType;
+import okhttp3.ConnectionPool;
+import okhttp3.HttpUrl;
+import okhttp3.Interceptor;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.RequestBody;
+import okhttp3.Response;
 import org.springframework.util.unit.DataSize;
-import org.springframework.web.reactive.function.client.WebClient;
-import org.springframework.web.reactive.function.client.WebClientRequestException;
-import org.springframework.web.reactive.function.client.WebClientResponseException;
-import reactor.core.publisher.Mono;
-import reactor.util.retry.Retry;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Calls one node by JSON-RPC 2.0 over HTTP. Every call fails with a {@link JsonRpcException} for
- * the node's own error, a {@link MalformedResponseException}, or a {@link
+ * Calls one node by JSON-RPC 2.0 over HTTP, and waits on the caller's thread. Making a block takes
+ * a dozen calls in a row, and handing each to an event loop would cost more than the call itself.
+ *
+ * <p>Every call fails with a {@link JsonRpcException} for the node's own error, a {@link
+ * MalformedResponseException}, or a {@link
  * network.superblock.runtime.lifecycle.UnavailableException}.
  */
 public final class JsonRpcClient {
 
-  private final WebClient http;
-  private final JsonMapper json;
+  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final MediaType JSON_TYPE = MediaType.get("application/json");
+  private static final int UNAUTHORIZED = 401;
+
+  // The pool holds a connection for each user whose call a sequencer passes on at the same time.
+  private static final OkHttpClient SHARED =
+      new OkHttpClient.Builder()
+          .connectionPool(new ConnectionPool(64, 1, TimeUnit.MINUTES))
+          .addNetworkInterceptor(JsonRpcClient::withoutDelay)
+          .followRedirects(false)
+          .readTimeout(Duration.ZERO)
+          .writeTimeout(Duration.ZERO)
+          .build();
+
+  private final OkHttpClient http;
+  private final OkHttpClient withoutRetry;
+  private final HttpUrl url;
+  private final long maxResponse;
   private final CallGuard guard;
   private final AtomicLong ids = new AtomicLong();
 
@@ -44,42 +67,45 @@ public final class JsonRpcClient {
   }
 
   /**
-   * A client of the node at {@code url}.
+   * Makes a client of the node at {@code url}.
    *
-   * @param maxResponse a longer response is not read
+   * @param timeout limits one attempt
+   * @param maxResponse the client does not read a longer response
+   * @param interceptors change each request, for example to sign it
    */
   public JsonRpcClient(
-      WebClient.Builder http, JsonMapper json, URI url, DataSize maxResponse, CallGuard guard) {
-    this.http =
-        http.clone()
-            .baseUrl(url.toString())
-            .codecs(codecs ->
-                codecs.defaultCodecs().maxInMemorySize(Math.toIntExact(maxResponse.toBytes())))
-            .build();
-    this.json = json;
+      URI url,
+      Duration timeout,
+      DataSize maxResponse,
+      CallGuard guard,
+      Interceptor... interceptors) {
+    var builder = SHARED.newBuilder().callTimeout(timeout);
+    builder.interceptors().addAll(List.of(interceptors));
+    this.http = builder.build();
+    this.withoutRetry = builder.retryOnConnectionFailure(false).build();
+    this.url = HttpUrl.get(url.toString());
+    this.maxResponse = maxResponse.toBytes();
     this.guard = guard;
   }
 
   /**
    * Calls a method that changes nothing, or nothing more when it is called again.
    *
-   * @param params what becomes the JSON array of parameters
+   * @param params the elements of the JSON array of parameters
    * @return the result; JSON's null as a null node
    */
-  public Mono<JsonNode> call(String method, Object... params) {
-    return guard.repeatable(guard.timed(method, exchange(method, params)));
+  public JsonNode call(String method, Object... params) {
+    return guard.repeatable(method, () -> exchange(http, method, params));
   }
 
   /** Calls a method at most once. After an outage the call may still have run. */
-  public Mono<JsonNode> callOnce(String method, Object... params) {
-    return guard.once(guard.timed(method, exchange(method, params)));
+  public JsonNode callOnce(String method, Object... params) {
+    return guard.once(method, () -> exchange(withoutRetry, method, params));
   }
 
   /** Passes a user's call on. The user chooses the method's name, so it labels no metric. */
-  public Mono<JsonNode> forward(String method, Object... params) {
-    // The node may have closed a connection that was idle.
-    var again = Retry.max(1).filter(WebClientRequestException.class::isInstance);
-    return guard.forUser(guard.timed("forwarded", exchange(method, params)).retryWhen(again));
+  public JsonNode forward(String method, Object... params) {
+    return guard.forUser(() -> exchange(http, method, params));
   }
 
   /**
@@ -88,58 +114,46 @@ public final class JsonRpcClient {
    *
    * @return the results in the order of the calls; the first error fails them all
    */
-  public Mono<List<JsonNode>> callAll(List<Call> calls) {
-    return guard.repeatable(
-        Mono.defer(() -> {
-          var requests = calls.stream().map(this::request).toList();
-          var answers =
-              post("a batch", requests).map(body -> results(requests, parse("a batch", body)));
-          return guard.timed("batch", answers);
-        }));
+  public List<JsonNode> callAll(List<Call> calls) {
+    var requests = calls.stream().map(this::request).toList();
+    return guard.repeatable("batch", () -> results(requests, post(http, "a batch", requests)));
   }
 
-  private Mono<JsonNode> exchange(String method, Object... params) {
-    return Mono.defer(() -> {
-      var request = request(Call.of(method, params));
-      return post(method, request).map(body -> result(request, parse(method, body)));
-    });
+  private JsonNode exchange(OkHttpClient client, String method, Object... params)
+      throws IOException {
+    var request = request(Call.of(method, params));
+    return result(request, post(client, method, request));
   }
 
   private Request request(Call call) {
     return new Request("2.0", ids.incrementAndGet(), call.method(), call.params());
   }
 
-  private Mono<byte[]> post(String what, Object body) {
-    return http.post()
-        .contentType(MediaType.APPLICATION_JSON)
-        .bodyValue(json.writeValueAsBytes(body))
-        .retrieve()
-        .bodyToMono(byte[].class)
-        .onErrorMap(JsonRpcClient::isTooLarge, _ -> malformed(what, "more than is read"))
-        .onErrorMap(WebClientResponseException.Unauthorized.class, JsonRpcClient::unauthorized)
-        .onErrorResume(WebClientResponseException.class, this::errorBody)
-        .switchIfEmpty(Mono.error(() -> malformed(what, "nothing")));
-  }
-
-  private static UnauthorizedException unauthorized(WebClientResponseException.Unauthorized e) {
-    var words = e.getResponseBodyAsString().strip();
-    return new UnauthorizedException(words.isEmpty() ? e.getStatusText() : words);
-  }
-
-  /** Some nodes answer an error with an HTTP status of their own and the error in the body. */
-  private Mono<byte[]> errorBody(WebClientResponseException failure) {
-    var body = failure.getResponseBodyAsByteArray();
-    return failure.getStatusCode().is4xxClientError() && isError(body)
-        ? Mono.just(body)
-        : Mono.error(failure);
-  }
-
-  private boolean isError(byte[] body) {
-    try {
-      return json.readTree(body).path("error").isObject();
-    } catch (JacksonException _) {
-      return false;
+  private JsonNode post(OkHttpClient client, String what, Object content) throws IOException {
+    var request =
+        new okhttp3.Request.Builder()
+            .url(url)
+            // Geth would compress each answer, which takes longer than sending it.
+            .header("Accept-Encoding", "identity")
+            .post(RequestBody.create(JSON.writeValueAsBytes(content), JSON_TYPE));
+    try (var response = client.newCall(request.build()).execute()) {
+      var source = requireNonNull(response.body()).source();
+      if (source.request(maxResponse + 1)) throw malformed(what, "too many bytes");
+      if (response.code() == UNAUTHORIZED)
+        throw new UnauthorizedException(source.readUtf8().strip());
+      var body = parse(source.readByteArray());
+      // Some nodes send their own error with a status of 4xx.
+      if (!response.isSuccessful() && (response.code() >= 500 || !body.path("error").isObject()))
+        throw new IOException("HTTP status " + response.code());
+      if (body.isMissingNode()) throw malformed(what, "no JSON");
+      return body;
     }
+  }
+
+  /** OkHttp writes a large request in pieces, and TCP would hold the last one back for 40 ms. */
+  private static Response withoutDelay(Interceptor.Chain chain) throws IOException {
+    requireNonNull(chain.connection()).socket().setTcpNoDelay(true);
+    return chain.proceed(chain.request());
   }
 
   private static List<JsonNode> results(List<Request> requests, JsonNode responses) {
@@ -165,11 +179,11 @@ public final class JsonRpcClient {
     return response.get("result");
   }
 
-  private JsonNode parse(String method, byte[] body) {
+  private static JsonNode parse(byte[] body) {
     try {
-      return json.readTree(body);
+      return JSON.readTree(body);
     } catch (JacksonException _) {
-      throw malformed(method, "no JSON");
+      return JSON.missingNode();
     }
   }
 
@@ -184,9 +198,5 @@ public final class JsonRpcClient {
 
   private static MalformedResponseException malformed(String method, String what) {
     return new MalformedResponseException(method + " was answered with " + what);
-  }
-
-  private static boolean isTooLarge(Throwable failure) {
-    return Failures.find(failure, DataBufferLimitException.class).isPresent();
   }
 }

@@ -23,8 +23,8 @@ public class L1AutoConfiguration {
   }
 
   @Bean
-  L1Client l1Client(Web3j web3j, L1Properties properties, CallGuard.Registries registries) {
-    return new L1Client(web3j, new CallGuard("l1", properties.timeout(), registries));
+  L1Client l1Client(Web3j web3j, CallGuard.Registries registries) {
+    return new L1Client(web3j, new CallGuard("l1", registries));
   }
 
   @Bean

@@ -66,12 +66,18 @@ public final class L1Client {
    * @return the result; empty where the node answers with null
    */
   public <T, R extends Response<T>> Mono<T> call(Function<Web3j, Request<?, R>> request) {
-    return guard.repeatable(exchange(request));
+    return inBackground(() -> {
+      var made = request.apply(web3j);
+      return guard.repeatable(made.getMethod(), () -> result(made.getMethod(), made.send()));
+    });
   }
 
   /** Makes a call at most once. After an outage the call may still have run. */
   public <T, R extends Response<T>> Mono<T> callOnce(Function<Web3j, Request<?, R>> request) {
-    return guard.once(exchange(request));
+    return inBackground(() -> {
+      var made = request.apply(web3j);
+      return guard.once(made.getMethod(), () -> result(made.getMethod(), made.send()));
+    });
   }
 
   /** The last final block; empty while there is none. */
@@ -114,8 +120,7 @@ public final class L1Client {
             DefaultBlockParameter.valueOf(BigInteger.valueOf(from)),
             DefaultBlockParameter.valueOf(BigInteger.valueOf(to)),
             contract.toString());
-    return guard
-        .repeatable(exchange("eth_getLogs", () -> logsUpTo(to, filter)))
+    return inBackground(() -> guard.repeatable("eth_getLogs", () -> logsUpTo(to, filter)))
         .retryWhen(ANOTHER_NODE)
         .map(found -> Stream.of(found).map(L1Client::placed).toList());
   }
@@ -149,20 +154,11 @@ public final class L1Client {
             new L1BlockRef(block.getNumber().longValueExact(), Hash32.fromHex(block.getHash())));
   }
 
-  private <T, R extends Response<T>> Mono<T> exchange(Function<Web3j, Request<?, R>> request) {
-    return Mono.defer(() -> {
-      var made = request.apply(web3j);
-      return exchange(made.getMethod(), () -> result(made.getMethod(), made.send()));
-    });
+  private static <T> Mono<T> inBackground(Callable<Optional<T>> send) {
+    return Mono.<T>create(sink -> answer(send, sink)).subscribeOn(Schedulers.boundedElastic());
   }
 
-  private <T> Mono<T> exchange(String method, Callable<Optional<T>> send) {
-    return guard.timed(
-        method,
-        Mono.<T>create(sink -> answer(send, sink)).subscribeOn(Schedulers.boundedElastic()));
-  }
-
-  /** Drops a failure that comes after the timeout, which Reactor would log with a stack trace. */
+  /** Drops a failure that comes after the caller gave up. Reactor would log its stack trace. */
   private static <T> void answer(Callable<Optional<T>> send, MonoSink<T> caller) {
     var isAlone = new AtomicBoolean();
     caller.onCancel(() -> isAlone.set(true));

@@ -1,7 +1,5 @@
 package network.superblock.runtime.execution;
 
-import static network.superblock.runtime.jsonrpc.TestNodes.now;
-
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,7 +118,7 @@ public record TestClient(ExecutionClient client, EthereumNode process, Runnable 
 
   /** What the client itself answers. */
   public JsonNode ask(String method, Object... params) {
-    return now(rpc().call(method, params));
+    return rpc().call(method, params);
   }
 
   private JsonRpcClient rpc() {

@@ -1,7 +1,6 @@
 package network.superblock.runtime.jsonrpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.runtime.jsonrpc.TestNodes.now;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -54,7 +53,7 @@ class JsonRpcClientTest {
 
   @Test
   void callsAMethod() {
-    assertThat(now(client().call("eth_getBalance", "0x1", true)).asString()).isEqualTo("0x1");
+    assertThat(client().call("eth_getBalance", "0x1", true).asString()).isEqualTo("0x1");
     assertThat(requests.getFirst().toString())
         .isEqualTo(
             "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"eth_getBalance\",\"params\":[\"0x1\",true]}");
@@ -63,7 +62,7 @@ class JsonRpcClientTest {
   @Test
   void givesNullAsANode() {
     node = request -> ok(request, "null");
-    assertThat(now(client().call("eth_getBlockByNumber", "0x9", false)).isNull()).isTrue();
+    assertThat(client().call("eth_getBlockByNumber", "0x9", false).isNull()).isTrue();
   }
 
   @Test
@@ -75,7 +74,7 @@ class JsonRpcClientTest {
                   status,
                   "{\"jsonrpc\":\"2.0\",\"id\":%d,\"error\":{\"code\":3,\"message\":\"reverted\",\"data\":\"0x08\"}}"
                       .formatted(request.get("id").asLong()));
-      assertThatThrownBy(() -> client().call("eth_call").block())
+      assertThatThrownBy(() -> client().call("eth_call"))
           .isInstanceOfSatisfying(
               JsonRpcException.class,
               error -> {
@@ -90,7 +89,7 @@ class JsonRpcClientTest {
   @Test
   void saysThatTheNodeDoesNotLetItInWithoutAskingAgain() {
     node = _ -> new Answer(401, "missing token\n");
-    assertThatThrownBy(() -> client().call("eth_call").block())
+    assertThatThrownBy(() -> client().call("eth_call"))
         .isInstanceOf(UnauthorizedException.class)
         .hasMessage("missing token");
     assertThat(requests).hasSize(1);
@@ -100,7 +99,7 @@ class JsonRpcClientTest {
   void refusesWhatIsNoAnswer() {
     for (var body : List.of("", "<html>", "{}", "{\"id\":99,\"result\":1}", "7")) {
       node = _ -> new Answer(200, body);
-      assertThatThrownBy(() -> client().call("eth_call").block())
+      assertThatThrownBy(() -> client().call("eth_call"))
           .as(body)
           .isInstanceOf(MalformedResponseException.class);
     }
@@ -111,7 +110,7 @@ class JsonRpcClientTest {
     node =
         batch -> new Answer(200, "[" + numbered(batch.get(1)) + "," + numbered(batch.get(0)) + "]");
     var calls = List.of(Call.of("eth_getCode", "0xa"), Call.of("eth_getBalance", "0xb"));
-    assertThat(now(client().callAll(calls)))
+    assertThat(client().callAll(calls))
         .extracting(JsonNode::asString)
         .containsExactly("eth_getCode", "eth_getBalance");
     assertThat(requests).hasSize(1);
@@ -127,32 +126,31 @@ class JsonRpcClientTest {
                 "[" + numbered(batch.get(0)) + "," + error.formatted(batch.get(1).get("id")) + "]",
             _ -> error.formatted("null"))) {
       node = batch -> new Answer(200, answer.apply(batch));
-      assertThatThrownBy(() -> client().callAll(calls).block())
-          .isInstanceOf(JsonRpcException.class);
+      assertThatThrownBy(() -> client().callAll(calls)).isInstanceOf(JsonRpcException.class);
     }
     node = batch -> new Answer(200, "[" + numbered(batch.get(0)) + "]");
-    assertThatThrownBy(() -> client().callAll(calls).block())
+    assertThatThrownBy(() -> client().callAll(calls))
         .isInstanceOf(MalformedResponseException.class);
   }
 
   @Test
   void readsNoMoreThanIsReasonable() {
     node = request -> ok(request, "\"" + "x".repeat(2 << 20) + "\"");
-    assertThatThrownBy(() -> client().call("eth_call").block())
+    assertThatThrownBy(() -> client().call("eth_call"))
         .isInstanceOf(MalformedResponseException.class);
   }
 
   @Test
   void repeatsACallThatMayBeRepeated() {
     node = request -> requests.size() < 3 ? new Answer(503, "busy") : ok(request, "7");
-    assertThat(now(client().call("eth_call")).asInt()).isEqualTo(7);
+    assertThat(client().call("eth_call").asInt()).isEqualTo(7);
     assertThat(requests).hasSize(3);
   }
 
   @Test
   void makesACallOnceThatMustNotBeRepeated() {
     node = _ -> new Answer(503, "busy");
-    assertThatThrownBy(() -> client().callOnce("eth_sendRawTransaction", "0x02").block())
+    assertThatThrownBy(() -> client().callOnce("eth_sendRawTransaction", "0x02"))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("node does not answer");
     assertThat(requests).hasSize(1);
@@ -167,8 +165,7 @@ class JsonRpcClientTest {
           return ok(request, "1");
         };
     var client = TestNodes.client(url(), Duration.ofMillis(100));
-    assertThatThrownBy(() -> client.callOnce("eth_call").block())
-        .isInstanceOf(UnavailableException.class);
+    assertThatThrownBy(() -> client.callOnce("eth_call")).isInstanceOf(UnavailableException.class);
     never.countDown();
   }
 
@@ -177,14 +174,13 @@ class JsonRpcClientTest {
     var client = client();
     node = _ -> new Answer(503, "busy");
     for (var i = 0; i < 3; i++)
-      assertThatThrownBy(() -> client.call("eth_call").block())
-          .isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> client.call("eth_call")).isInstanceOf(UnavailableException.class);
     var asked = requests.size();
     assertThat(asked).isLessThan(9);
     node = request -> ok(request, "1");
     await()
         .ignoreException(UnavailableException.class)
-        .until(() -> now(client.call("eth_call")).asInt() == 1);
+        .until(() -> client.call("eth_call").asInt() == 1);
   }
 
   private JsonRpcClient client() {

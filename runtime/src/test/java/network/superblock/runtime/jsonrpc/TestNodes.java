@@ -2,11 +2,9 @@ package network.superblock.runtime.jsonrpc;
 
 import java.net.URI;
 import java.time.Duration;
+import okhttp3.Interceptor;
 import org.springframework.util.unit.DataSize;
-import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
-import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Clients without an operator's settings. */
 public final class TestNodes {
@@ -18,7 +16,7 @@ public final class TestNodes {
   }
 
   static JsonRpcClient client(URI url, Duration timeout) {
-    return client(url, (request, next) -> next.exchange(request), timeout);
+    return client(url, chain -> chain.proceed(chain.request()), timeout);
   }
 
   /**
@@ -26,17 +24,12 @@ public final class TestNodes {
    *
    * @param timeout of one attempt
    */
-  public static JsonRpcClient client(URI url, ExchangeFilterFunction filter, Duration timeout) {
-    return new JsonRpcClient(
-        WebClient.builder().filter(filter),
-        JsonMapper.shared(),
-        url,
-        DataSize.ofMegabytes(1),
-        guard(timeout));
+  public static JsonRpcClient client(URI url, Interceptor filter, Duration timeout) {
+    return new JsonRpcClient(url, timeout, DataSize.ofMegabytes(1), guard(), filter);
   }
 
-  public static CallGuard guard(Duration timeout) {
-    return new CallGuard("node", timeout, CallGuard.Registries.defaults());
+  public static CallGuard guard() {
+    return new CallGuard("node", CallGuard.Registries.defaults());
   }
 
   /** What a call gives, waiting for it. */

@@ -1,7 +1,5 @@
 package network.superblock.runtime.l1;
 
-import static network.superblock.runtime.jsonrpc.TestNodes.now;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +21,8 @@ public final class L1Chain {
 
   public L1Chain(EthereumNode node) {
     this.rpc = TestNodes.client(node.rpc());
-    rpc.call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a7640000").block();
-    rpc.call("anvil_impersonateAccount", OWNER.toString()).block();
+    rpc.call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a7640000");
+    rpc.call("anvil_impersonateAccount", OWNER.toString());
     this.registry =
         Address.fromHex(
             receipt(Map.of("data", RegistryContract.creation(OWNER).toString()))
@@ -42,21 +40,21 @@ public final class L1Chain {
   }
 
   public void mine(int blocks) {
-    for (var i = 0; i < blocks; i++) rpc.call("evm_mine").block();
+    for (var i = 0; i < blocks; i++) rpc.call("evm_mine");
   }
 
   /** Replaces the last blocks by empty ones; what they held is forgotten. */
   void reorg(int depth) {
-    rpc.call("anvil_reorg", depth, List.of()).block();
+    rpc.call("anvil_reorg", depth, List.of());
   }
 
   private JsonNode receipt(Map<String, String> transaction) {
     var sent = new HashMap<>(transaction);
     sent.put("from", OWNER.toString());
     sent.put("gas", "0x989680");
-    var hash = now(rpc.callOnce("eth_sendTransaction", sent)).asString();
+    var hash = rpc.callOnce("eth_sendTransaction", sent).asString();
     mine(1);
-    var receipt = now(rpc.call("eth_getTransactionReceipt", hash));
+    var receipt = rpc.call("eth_getTransactionReceipt", hash);
     if (!receipt.get("status").asString().equals("0x1"))
       throw new IllegalStateException("reverted: " + receipt);
     return receipt;

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.Revert;
 import network.superblock.embedded.ethereum.EthereumNode;
@@ -18,7 +19,6 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.jsonrpc.TestNodes;
-import network.superblock.runtime.lifecycle.UnavailableException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.web3j.protocol.Web3j;
@@ -40,7 +40,7 @@ class L1ClientTest {
     try (var node = EthereumNode.start(NodeOptions.l2(1))) {
       var chain = new L1Chain(node);
       var web3j = Web3j.build(new HttpService(node.rpc().toString()));
-      var l1 = new L1Client(web3j, TestNodes.guard(Duration.ofSeconds(5)));
+      var l1 = new L1Client(web3j, TestNodes.guard());
       var call =
           Transaction.createEthCallTransaction(
               STRANGER,
@@ -65,10 +65,10 @@ class L1ClientTest {
     Hooks.onErrorDropped(dropped::add);
     try {
       var web3j = Web3j.build(new HttpService("http://127.0.0.1:1"));
-      var l1 = new L1Client(web3j, TestNodes.guard(Duration.ofMillis(100)));
+      var l1 = new L1Client(web3j, TestNodes.guard());
       var silent = new SilentRequest();
-      assertThatThrownBy(() -> l1.callOnce(_ -> silent).block())
-          .isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> l1.callOnce(_ -> silent).timeout(Duration.ofMillis(100)).block())
+          .hasCauseInstanceOf(TimeoutException.class);
       var caller = silent.interrupted.get();
       // Back in its pool, after whatever became of the failure.
       await().until(() -> caller.getState() != Thread.State.RUNNABLE);

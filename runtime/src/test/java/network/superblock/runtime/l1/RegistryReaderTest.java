@@ -60,10 +60,7 @@ class RegistryReaderTest {
   void start() {
     node = EthereumNode.start(NodeOptions.l2(1).keptIn(directory));
     chain = new L1Chain(node);
-    l1 =
-        new L1Client(
-            Web3j.build(new HttpService(node.rpc().toString())),
-            TestNodes.guard(Duration.ofSeconds(5)));
+    l1 = new L1Client(Web3j.build(new HttpService(node.rpc().toString())), TestNodes.guard());
   }
 
   @AfterEach
@@ -103,10 +100,7 @@ class RegistryReaderTest {
   void missesNoEventWhenALaggingNodeIsAskedForLogs() throws Exception {
     chain.mine(3);
     try (var balancer = new LaggingBalancer(node.rpc(), 1)) {
-      l1 =
-          new L1Client(
-              Web3j.build(new HttpService(balancer.url().toString())),
-              TestNodes.guard(Duration.ofSeconds(5)));
+      l1 = new L1Client(Web3j.build(new HttpService(balancer.url().toString())), TestNodes.guard());
       var reader = reader(10_000);
       chain.own(RegistryContract.register(rollup(1, address(1), true)));
       chain.mine(2);

@@ -97,7 +97,7 @@ public final class TestL1 implements AutoCloseable {
   }
 
   private static L1Client client(HttpService http) {
-    var guard = new CallGuard("l1", Duration.ofSeconds(5), CallGuard.Registries.defaults());
+    var guard = new CallGuard("l1", CallGuard.Registries.defaults());
     return new L1Client(Web3j.build(http), guard);
   }
 

@@ -21,10 +21,9 @@ import network.superblock.xtqueue.SequencerEndpoints;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
-import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.json.JsonMapper;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Predicts whether an xT would commit. It has each rollup's sequencer execute its leg, round after
@@ -42,20 +41,12 @@ public final class XtSimulator {
   private record Client(URI endpoint, JsonRpcClient rpc) {}
 
   private final SequencerEndpoints endpoints;
-  private final WebClient.Builder http;
-  private final JsonMapper json;
   private final CallGuard.Registries guards;
   private final Map<ChainId, Client> clients = new ConcurrentHashMap<>();
   private final Semaphore free = new Semaphore(AT_A_TIME);
 
-  XtSimulator(
-      SequencerEndpoints endpoints,
-      WebClient.Builder http,
-      JsonMapper json,
-      CallGuard.Registries guards) {
+  XtSimulator(SequencerEndpoints endpoints, CallGuard.Registries guards) {
     this.endpoints = endpoints;
-    this.http = http;
-    this.json = json;
     this.guards = guards;
   }
 
@@ -95,7 +86,8 @@ public final class XtSimulator {
     var who = "The sequencer of chain " + chain + ": ";
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
         .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, who + "no endpoint is registered for it"))
-        .flatMap(endpoint ->
+        .publishOn(Schedulers.boundedElastic())
+        .map(endpoint ->
             client(chain, endpoint).call(LegQuestion.METHOD, SimulationJson.write(question)))
         .map(result -> Map.entry(chain, SimulationJson.answer(result)))
         .onErrorResume(failure ->
@@ -113,8 +105,8 @@ public final class XtSimulator {
   private JsonRpcClient client(ChainId chain, URI endpoint) {
     var known = clients.get(chain);
     if (known != null && known.endpoint().equals(endpoint)) return known.rpc();
-    var guard = new CallGuard("sequencer-" + chain + "@" + endpoint, CALL_TIMEOUT, guards);
-    var rpc = new JsonRpcClient(http, json, endpoint, MAX_ANSWER, guard);
+    var guard = new CallGuard("sequencer-" + chain + "@" + endpoint, guards);
+    var rpc = new JsonRpcClient(endpoint, CALL_TIMEOUT, MAX_ANSWER, guard);
     clients.put(chain, new Client(endpoint, rpc));
     return rpc;
   }

@@ -144,7 +144,7 @@ class RegistryTest {
   }
 
   private L1Client client() {
-    var guard = new CallGuard("l1", Duration.ofSeconds(5), CallGuard.Registries.defaults());
+    var guard = new CallGuard("l1", CallGuard.Registries.defaults());
     return new L1Client(Web3j.build(new HttpService(l1.url().toString())), guard);
   }
 

@@ -355,7 +355,7 @@ public final class AnvilClient implements ExecutionClient {
     if (decoder.decode(transaction) instanceof TransactionDecoding.Refused refused)
       throw JsonRpcException.refused(refused.message());
     endTrial();
-    rpc.callOnce("eth_sendRawTransaction", transaction.toString());
+    rpc.forward("eth_sendRawTransaction", transaction.toString());
     mempool.add(transaction);
     filters.submitted(Keccak256.hash(transaction));
   }

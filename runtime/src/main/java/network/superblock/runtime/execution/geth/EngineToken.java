@@ -12,17 +12,14 @@ import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import network.superblock.protocol.Hash32;
-import org.springframework.web.reactive.function.client.ClientRequest;
-import org.springframework.web.reactive.function.client.ClientResponse;
-import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
-import org.springframework.web.reactive.function.client.ExchangeFunction;
-import reactor.core.publisher.Mono;
+import okhttp3.Interceptor;
+import okhttp3.Response;
 
 /**
  * Signs each request to the Engine API with a token (JWT, HS256) that is good for a minute. See the
  * Engine API, "Authentication".
  */
-public final class EngineToken implements ExchangeFilterFunction {
+public final class EngineToken implements Interceptor {
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
@@ -54,9 +51,9 @@ public final class EngineToken implements ExchangeFilterFunction {
   }
 
   @Override
-  public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-    var signed = ClientRequest.from(request).headers(headers -> headers.setBearerAuth(token()));
-    return next.exchange(signed.build());
+  public Response intercept(Chain chain) throws IOException {
+    return chain.proceed(
+        chain.request().newBuilder().header("Authorization", "Bearer " + token()).build());
   }
 
   private String token() {

@@ -270,6 +270,6 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public void submit(Bytes transaction) {
-    rpc.callOnce("eth_sendRawTransaction", transaction.toString());
+    rpc.forward("eth_sendRawTransaction", transaction.toString());
   }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
@@ -25,7 +26,6 @@ import network.superblock.runtime.jsonrpc.JsonRpcClient.Call;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.jsonrpc.UnauthorizedException;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
 /** Calls an execution client, and waits for its answer. */
@@ -52,22 +52,22 @@ public final class EthereumRpc {
 
   /** Calls a method that changes nothing more when it is called again. */
   public JsonNode call(String method, Object... params) {
-    return answer(client.call(method, params));
+    return answer(() -> client.call(method, params));
   }
 
   /** Calls a method at most once. */
   public JsonNode callOnce(String method, Object... params) {
-    return answer(client.callOnce(method, params));
+    return answer(() -> client.callOnce(method, params));
   }
 
   /** Passes a user's call on. A method that the client lacks is then the user's mistake. */
   public JsonNode forward(String method, Object... params) {
-    return client.forward(method, params).blockOptional().orElseThrow();
+    return client.forward(method, params);
   }
 
   /** Several calls in one exchange, which the client may run at the same time. */
   public List<JsonNode> callAll(List<Call> calls) {
-    return answer(client.callAll(calls));
+    return answer(() -> client.callAll(calls));
   }
 
   /** The newest adopted block of what must be the right chain. */
@@ -153,9 +153,9 @@ public final class EthereumRpc {
     return new AccountProof(Hex.bytesList(Hex.required(proof, "accountProof")), proofs);
   }
 
-  private <T> T answer(Mono<T> call) {
+  private <T> T answer(Supplier<T> call) {
     try {
-      return call.blockOptional().orElseThrow();
+      return call.get();
     } catch (UnauthorizedException e) {
       throw new WrongClientException(
           Fault.WRONG_SECRET,
