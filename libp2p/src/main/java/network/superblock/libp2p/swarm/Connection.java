@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import network.superblock.libp2p.multistream.Negotiation;
 import network.superblock.libp2p.multistream.NoCommonProtocol;
@@ -41,19 +42,20 @@ public final class Connection {
       PublicKey remoteKey,
       Direction direction,
       Multiaddr remoteAddress,
-      SwarmContext swarm) {
+      Map<String, StreamHandler> protocols,
+      Semaphore windows) {
     this.channel = channel;
     this.remoteKey = remoteKey;
     this.peer = remoteKey.peerId();
     this.direction = direction;
     this.remoteAddress = remoteAddress;
-    this.protocols = swarm.protocols();
+    this.protocols = protocols;
     this.session =
         new YamuxSession(
             channel,
             direction == Direction.OUTBOUND,
             YamuxLimits.DEFAULT,
-            swarm.windows(),
+            windows,
             System::nanoTime,
             this::accept);
   }

@@ -19,7 +19,9 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -27,8 +29,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
@@ -42,6 +46,7 @@ public final class Swarm implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Swarm.class);
   private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
   private static final int EVENT_LOOPS = 2;
+  private static final int EXTRA_WINDOW_BYTES = 64 << 20;
 
   /** One system call reads several Noise messages. */
   private static final int MOST_READ = 256 * 1024;
@@ -49,7 +54,10 @@ public final class Swarm implements AutoCloseable {
   private static final WriteBufferWaterMark WRITES =
       new WriteBufferWaterMark(64 * 1024, 256 * 1024);
 
-  private final SwarmContext context;
+  private final Identity identity;
+  private final Map<String, StreamHandler> protocols = new ConcurrentHashMap<>();
+  private final Semaphore windows = new Semaphore(EXTRA_WINDOW_BYTES);
+  private final RandomGenerator jitter;
   private final EventLoopGroup loops;
   private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final Bans bans = new Bans(System::nanoTime);
@@ -58,31 +66,36 @@ public final class Swarm implements AutoCloseable {
   private final Set<Multiaddr> staticPeers = ConcurrentHashMap.newKeySet();
 
   public Swarm(SwarmConfig config, Identity identity) {
+    this(config, identity, new Random());
+  }
+
+  Swarm(SwarmConfig config, Identity identity, RandomGenerator jitter) {
     this.config = config;
-    this.context = new SwarmContext(identity);
+    this.identity = identity;
+    this.jitter = jitter;
     var threads = new DefaultThreadFactory("libp2p", true);
     this.loops = new MultiThreadIoEventLoopGroup(EVENT_LOOPS, threads, NioIoHandler.newFactory());
     this.table = new ConnectionTable(config, bans);
   }
 
   public Identity identity() {
-    return context.identity();
+    return identity;
   }
 
   /** Serves a protocol on every connection, the present ones too. */
   public void handle(String protocol, StreamHandler handler) {
     if (!protocol.startsWith("/")) throw new IllegalArgumentException("no slash: " + protocol);
-    if (context.protocols().putIfAbsent(protocol, handler) != null)
+    if (protocols.putIfAbsent(protocol, handler) != null)
       throw new IllegalArgumentException(protocol + " is served already");
   }
 
   /** Serves a protocol no more; streams that were opened for it go on. */
   public void unhandle(String protocol) {
-    context.protocols().remove(protocol);
+    protocols.remove(protocol);
   }
 
   public SortedSet<String> protocols() {
-    return new TreeSet<>(context.protocols().keySet());
+    return new TreeSet<>(protocols.keySet());
   }
 
   public void watch(SwarmListener listener) {
@@ -151,7 +164,7 @@ public final class Swarm implements AutoCloseable {
 
   private void afterBackOff(int failures, Runnable task) {
     if (loops.isShuttingDown()) return;
-    var wait = config.redialNanos(failures, context.random());
+    var wait = config.redialNanos(failures, jitter);
     var _ = loops.schedule(task, wait, TimeUnit.NANOSECONDS);
   }
 
@@ -189,7 +202,7 @@ public final class Swarm implements AutoCloseable {
       return;
     }
     var remote = Multiaddr.tcp((InetSocketAddress) channel.remoteAddress());
-    var upgrade = new Upgrade(context, Direction.INBOUND, remote);
+    var upgrade = new Upgrade(identity, protocols, windows, Direction.INBOUND, remote);
     upgrade.install(channel);
     var _ =
         upgrade
@@ -202,7 +215,7 @@ public final class Swarm implements AutoCloseable {
   }
 
   private CompletionStage<Connection> connect(Multiaddr address, InetSocketAddress socket) {
-    var upgrade = new Upgrade(context, Direction.OUTBOUND, address);
+    var upgrade = new Upgrade(identity, protocols, windows, Direction.OUTBOUND, address);
     var connecting =
         new Bootstrap()
             .group(loops)

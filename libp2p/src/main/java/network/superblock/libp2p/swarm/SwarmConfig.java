@@ -13,7 +13,9 @@ import java.util.random.RandomGenerator;
 public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
 
   /** The Rust nodes of the network use these limits. */
-  public static final SwarmConfig DEFAULT = new SwarmConfig(110, 4, Duration.ofSeconds(1));
+  public static final SwarmConfig DEFAULT =
+      new SwarmConfig(
+          /* perDirection= */ 110, /* perPeer= */ 4, /* redial= */ Duration.ofSeconds(1));
 
   private static final Duration LONGEST_REDIAL = Duration.ofMinutes(1);
 

@@ -5,18 +5,20 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundInvoker;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.superblock.libp2p.multistream.Negotiation;
 import network.superblock.libp2p.multistream.NegotiationHandler;
 import network.superblock.libp2p.noise.NoiseHandler;
+import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
-import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.peer.PublicKey;
 import network.superblock.libp2p.swarm.Connection.Direction;
 import network.superblock.libp2p.wire.ProtocolViolation;
@@ -32,19 +34,27 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
 
   private static final Logger log = LoggerFactory.getLogger(Upgrade.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final SwarmContext swarm;
+  private final Identity identity;
+  private final Map<String, StreamHandler> protocols;
+  private final Semaphore windows;
   private final Direction direction;
   private final Multiaddr remoteAddress;
-  private final Optional<PeerId> expected;
   private final CompletableFuture<Connection> result = new CompletableFuture<>();
 
   /** Accepts only the peer that the address names, if it names one. */
-  Upgrade(SwarmContext swarm, Direction direction, Multiaddr address) {
-    this.swarm = swarm;
+  Upgrade(
+      Identity identity,
+      Map<String, StreamHandler> protocols,
+      Semaphore windows,
+      Direction direction,
+      Multiaddr address) {
+    this.identity = identity;
+    this.protocols = protocols;
+    this.windows = windows;
     this.direction = direction;
     this.remoteAddress = address;
-    this.expected = address.peerId();
   }
 
   void install(Channel channel) {
@@ -74,15 +84,16 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
   }
 
   private void secure(ChannelHandlerContext context) {
-    var noise = new NoiseHandler(swarm.identity(), isDialer(), swarm.random(), this::multiplex);
+    var noise = new NoiseHandler(identity, isDialer(), RANDOM, this::multiplex);
     context.pipeline().addAfter(context.name(), null, noise);
   }
 
   private void multiplex(ChannelHandlerContext context, PublicKey remote) {
+    var expected = remoteAddress.peerId();
     if (expected.isPresent() && !expected.get().equals(remote.peerId())) {
       throw new ProtocolViolation("expected " + expected.get() + ", found " + remote.peerId());
     }
-    if (remote.equals(swarm.identity().publicKey())) {
+    if (remote.equals(identity.publicKey())) {
       throw new ProtocolViolation("connected to ourselves");
     }
     var muxer = negotiate(YamuxSession.PROTOCOL, agreed -> finish(agreed, remote));
@@ -90,7 +101,8 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
   }
 
   private void finish(ChannelHandlerContext context, PublicKey remote) {
-    var connection = new Connection(context.channel(), remote, direction, remoteAddress, swarm);
+    var connection =
+        new Connection(context.channel(), remote, direction, remoteAddress, protocols, windows);
     context.pipeline().addAfter(context.name(), null, connection.session());
     result.complete(connection);
   }

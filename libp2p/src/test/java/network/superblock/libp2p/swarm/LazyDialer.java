@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import network.superblock.libp2p.multistream.Negotiation;
@@ -34,7 +35,7 @@ final class LazyDialer {
   static CompletableFuture<Connection> install(
       TestEnd end, List<String> protocols, StreamOpener opener) {
     var dialer = new LazyDialer(end, protocols, opener);
-    var noise = new NoiseHandler(end.identity, true, end.context.random(), dialer::multiplex);
+    var noise = new NoiseHandler(end.identity, true, new SecureRandom(), dialer::multiplex);
     end.channel.pipeline().addLast(new Segments());
     end.channel.pipeline().addLast(new Proposal(NoiseHandler.PROTOCOL));
     end.channel.pipeline().addLast(noise);
@@ -44,7 +45,12 @@ final class LazyDialer {
   private void multiplex(ChannelHandlerContext context, PublicKey remote) {
     var connection =
         new Connection(
-            context.channel(), remote, Connection.Direction.OUTBOUND, TestEnd.ADDRESS, end.context);
+            context.channel(),
+            remote,
+            Connection.Direction.OUTBOUND,
+            TestEnd.ADDRESS,
+            end.protocols,
+            end.windows);
     var pipeline = context.pipeline();
     var segments = new Segments();
     pipeline.addAfter(context.name(), null, segments);

@@ -3,9 +3,11 @@ package network.superblock.libp2p.swarm;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
@@ -18,13 +20,18 @@ final class TestEnd {
   static final Multiaddr ADDRESS = Multiaddr.parse("/ip4/127.0.0.1/tcp/1");
 
   final Identity identity = Identity.generate();
-  final SwarmContext context = new SwarmContext(identity);
-  final Map<String, StreamHandler> protocols = context.protocols();
+  final Map<String, StreamHandler> protocols = new HashMap<>();
+  final Semaphore windows = new Semaphore(64 << 20);
   final EmbeddedChannel channel = new EmbeddedChannel();
 
   CompletionStage<Connection> upgrade(Connection.Direction direction, Optional<PeerId> expected) {
     var upgrade =
-        new Upgrade(context, direction, expected.map(ADDRESS::withPeerId).orElse(ADDRESS));
+        new Upgrade(
+            identity,
+            protocols,
+            windows,
+            direction,
+            expected.map(ADDRESS::withPeerId).orElse(ADDRESS));
     upgrade.install(channel);
     return upgrade.result();
   }
