@@ -1,7 +1,6 @@
 package network.superblock.gateway.kafka;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +44,6 @@ final class KafkaBridge implements Activity {
 
   private static final Set<Topic> TOPICS = Set.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST);
   private static final String PURPOSE = "preconfirmations";
-  private static final Duration POLL = Duration.ofMillis(10);
   private static final int MAX_UNSAVED_RECORDS = 100;
 
   private final GatewayNode gateway;
@@ -141,9 +139,7 @@ final class KafkaBridge implements Activity {
 
   private InputOffsets readToEnd(TopicReader reader) throws InterruptedException {
     var ends = clients.ends(TOPICS);
-    for (var end : ends.next().entrySet())
-      while (reader.next().next().getOrDefault(end.getKey(), 0L) < end.getValue())
-        Thread.sleep(POLL);
+    reader.awaitRead(ends);
     return ends;
   }
 }

@@ -111,6 +111,11 @@ public final class TopicReader implements AutoCloseable {
     return new InputOffsets(next);
   }
 
+  /** Waits until the receiver has all records before these offsets. */
+  public synchronized void awaitRead(InputOffsets offsets) throws InterruptedException {
+    while (!hasReached(offsets.next())) wait();
+  }
+
   /** Completes when the receiver has all records that existed when the reader was opened. */
   public CompletionStage<Void> caughtUp() {
     return caughtUp.minimalCompletionStage();
@@ -140,7 +145,7 @@ public final class TopicReader implements AutoCloseable {
       outage.worked();
       // A receiver may act only once it has caught up, so newer records of a poll wait for that.
       deliver(records.stream().filter(this::existedAtOpening).toList());
-      if (!closed && !caughtUp.isDone() && isAtEnds())
+      if (!closed && !caughtUp.isDone() && hasReached(ends))
         retry(() -> {
           receiver.caughtUp();
           return caughtUp.complete(null);
@@ -169,6 +174,7 @@ public final class TopicReader implements AutoCloseable {
       });
     synchronized (this) {
       for (var record : records) next.put(partitionOf(record), record.offset() + 1);
+      notifyAll();
     }
   }
 
@@ -185,8 +191,8 @@ public final class TopicReader implements AutoCloseable {
     }
   }
 
-  private synchronized boolean isAtEnds() {
-    return ends.entrySet().stream()
+  private synchronized boolean hasReached(Map<String, Long> offsets) {
+    return offsets.entrySet().stream()
         .allMatch(end -> next.getOrDefault(end.getKey(), 0L) >= end.getValue());
   }
 
