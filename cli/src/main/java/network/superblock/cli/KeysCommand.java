@@ -54,7 +54,7 @@ final class KeysCommand {
               required = true,
               split = ",",
               description = "the key's roles: submit, publish, operate, admin")
-          List<ApiRole> roles,
+          List<RoleOption> roles,
       @Mixin Output output)
       throws IOException {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}"))
@@ -72,7 +72,7 @@ final class KeysCommand {
   }
 
   /** The services know the same roles. */
-  enum ApiRole {
+  enum RoleOption {
     SUBMIT,
     PUBLISH,
     OPERATE,

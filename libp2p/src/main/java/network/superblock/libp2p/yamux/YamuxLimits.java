@@ -12,5 +12,10 @@ package network.superblock.libp2p.yamux;
 public record YamuxLimits(
     int inboundStreams, int unacknowledgedStreams, int opensPerSecond, long queuedBytes) {
 
-  public static final YamuxLimits DEFAULT = new YamuxLimits(256, 256, 200, 32L << 20);
+  public static final YamuxLimits DEFAULT =
+      new YamuxLimits(
+          /* inboundStreams= */ 256,
+          /* unacknowledgedStreams= */ 256,
+          /* opensPerSecond= */ 200,
+          /* queuedBytes= */ 32L << 20);
 }

@@ -21,9 +21,16 @@ public record QueueRules(
     Duration abortPenalty,
     Duration maxPenalty) {
 
+  private static final int MAX_QUEUED = 100_000;
+  private static final int MAX_PER_SIGNER = 1_000;
+  private static final int MAX_ATTEMPTS = 5;
+  private static final Duration MAX_HEAD_START = Duration.ofSeconds(60);
+  private static final Duration ABORT_PENALTY = Duration.ofSeconds(2);
+  private static final Duration MAX_PENALTY = Duration.ofSeconds(60);
+
   public static final QueueRules DEFAULT =
       new QueueRules(
-          100_000, 1_000, 5, Duration.ofSeconds(60), Duration.ofSeconds(2), Duration.ofSeconds(60));
+          MAX_QUEUED, MAX_PER_SIGNER, MAX_ATTEMPTS, MAX_HEAD_START, ABORT_PENALTY, MAX_PENALTY);
 
   public QueueRules {
     if (maxQueued < 1 || maxPerSigner < 1 || maxAttempts < 1)

@@ -10,13 +10,16 @@ package network.superblock.protocol.rlp;
 public record RlpLimits(int maxBytes, int maxDepth, int maxItems) {
 
   /** Enough for a 9 MiB block: body, transaction, access list and its keys are six lists deep. */
-  public static final RlpLimits BLOCK = new RlpLimits(9 << 20, 8, 1 << 19);
+  public static final RlpLimits BLOCK =
+      new RlpLimits(/* maxBytes= */ 9 << 20, /* maxDepth= */ 8, /* maxItems= */ 1 << 19);
 
   /** Enough for any one transaction that a node would relay. */
-  public static final RlpLimits TRANSACTION = new RlpLimits(1 << 20, 6, 1 << 16);
+  public static final RlpLimits TRANSACTION =
+      new RlpLimits(/* maxBytes= */ 1 << 20, /* maxDepth= */ 6, /* maxItems= */ 1 << 16);
 
   /** Enough for any trie node of an account or storage proof. */
-  public static final RlpLimits TRIE_NODE = new RlpLimits(1 << 10, 4, 64);
+  public static final RlpLimits TRIE_NODE =
+      new RlpLimits(/* maxBytes= */ 1 << 10, /* maxDepth= */ 4, /* maxItems= */ 64);
 
   public RlpLimits {
     if (maxBytes <= 0 || maxDepth < 0 || maxItems <= 0)
