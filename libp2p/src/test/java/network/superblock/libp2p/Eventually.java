@@ -1,7 +1,8 @@
 package network.superblock.libp2p;
 
+import static org.awaitility.Awaitility.await;
+
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits for what happens on other threads. */
@@ -14,10 +15,12 @@ public final class Eventually {
 
   /** Returns as soon as the condition holds, and fails when it does not in time. */
   public static void eventually(String what, BooleanSupplier condition) {
-    var deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) throw new AssertionError("never: " + what);
-      LockSupport.parkNanos(PAUSE.toNanos());
-    }
+    await(what)
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(PAUSE)
+        .atMost(PATIENCE)
+        .until(condition::getAsBoolean);
   }
 }

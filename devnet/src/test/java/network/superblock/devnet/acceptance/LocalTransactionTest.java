@@ -15,9 +15,9 @@ import java.util.function.BooleanSupplier;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RelayContract;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Polling;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
@@ -83,7 +83,7 @@ class LocalTransactionTest {
   }
 
   private static void await(String what, BooleanSupplier condition) {
-    assertThat(Polling.until(LIMIT, condition)).as(what).isTrue();
+    Await.within(LIMIT).alias(what).until(condition::getAsBoolean);
   }
 
   private static Bytes write() {

@@ -2,15 +2,14 @@ package network.superblock.devnet.acceptance;
 
 import static network.superblock.devnet.acceptance.RollupView.CONTRACTS;
 import static network.superblock.devnet.acceptance.TestNetwork.LIMIT;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.contracts.BridgeContract;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Polling;
 import network.superblock.protocol.Bytes;
 
 /** Local transactions of one rollup, in the order in which they are sent. */
@@ -35,7 +34,6 @@ record Payments(RollupView rollup, List<Bytes> signed) {
   }
 
   void awaitBlocks() {
-    for (var payment : signed)
-      assertThat(Polling.until(LIMIT, () -> rollup.receipt(payment).isPresent())).isTrue();
+    for (var payment : signed) Await.within(LIMIT).until(() -> rollup.receipt(payment).isPresent());
   }
 }

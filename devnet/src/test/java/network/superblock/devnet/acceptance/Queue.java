@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.RestClient.Answer;
 import network.superblock.devnet.rest.XtApi;
@@ -62,10 +63,8 @@ final class Queue implements AutoCloseable {
 
   /** Waits until nothing changes any more; the report. */
   JsonNode end(XtId xt) {
-    var ended = Polling.until(TestNetwork.LIMIT, () -> report(xt).get("final").asBoolean());
-    var report = report(xt);
-    assertThat(ended).as("xT has ended: %s", report).isTrue();
-    return report;
+    return Await.within(TestNetwork.LIMIT)
+        .until(() -> report(xt), report -> report.get("final").asBoolean());
   }
 
   /** Waits until a status of this name is in the xT's timeline. */

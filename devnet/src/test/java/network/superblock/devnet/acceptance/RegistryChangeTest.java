@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
@@ -141,9 +142,9 @@ class RegistryChangeTest {
   private static void assertItsGatewayShowsItsPromises(URI gateway) {
     try (var view = new GatewayView(gateway)) {
       for (var chain : List.of(C, A))
-        assertThat(Polling.until(LIMIT, () -> !view.commitments(chain).isEmpty()))
-            .as("promises of %s", chain)
-            .isTrue();
+        Await.within(LIMIT)
+            .alias("preconfirmations of " + chain)
+            .until(() -> !view.commitments(chain).isEmpty());
     }
   }
 
@@ -214,7 +215,7 @@ class RegistryChangeTest {
   }
 
   private void awaitSlot(long slot) {
-    assertThat(Polling.until(LIMIT, () -> slotNow() >= slot)).isTrue();
+    Await.within(LIMIT).until(() -> slotNow() >= slot);
   }
 
   private Optional<JsonNode> find(ChainId chain) {

@@ -5,12 +5,10 @@ import static network.superblock.devnet.acceptance.TestNetwork.B;
 import static network.superblock.devnet.acceptance.TestNetwork.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.rest.RestClient.Answer;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Polling;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
@@ -58,15 +56,8 @@ class SimulationTest {
 
   /** The answer; a sequencer that seals, or a slow machine, may ask to try again. */
   private JsonNode simulated(XtRequest xt) {
-    var answers = new ArrayList<Answer>();
-    var answered =
-        Polling.until(
-            LIMIT,
-            () -> {
-              answers.add(network.queue().simulate(xt));
-              return answers.getLast().status() == 200;
-            });
-    assertThat(answered).as("%s", answers.getLast()).isTrue();
-    return answers.getLast().body();
+    return Await.within(LIMIT)
+        .until(() -> network.queue().simulate(xt), answer -> answer.status() == 200)
+        .body();
   }
 }

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Polling;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,7 +32,7 @@ class WipedSequencerTest {
 
   @Test
   void theClientGetsItsBlocksBackAndTheRollupTakesPartAgain() {
-    assertThat(Polling.until(LIMIT, () -> rollup.height().intValue() > MANY)).isTrue();
+    Await.within(LIMIT).until(() -> rollup.height().intValue() > MANY);
     network.devnet().stop(SEQUENCER);
     var head = BigInteger.valueOf(network.lastStoredBlock(A).get("number").asLong());
     var blocks = hashesTo(head);
@@ -41,7 +41,7 @@ class WipedSequencerTest {
     assertThat(rollup.height()).isLessThan(head);
     network.devnet().restart(SEQUENCER);
 
-    assertThat(Polling.until(LIMIT, () -> rollup.height().compareTo(head) >= 0)).isTrue();
+    Await.within(LIMIT).until(() -> rollup.height().compareTo(head) >= 0);
     assertThat(hashesTo(head)).isEqualTo(blocks);
     var xt = network.send(Demo.PINGPONG, Accounts.user(12));
     assertThat(xt.end().get("status").asString()).isEqualTo("FINALIZED");

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Listening;
@@ -18,7 +19,6 @@ import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.embedded.Polling;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.runtime.clock.WallClock;
@@ -72,7 +72,7 @@ record DemoNetwork(Devnet devnet, Path data) implements AutoCloseable {
   void awaitBlocks(ChainId chain) {
     var rpc = requireNonNull(devnet.endpoints().sequencers().get(chain));
     try (var client = new ChainClient(rpc, chain.value())) {
-      assertThat(Polling.until(LIMIT, () -> knowsFirstUser(client))).isTrue();
+      Await.within(LIMIT).until(() -> knowsFirstUser(client));
     }
   }
 
