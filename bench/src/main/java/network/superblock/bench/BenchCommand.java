@@ -40,7 +40,6 @@ public final class BenchCommand implements Callable<Integer> {
       description = "where the numbers are written as JSON (${DEFAULT-VALUE})")
   private Path out = Path.of("bench.json");
 
-  /** Runs the command and ends the process. */
   public static void main(String[] args) {
     System.exit(new CommandLine(new BenchCommand()).execute(args));
   }

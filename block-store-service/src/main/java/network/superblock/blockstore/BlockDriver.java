@@ -62,9 +62,9 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.stereotype.Component;
 
 /**
- * BlockJudgeFactory every rollup's blocks on the leading replica, a batch of records at a time. It
- * stores a verdict, and all state before it, before it sends the verdict. Other changes may stay
- * unstored, because the next leader reads their records again.
+ * Judges every rollup's blocks on the leading replica, a batch of records at a time. It stores a
+ * verdict, and all state before it, before it sends the verdict. Other changes may stay unstored,
+ * because the next leader reads their records again.
  */
 @Component
 @Scope("prototype")
@@ -85,7 +85,7 @@ final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
   /** The answer to an effect of a rollup's judge. */
   private record Answered(ChainId chain, ChainInput answer) implements Input {}
 
-  /** The record counts once the block topic has been read up to {@code end}. */
+  /** The block store acts on the record once it has read the block topic up to {@code end}. */
   private record ReadingOn(AdoptCandidate record, InputOffsets end) implements Input {}
 
   private record Ticked() implements Input {}
@@ -261,9 +261,9 @@ final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
   }
 
   /**
-   * Whether the verdicts may wait for more. After an outage a verifying client answers block by
-   * block, and a transaction for each answer would make catching up slow. If the client falls
-   * silent, the next tick stores them.
+   * Says whether to gather more verdicts before storing them. After an outage a verifying client
+   * answers block by block, and one transaction for each would be slow. The next tick stores the
+   * rest.
    */
   private boolean mayGather() {
     return !isStoringDue
@@ -288,7 +288,7 @@ final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
         metrics.told(readAt.get(block.hash()));
   }
 
-  /** A block that comes again after it was accepted is no second one at its height. */
+  /** A repeated block gets its earlier acceptance again, instead of a rejection. */
   private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) {
     if (!(verdict instanceof Rejected rejected)
         || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) return Optional.empty();

@@ -33,12 +33,12 @@ public record BlockEvent(
 
   /** The names are part of the API. */
   public enum Kind {
-    /** Valid by itself and stored. */
+    /** The block is valid and stored. */
     ACCEPTED,
     REJECTED,
     /** A superblock settles it. */
     INCLUDED,
-    /** Settlement took its superblock back; a later one settles it again. */
+    /** A rollback voided its superblock. A later superblock settles it again. */
     ROLLED_BACK,
     /** Its superblock is final on L1. */
     FINALIZED

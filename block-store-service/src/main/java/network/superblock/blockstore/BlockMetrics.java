@@ -52,7 +52,7 @@ final class BlockMetrics {
     return validation.record(check);
   }
 
-  /** A verdict was reached on a block that was read then. */
+  /** Measures the time from reading a block to its verdict. */
   void told(Instant readAt) {
     verdict.record(Duration.between(readAt, clock.instant()));
   }

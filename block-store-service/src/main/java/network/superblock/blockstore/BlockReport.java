@@ -45,7 +45,7 @@ public record BlockReport(
   public enum Finality {
     /** No superblock settles it yet. */
     ACCEPTED,
-    /** A superblock settles it that is not final on L1 yet. */
+    /** It is in a superblock that is not final on L1 yet. */
     INCLUDED,
     FINALIZED
   }

@@ -10,16 +10,14 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** The block store as a service of its own. */
+/** Runs the block store. */
 @SpringBootApplication(proxyBeanMethods = false)
 @Import({LeaderElection.class, NewEventSignal.class})
 @ConfigurationPropertiesScan
 public class BlockStoreApplication {
 
-  /** Its name in settings, schemas and metrics. */
   public static final String NAME = "block-store-service";
 
-  /** Runs until the process is told to stop. */
   public static void main(String[] args) {
     var _ = ServiceApplication.run(BlockStoreApplication.class, NAME, args);
   }

@@ -50,7 +50,6 @@ public record BlockStoreProperties(
       if (!timeout.isPositive()) throw new IllegalArgumentException("timeout must be positive");
     }
 
-    /** Without the address, which may hold a secret. */
     @Override
     public String toString() {
       return "VerifyingClientProperties[...]";

@@ -44,11 +44,7 @@ final class InputBatch {
   private final List<BlockRequest> requests = new ArrayList<>();
   private LogPosition position;
 
-  /**
-   * A batch that begins at {@code from}.
-   *
-   * @param known the rollups that were heard of before
-   */
+  /** Starts a batch at {@code from}. {@code known} lists the rollups that were seen before. */
   InputBatch(LogPosition from, Collection<ChainId> known, Instant now) {
     this.position = from;
     this.known = known;
@@ -68,7 +64,6 @@ final class InputBatch {
     return requests;
   }
 
-  /** The position after the batch. */
   LogPosition position() {
     return position;
   }
@@ -102,7 +97,7 @@ final class InputBatch {
     return switch (record) {
       case Opens opens -> union(known, opens.opening().ledger().rollups().keySet());
       case StartSc start -> start.bundle().chains();
-      // It does not name them; the others do not know its instance.
+      // A decision names no rollups, so all get it. Those that took no part ignore it.
       case Decided _ -> union(known, inputs.keySet());
       case VoteReleased released -> List.of(released.chain());
       case AdoptCandidate adopt -> List.of(adopt.chain());
@@ -127,7 +122,7 @@ final class InputBatch {
       case BlockRequest request -> requests.add(request);
       case SuperblockStatus.Finalized superblock ->
           settlements.add(new SettlementChange.Finalized(superblock.number()));
-      // The rest of what the topics carry is for others.
+      // The block store does not need the other messages.
       default -> {}
     }
   }

@@ -30,11 +30,7 @@ final class KafkaOption {
       })
   private @Nullable Path config;
 
-  /**
-   * The cluster that is meant.
-   *
-   * @throws RefusedException if the file cannot be read
-   */
+  /** Returns the cluster, or throws a {@link RefusedException} if the file cannot be read. */
   Broker broker() {
     return new Broker(bootstrapServers, config == null ? Map.of() : read(config));
   }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Replaces a signing key by another, once the network believes the other. */
+/** Replaces a signing key once the registry accepts the new one. */
 @Command(
     name = "rotate",
     description = {

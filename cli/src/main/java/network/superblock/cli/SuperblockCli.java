@@ -30,7 +30,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
     })
 public final class SuperblockCli {
 
-  /** Runs a command and ends the process with one of {@link Exit}'s codes. */
   public static void main(String[] args) {
     System.exit(commandLine().execute(args));
   }
@@ -71,7 +70,7 @@ public final class SuperblockCli {
         });
   }
 
-  /** A file system's own message is the file's name alone. */
+  /** A file system error's message holds only the file's name, so add the reason. */
   private static String words(Exception e) {
     return switch (e) {
       case NoSuchFileException file -> "cannot find the file or folder " + file.getFile();

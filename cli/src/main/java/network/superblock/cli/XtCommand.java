@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Holds the commands for one xT. */
 @Command(name = "xt", description = "Submits, shows and follows cross-chain transactions.")
 final class XtCommand {
 

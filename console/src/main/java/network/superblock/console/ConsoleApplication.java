@@ -10,10 +10,8 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 @ConfigurationPropertiesScan
 public class ConsoleApplication {
 
-  /** The console has this name in settings and metrics. */
   public static final String NAME = "console";
 
-  /** Runs until the process is told to stop. */
   public static void main(String[] args) {
     var _ = ServiceApplication.run(ConsoleApplication.class, NAME, args);
   }

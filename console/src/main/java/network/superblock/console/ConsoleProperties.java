@@ -27,7 +27,6 @@ public record ConsoleProperties(
     @Nullable URI demos,
     @DefaultValue("500") int maxStreams) {
 
-  /** A rollup's sequencer. */
   public record Rollup(long chain, URI url) {
 
     public Rollup {

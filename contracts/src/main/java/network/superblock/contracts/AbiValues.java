@@ -18,7 +18,7 @@ import network.superblock.protocol.abi.AbiReader;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.ethereum.ContractLog;
 
-/** Reads ABI-encoded values in order. Bad input causes a {@link AbiMismatchException}. */
+/** Reads ABI-encoded values in order. Bad input causes an {@link AbiMismatchException}. */
 final class AbiValues {
 
   private final Iterator<Hash32> topics;

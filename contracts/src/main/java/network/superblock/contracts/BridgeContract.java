@@ -44,7 +44,7 @@ public final class BridgeContract {
     return TOKEN.query(AbiValues::integer, "totalSupply");
   }
 
-  /** A transaction of the token: the caller's tokens go to an account on the same chain. */
+  /** Moves the caller's tokens to an account on the same chain. */
   public static Bytes transfer(Address to, BigInteger amount) {
     return TOKEN.call("transfer", to, amount);
   }

@@ -21,9 +21,9 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 public record MailboxView(ChainId chain, Address mailbox) {
 
   /**
-   * A read without which the transaction gets no further.
+   * A read of a missing message.
    *
-   * @param writesBefore what it wrote until then, although it was undone in the end
+   * @param writesBefore the messages written before it, although the revert undid them
    */
   public record MissingRead(MailboxHeader header, List<MailboxMessage> writesBefore) {
     public MissingRead {
@@ -31,7 +31,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
     }
   }
 
-  /** What the transaction folded, in order. */
+  /** Returns the transaction's mailbox accesses, in order. */
   public List<MailboxAccess> accessesOf(List<ContractLog> logs) {
     return logs.stream()
         .filter(log -> log.contract().equals(mailbox))
@@ -40,9 +40,8 @@ public record MailboxView(ChainId chain, Address mailbox) {
   }
 
   /**
-   * The message that a failed transaction lacked: the last that it did not find. A contract may
-   * catch that and fail later for another reason; then waiting for the message is in vain, but
-   * safe.
+   * Finds the last message that a failed transaction missed. If a contract caught the miss and
+   * failed for another reason, waiting for the message is useless but safe.
    */
   public Optional<MissingRead> missingReadOf(CallFrame root) {
     return root.failed() ? missingIn(root) : Optional.empty();

@@ -14,7 +14,6 @@ public enum PublisherRole {
     this.number = number;
   }
 
-  /** The role's number on L1. */
   public int number() {
     return number;
   }

@@ -12,10 +12,9 @@ import tools.jackson.databind.JsonNode;
 /** The reason for a revert, decoded from the return data. */
 public sealed interface Revert {
 
-  /** One line for a reader. */
   String text();
 
-  /** A mailbox has no message of this header: deliver it and the call gets further. */
+  /** The mailbox has no message with this header. */
   record MessageNotFound(MailboxHeader header) implements Revert {
     @Override
     public String text() {
@@ -29,7 +28,7 @@ public sealed interface Revert {
               readable(header.label()));
     }
 
-    /** Labels are bytes, most of them words. */
+    /** Shows a label as text where it can. */
     private static String readable(Bytes label) {
       var word = new String(label.toArray(), US_ASCII);
       return word.matches("\\p{Graph}+") ? word : label.toString();

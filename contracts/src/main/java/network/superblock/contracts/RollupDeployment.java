@@ -6,9 +6,8 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 
 /**
- * The contracts of one rollup. The same deployer key, new on each rollup, sends the same creations
- * in the same order, so every contract has the same address on all of them; what a constructor is
- * given does not change it.
+ * The contracts of one rollup. A fresh deployer key creates them in the same order on every rollup,
+ * so each has the same address everywhere.
  */
 public record RollupDeployment(
     Address mailbox, Address pingPong, Address bridge, Address token, Address relay) {

@@ -19,7 +19,7 @@ public record Port(int number) {
   private static final int HIGHEST = 32_000;
   private static final int TRIES = 1_000;
   private static final int STARTS = 3;
-  // A process that ends loses its command line and its files before its sockets.
+  // A process that has ended may hold its sockets a little longer.
   private static final Duration TO_BE_LEFT = Duration.ofSeconds(5);
 
   public Port {
@@ -43,9 +43,8 @@ public record Port(int number) {
   }
 
   /**
-   * Starts a part on this port, which a part that has just ended may still have for a moment. Where
-   * any free port will do, a start that lost its port to another process is repeated with another
-   * port.
+   * Starts a server on this port, and waits briefly if the port is still in use. If any port will
+   * do, it retries with another one.
    *
    * @throws StartFailedException when the port is fixed and taken, or from {@code start}
    */
@@ -76,7 +75,6 @@ public record Port(int number) {
     return URI.create("http://" + address());
   }
 
-  /** Whether nobody listens on it now. */
   public boolean isFree() {
 
     try (var socket = new ServerSocket()) {

@@ -6,10 +6,9 @@ import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 
 /**
- * Ends a server when this JVM is gone, however it went: no shutdown hook runs after SIGKILL.
+ * Ends a server when this JVM dies, even by SIGKILL, after which no shutdown hook runs.
  *
- * <p>A shell waits for the end of a pipe that this JVM alone holds open, which the kernel closes
- * with the JVM. The shell ignores the terminal's signals.
+ * <p>A shell waits on a pipe that only this JVM holds open. It ignores the terminal's signals.
  */
 public final class ProcessWatchdog implements AutoCloseable {
 
@@ -29,10 +28,9 @@ public final class ProcessWatchdog implements AutoCloseable {
   }
 
   /**
-   * Watches over a server until it is let go.
+   * Watches a server until this is closed.
    *
-   * @param signal the name of the signal by which the server ends in good order, such as {@code
-   *     INT}
+   * @param signal the name of the signal that stops the server cleanly, such as {@code INT}
    */
   public static ProcessWatchdog on(ProcessHandle server, String signal) {
     var command = List.of("sh", "-c", SCRIPT, "watchdog", signal, Long.toString(server.pid()));

@@ -148,7 +148,7 @@ public final class Libp2pHost implements AutoCloseable {
     return gossip;
   }
 
-  /** Says goodbye to all peers and stops; returns when the sockets are closed. */
+  /** Disconnects all peers, and returns when the sockets are closed. */
   @Override
   public void close() {
     gossip.close();

@@ -31,7 +31,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** The libp2p host and a node for each chain: they run while the service works. */
+/** Runs the libp2p host and one node for each chain. */
 @Component
 @Order(0)
 public final class GatewayNode implements Activity {
@@ -60,7 +60,7 @@ public final class GatewayNode implements Activity {
     this.serviceStop = serviceStop;
   }
 
-  /** Hears the events of all chains from now on, those of one chain in order. */
+  /** Adds a listener for all chains' events. It gets each chain's events in order. */
   public void listen(BiConsumer<ChainId, SdkEvent> listener) {
     listeners.add(listener);
   }

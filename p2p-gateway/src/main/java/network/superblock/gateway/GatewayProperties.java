@@ -46,10 +46,10 @@ public record GatewayProperties(
    *
    * @param slasher the slashing contract that its commitments name
    * @param domain what signatures cover before the commitment, 32 characters
-   * @param storage where its facts are kept
+   * @param storage where its commitments and lists are stored
    * @param genesis when its first slot begins, seconds since 1970
    * @param slotSeconds a slot's length
-   * @param signers whose turn it is, slot by slot, and again from the beginning
+   * @param signers the signers, who take turns slot by slot
    * @param schedule where a schedule is published instead; preconfirmation/README.md has its form
    * @param confirmed the last block that is settled when the chain is first joined
    * @param publish whether what the chain's sequencers write to Kafka is published from here
@@ -72,7 +72,7 @@ public record GatewayProperties(
             "chain " + id + " of gateway.chains needs either signers or a schedule");
     }
 
-    /** Follows the schedule from now on where it is published. */
+    /** Builds the lookahead, and starts following a published schedule. */
     Lookahead lookahead() {
       return schedule == null ? fixed() : FollowedLookahead.follow(ScheduleSource.at(schedule));
     }

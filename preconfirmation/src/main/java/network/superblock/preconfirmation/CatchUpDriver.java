@@ -64,7 +64,7 @@ final class CatchUpDriver {
     return status;
   }
 
-  /** Begins, or begins anew. */
+  /** Starts or restarts catch-up. */
   void executionSynced() {
     post(() -> new CatchUpEvent.ExecutionSynced(local()));
   }
@@ -90,7 +90,6 @@ final class CatchUpDriver {
     });
   }
 
-  /** The connected peers that speak the protocols of this chain. */
   List<PeerId> peers() {
     return present;
   }

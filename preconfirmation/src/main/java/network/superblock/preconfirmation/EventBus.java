@@ -21,7 +21,7 @@ final class EventBus {
     return subscription;
   }
 
-  /** Has each event handed over on the thread that publishes it, so that none is missed. */
+  /** Adds a listener that runs on the publishing thread, and so misses no event. */
   void listen(Consumer<SdkEvent> quick) {
     listeners.add(quick);
   }

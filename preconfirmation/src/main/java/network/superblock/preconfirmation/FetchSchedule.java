@@ -41,7 +41,7 @@ final class FetchSchedule {
    */
   private record FetchAttempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
 
-  /** One question: {@code attempt} counts from 0, for the choice of a peer. */
+  /** A request to make now. {@code attempt} counts from 0 and selects the peer. */
   record DueList(Hash32 hash, int attempt) {}
 
   FetchSchedule(SdkConfig.Timeouts timeouts) {

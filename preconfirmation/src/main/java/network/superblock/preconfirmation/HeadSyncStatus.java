@@ -14,6 +14,6 @@ public sealed interface HeadSyncStatus {
   /** It knows blocks up to {@code local} and fetches up to {@code remote}. */
   record Syncing(UInt256 local, UInt256 remote) implements HeadSyncStatus {}
 
-  /** It missed nothing that any peer could show; gossip brings the rest. */
+  /** The node has all blocks that its peers could serve, and follows gossip. */
   record Live(UInt256 head) implements HeadSyncStatus {}
 }

@@ -55,7 +55,7 @@ public final class PeerReputation {
     return scoreOf(peer, now) < AVOIDED_BELOW;
   }
 
-  /** Peers that have been bad for so long that they must go; each is named once. */
+  /** Returns the peers whose score has been too low for too long, each only once. */
   public synchronized List<PeerId> toBan(Instant now) {
     var banned = new ArrayList<PeerId>();
     for (var peer : List.copyOf(records.keySet())) {

@@ -20,8 +20,8 @@ import network.superblock.preconfirmation.ssz.TxListRequest;
 import network.superblock.protocol.Hash32;
 
 /**
- * Asks peers, at their pace, and checks that an answer belongs to its request. Fails with the kinds
- * of {@link SdkException}; a wrong answer costs the peer.
+ * Sends paced requests to peers and checks that each answer matches its request. It fails with an
+ * {@link SdkException}, and a wrong answer lowers the peer's score.
  */
 final class PeerRequests {
 

@@ -99,7 +99,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     var _ = ticker.scheduleWithFixedDelay(this::tick, 0, TICK.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Does what a command says; the typed methods below are short for it. */
+  /** Executes a command. The methods below are shortcuts for it. */
   @SuppressWarnings("unchecked")
   public <R> CompletableFuture<R> execute(SdkCommand<R> command) {
     return (CompletableFuture<R>)
@@ -230,7 +230,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
         });
   }
 
-  /** A node that has nothing waiting and no list missing asks its storage at few ticks only. */
+  /** A node without pending commitments or missing lists skips the storage at most ticks. */
   private void tick() {
     var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && txLists.schedule().isEmpty();
     if (quietTicks.incrementAndGet() % QUIET_TICKS > 0 && isQuiet) return;

@@ -13,8 +13,8 @@ final class RequestPacer {
   private static final int MOST = 4096;
 
   /**
-   * The part of a window by which the next one begins later: requests that took longer on their way
-   * than those of the next window would else meet them in one of the peer's.
+   * Each window starts a tenth late. Otherwise delayed requests could fall into the same window at
+   * the peer as the next ones.
    */
   private static final int LATER = 10;
 

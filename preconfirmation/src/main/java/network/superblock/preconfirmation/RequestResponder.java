@@ -21,7 +21,7 @@ import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers peers from the storage. Caps and rates hold before a request gets here. */
+/** Answers peers from the storage. Size and rate limits were checked before. */
 record RequestResponder(
     SdkConfig config,
     P2pNode node,

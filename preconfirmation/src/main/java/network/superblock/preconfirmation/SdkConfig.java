@@ -122,7 +122,7 @@ public record SdkConfig(
   /**
    * Requests of one protocol between this node and one peer in a window.
    *
-   * @param asked of a peer, fewer than it allows: it drops the rest without a word
+   * @param asked stays below the peer's limit, since the peer silently drops the rest
    * @param served to a peer
    */
   public record Pace(int asked, int served, Duration window) {

@@ -2,7 +2,7 @@ package network.superblock.preconfirmation;
 
 import org.jspecify.annotations.Nullable;
 
-/** Why something asked of the node did not happen. See preconfirmation section 10. */
+/** The reason why an operation of the node failed. See preconfirmation section 10. */
 public abstract sealed class SdkException extends RuntimeException {
 
   private SdkException(String message, @Nullable Throwable cause) {
@@ -43,7 +43,7 @@ public abstract sealed class SdkException extends RuntimeException {
     }
   }
 
-  /** No answer in time. */
+  /** The peer did not answer in time. */
   public static final class Timeout extends SdkException {
     public Timeout(String message) {
       super(message, null);

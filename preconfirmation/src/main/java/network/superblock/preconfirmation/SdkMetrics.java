@@ -29,7 +29,6 @@ public record SdkMetrics(MeterRegistry meters, ObservationRegistry observations)
   public static final String PEERS = "p2p_peers";
   public static final String SCHEDULE_END = "p2p_schedule_end_seconds";
 
-  /** Measures nothing. */
   public static final SdkMetrics NONE =
       new SdkMetrics(new CompositeMeterRegistry(), ObservationRegistry.NOOP);
 

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs one task after the other on a thread of its own. Its queue is bounded and says so. */
+/** Runs tasks in order on its own thread, and refuses new ones when its queue is full. */
 final class WriterThread implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(WriterThread.class);
@@ -34,8 +34,8 @@ final class WriterThread implements AutoCloseable {
   }
 
   /**
-   * Fails at once with Backpressure when the queue is full, with Shutdown after the end, with Join
-   * after an abnormal one.
+   * Queues a task. It fails at once with Backpressure if the queue is full, with Shutdown if the
+   * thread was closed, and with Join if the thread has died.
    */
   <T> CompletableFuture<T> submit(Supplier<T> work) {
     var task = new Task<>(work, new CompletableFuture<T>());
@@ -81,7 +81,7 @@ final class WriterThread implements AutoCloseable {
         }
       }
     } catch (InterruptedException _) {
-      // Stopped.
+      // The node was closed.
     }
     stopped = true;
     for (var left = tasks.poll(); left != null; left = tasks.poll())

@@ -16,7 +16,6 @@ public record Address(Bytes bytes) implements Comparable<Address> {
     return new Address(Bytes.fromHex(hex));
   }
 
-  /** A copy. */
   public byte[] toArray() {
     return bytes.toArray();
   }

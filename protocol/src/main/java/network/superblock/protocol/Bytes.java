@@ -14,7 +14,7 @@ public final class Bytes implements Comparable<Bytes> {
     this.value = value;
   }
 
-  /** Copies {@code value}: a later change of the array does not show. */
+  /** Copies {@code value}, so later changes to the array have no effect. */
   public static Bytes of(byte... value) {
     return value.length == 0 ? EMPTY : new Bytes(value.clone());
   }
@@ -50,7 +50,6 @@ public final class Bytes implements Comparable<Bytes> {
     return new Bytes(joined);
   }
 
-  /** A copy. */
   public byte[] toArray() {
     return value.clone();
   }
@@ -75,7 +74,6 @@ public final class Bytes implements Comparable<Bytes> {
     return Arrays.hashCode(value);
   }
 
-  /** {@code 0x}-prefixed hex. */
   @Override
   public String toString() {
     return "0x" + toHex();

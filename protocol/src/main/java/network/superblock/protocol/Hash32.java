@@ -18,7 +18,6 @@ public record Hash32(Bytes bytes) implements Comparable<Hash32> {
     return new Hash32(Bytes.fromHex(hex));
   }
 
-  /** A copy. */
   public byte[] toArray() {
     return bytes.toArray();
   }

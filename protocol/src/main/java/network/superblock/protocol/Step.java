@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What an event leads to: the state after it, and what must be done, in this order.
+ * The result of an event: the next state, and the effects to carry out in order.
  *
  * @param <S> the state machine's states
  * @param <E> its effects
@@ -23,7 +23,6 @@ public record Step<S, E>(S state, List<E> effects) {
     return new Step<>(state, ordered);
   }
 
-  /** The two steps as one. */
   public <T> Step<T, E> then(Function<? super S, Step<T, E>> next) {
     var after = next.apply(state);
     var all = new ArrayList<>(effects);

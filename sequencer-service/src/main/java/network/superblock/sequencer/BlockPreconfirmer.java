@@ -5,15 +5,15 @@ import network.superblock.protocol.message.ProtocolMessage;
 /** Tells the preconfirmation network of the rollup's blocks, before L1 knows of them. */
 public interface BlockPreconfirmer {
 
-  /** For a rollup that promises nothing. */
+  /** Does nothing, for a rollup without preconfirmations. */
   BlockPreconfirmer NONE = _ -> {};
 
   /**
-   * A message was read in a topic; it may be another rollup's. Each accepted block is promised
-   * once: only one block of a number is ever accepted. Does not wait for Kafka.
+   * Takes a message from a topic, which may be another rollup's. It preconfirms each accepted block
+   * once, and does not wait for Kafka.
    */
   void read(ProtocolMessage message);
 
-  /** The topics were read to their ends: all old promises are known. */
+  /** Is called when the topics are read to their ends, so all old preconfirmations are known. */
   default void caughtUp() {}
 }

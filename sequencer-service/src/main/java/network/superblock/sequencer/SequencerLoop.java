@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the sequencer what comes in, one input at a time, and carries out what it answers. Nothing
- * here waits for Kafka or for the execution client. Confined to the inbox's thread.
+ * Feeds the sequencer one input at a time and carries out its effects. It never waits for Kafka or
+ * for the execution client. Confined to the inbox's thread.
  */
 final class SequencerLoop {
 
@@ -76,7 +76,6 @@ final class SequencerLoop {
         });
   }
 
-  /** Plans the block after a head. */
   void plan(BlockRef head, Instant timestamp, Instant now) {
     var attributes = blockClock.after(head, timestamp, now);
     inbox.at(now, new SequencerInput.NextBlockPlanned(attributes));
@@ -102,7 +101,7 @@ final class SequencerLoop {
       case SequencerEffect.Report(var alarm) -> {
         log.error("{}", alarm);
         monitor.alarmed(alarm, now);
-        // Started again it takes over, so the rollup goes on when the other one has ended.
+        // A restarted process takes over again, so the rollup goes on if the other one has ended.
         if (alarm instanceof Alarm.Replaced)
           serviceStop.because(
               "The rollup has another sequencer", new IllegalStateException(alarm.toString()));

@@ -29,8 +29,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /**
- * The sequencer at work. It begins as soon as the execution client answers, and makes blocks
- * whether Kafka is there or not.
+ * Runs the sequencer. It starts as soon as the execution client answers, and builds blocks even
+ * while Kafka is away.
  */
 @Component
 final class SequencerProcess implements SmartLifecycle {
@@ -116,7 +116,7 @@ final class SequencerProcess implements SmartLifecycle {
                   (number, answer) ->
                       inbox.at(
                           clock.instant(), new SequencerInput.ClientAnswered(number, answer))));
-      // Closed before the two others, which its last step still uses.
+      // The inbox closes before the other two, because its last step still uses them.
       opened(inbox);
       var sequencer = new Sequencer(rules, head.head(), head.timestamp());
       var made =
@@ -145,7 +145,7 @@ final class SequencerProcess implements SmartLifecycle {
         });
   }
 
-  /** What is opened last is closed first. */
+  /** Registers a resource. Resources close in reverse order. */
   private <T extends AutoCloseable> T opened(T resource) {
     open.push(resource);
     return resource;

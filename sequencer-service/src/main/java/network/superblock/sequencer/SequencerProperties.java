@@ -86,7 +86,6 @@ public record SequencerProperties(
         "superblock.sequencer.coordinator-", coordinatorKey, coordinatorKeyFile, coordinatorSigner);
   }
 
-  /** Without keys and URLs. */
   @Override
   public String toString() {
     return "SequencerProperties[mailbox " + mailbox + "]";

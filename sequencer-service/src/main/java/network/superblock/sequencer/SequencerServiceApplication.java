@@ -9,7 +9,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 @EnableConfigurationProperties(SequencerProperties.class)
 public class SequencerServiceApplication {
 
-  /** The service's name, and that of its settings file. */
   public static final String NAME = "sequencer-service";
 
   public static void main(String[] args) {

@@ -30,11 +30,10 @@ import org.springframework.util.unit.DataSize;
 import org.springframework.web.reactive.function.client.WebClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Puts the sequencer together. */
 @Configuration(proxyBeanMethods = false)
 class SequencerServiceConfiguration {
 
-  /** A full block with its call traces. */
+  /** This fits a full block with its call traces. */
   private static final DataSize LARGEST_ANSWER = DataSize.ofMegabytes(64);
 
   @Bean

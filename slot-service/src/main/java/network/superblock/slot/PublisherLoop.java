@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the publisher what comes in, one input at a time, and carries out what it answers. While a
- * batch of records is on its way to the log the loop goes on, so that what is decided meanwhile
- * goes out together. Confined to the inbox's thread.
+ * Feeds the publisher one input at a time and carries out its effects. The loop goes on during an
+ * append, and the records made meanwhile form the next batch. Confined to the inbox's thread.
  */
 final class PublisherLoop {
 
@@ -65,7 +64,7 @@ final class PublisherLoop {
           take(new PublisherInput.Appended());
         }
         case SlotInput.AlarmRang(var at) -> {
-          // The inbox takes no alarm back: one that was set anew since then rings for nothing.
+          // The inbox cannot cancel a timer, so an alarm that was replaced is ignored here.
           if (at.equals(alarm)) take(new PublisherInput.TimePassed());
         }
         case SlotInput.Told(var told) -> {

@@ -5,7 +5,6 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Names the two parts of the health report. */
 @Configuration(proxyBeanMethods = false)
 class SlotHealthConfiguration {
 

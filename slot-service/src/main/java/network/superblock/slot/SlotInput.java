@@ -7,7 +7,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.runtime.kafka.SlotEntry;
 
-/** What comes into the replica's inbox. */
+/** An input in the replica's inbox. */
 public sealed interface SlotInput {
 
   /** A record that counts was read in the slot topic. */
@@ -19,6 +19,6 @@ public sealed interface SlotInput {
   /** The alarm rings that was set to {@code at}. */
   record AlarmRang(Instant at) implements SlotInput {}
 
-  /** Anything else that concerns the publisher. */
+  /** Any other input of the publisher. */
   record Told(PublisherInput input) implements SlotInput {}
 }

@@ -17,9 +17,9 @@ public interface SlotObserver {
   /** The leader's records were acknowledged after {@code took}. */
   default void written(List<SlotRecord> records, Duration took) {}
 
-  /** The leader takes what a rollup, the queue or L1 says. */
+  /** The leader has read a message from a rollup, the queue or L1. */
   default void received(ProtocolMessage message) {}
 
-  /** This replica's part has changed. */
+  /** This replica's role has changed. */
   default void standing(LeadershipState standing) {}
 }

@@ -21,7 +21,7 @@ import network.superblock.slot.status.RecentSlotReports;
 import network.superblock.wire.Sender;
 import org.springframework.stereotype.Component;
 
-/** One replica of the publisher at work: its inbox, what feeds it, and the loop that empties it. */
+/** Runs one replica of the publisher: its inbox, its readers and its loop. */
 @Component
 final class SlotReplica implements Activity {
 

@@ -4,12 +4,11 @@ import network.superblock.runtime.lifecycle.ServiceApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 
-/** The publisher: one replica leads, the others are ready to. */
+/** Runs a replica of the publisher. One replica leads, and the others stand by. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties(SlotProperties.class)
 public class SlotServiceApplication {
 
-  /** The service's name, and that of its settings file. */
   public static final String NAME = "slot-service";
 
   public static void main(String[] args) {

@@ -13,9 +13,8 @@ import network.superblock.wire.Topic;
 import org.springframework.stereotype.Component;
 
 /**
- * Writes what was stored into the topic, in order. A crash between the topic's acknowledgement and
- * ours makes it write some again: every message says what it is about, so that its readers take it
- * once. Confined to one thread.
+ * Writes the stored announcements to Kafka, in order. After a crash it may write some again, and
+ * readers ignore the repeats. Confined to one thread.
  */
 @Component
 final class Announcer {
@@ -31,7 +30,6 @@ final class Announcer {
     this.topic = topic;
   }
 
-  /** Writes all that is to be told now. */
   void tell() throws InterruptedException {
     var open = announcements.open(AT_A_TIME).collectList().blockOptional().orElseThrow();
     while (!open.isEmpty()) {

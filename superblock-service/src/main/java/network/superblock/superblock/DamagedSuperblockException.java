@@ -19,7 +19,6 @@ public final class DamagedSuperblockException extends RuntimeException {
             + NestedExceptionUtils.getMostSpecificCause(cause).getMessage();
   }
 
-  /** For people. */
   public String reason() {
     return reason;
   }

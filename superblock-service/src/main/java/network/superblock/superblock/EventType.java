@@ -27,11 +27,7 @@ public enum EventType {
     return typeName;
   }
 
-  /**
-   * The type of that name.
-   *
-   * @throws IllegalArgumentException if there is none
-   */
+  /** Finds a type by its name, or throws an {@link IllegalArgumentException}. */
   public static EventType named(String typeName) {
     return Arrays.stream(values())
         .filter(type -> type.typeName.equals(typeName))

@@ -65,13 +65,12 @@ public record PublishingProperties(
   /**
    * The account that publishes.
    *
-   * @throws IllegalArgumentException if the key is none or cannot be read
+   * @throws IllegalArgumentException if the key is malformed or cannot be read
    */
   Signer publisher() {
     return AccountKey.of("superblock.publishing.", key, keyFile, signer);
   }
 
-  /** Without the key. */
   @Override
   public String toString() {
     return "PublishingProperties[" + rules() + ", " + gas() + "]";

@@ -2,7 +2,7 @@ package network.superblock.superblock;
 
 import network.superblock.protocol.SuperblockNumber;
 
-/** How publishing to L1 goes. */
+/** The state of publishing to L1. */
 public sealed interface PublishingStatus {
 
   /** L1 was not looked at yet. */
@@ -25,7 +25,7 @@ public sealed interface PublishingStatus {
   /** L1 does not take the next superblock now. */
   record Stuck(SuperblockNumber next, String reason) implements PublishingStatus {}
 
-  /** Something is wrong that only people can put right. */
+  /** Publishing has stopped until an operator acts. */
   record Halted(SuperblockNumber at, SuperblockNumber lastValid, String reason)
       implements PublishingStatus {}
 

@@ -36,8 +36,8 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Brings L1 and the stored superblocks together, one look at a time: first what L1 did, then what
- * to send. All that it acts on is stored. Confined to one thread.
+ * Keeps L1 and the stored superblocks in step. Each poll stores what changed on L1, then sends what
+ * is due. Confined to one thread.
  */
 @Component
 final class SettlementDriver {
@@ -77,12 +77,12 @@ final class SettlementDriver {
     this.planner = new PublishingPlanner(settings.rules());
   }
 
-  /** Makes the next look a full one. Any thread may call it. */
+  /** Makes the next poll compare everything. Any thread may call it. */
   void superblockStored() {
     pollsToSkip.set(0);
   }
 
-  /** Looks at L1 once and does what follows from it. */
+  /** Polls L1 once and acts on the result. */
   void look() {
     if (pollsToSkip.decrementAndGet() > 0 && isIdle()) return;
     pollsToSkip.set(POLLS_PER_IDLE_LOOK);
@@ -120,12 +120,11 @@ final class SettlementDriver {
     }
   }
 
-  /** L1 or the database is away. */
   void away(String reason) {
     report(new PublishingStatus.Away(reason));
   }
 
-  /** A single incomplete answer is no outage: the next one may come from another node. */
+  /** Reads L1 up to three times, because the next node may have the events that one lacks. */
   private L1View view(StoredSettlement standing) {
     var known = seen < 0 ? await(store.seen()) : seen;
     return Stream.generate(() -> l1.look(standing.followed(), known))
@@ -223,7 +222,7 @@ final class SettlementDriver {
     return new Halted(at, lastAgreed(standing, view), reason);
   }
 
-  /** The highest superblock that L1 and this service have in common: each names its parent. */
+  /** Finds the highest superblock on which L1 and this service agree, by binary search. */
   private SuperblockNumber lastAgreed(StoredSettlement standing, L1View view) {
     var low = 0L;
     var high = Math.min(standing.highest().value(), view.head().number().value());

@@ -27,9 +27,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Reads the slot topic and keeps what each slot came to. The place that is kept lies in front of
- * the last slot's start, whose ledger says where settlement stands. Confined to the reader's
- * thread.
+ * Reads the slot topic and stores each slot's outcome. It resumes before the last slot's start,
+ * whose ledger gives the state of settlement. Confined to the reader's thread.
  */
 @Component
 final class SlotFollower implements SlotReceiver {
@@ -120,7 +119,7 @@ final class SlotFollower implements SlotReceiver {
     }
   }
 
-  /** A log that was cut off, or is another network's, must not be taken for this one. */
+  /** Refuses a log that has a gap or belongs to another network. */
   private static void requireToFollow(SettledState known, Ledger ledger) {
     if (!known.number().equals(ledger.number()) || !known.hash().equals(ledger.hash()))
       throw new IllegalStateException(

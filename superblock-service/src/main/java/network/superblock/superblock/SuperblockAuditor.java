@@ -18,11 +18,9 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Verifies superblocks on L1 again: those that are new there, those that were at fault before, and
- * all others in turn, from the head downwards and then from the head again; a bounded number each
- * time. A fault is kept until the superblock is found sound or a rollback makes it void. What is
- * due is kept by the database, so that neither an outage nor a restart passes over it. Confined to
- * one thread.
+ * Verifies the superblocks on L1 again, a few in each run: new ones, faulty ones, and all others in
+ * turn from the head downwards. A fault stays until the superblock passes or is rolled back. The
+ * database records what is due, so a restart skips nothing. Confined to one thread.
  */
 @Component
 final class SuperblockAuditor {
@@ -63,7 +61,7 @@ final class SuperblockAuditor {
 
   private SortedSet<SuperblockNumber> due(SuperblockNumber head) {
     var due = new TreeSet<>(await(superblocks.unverified(NEW_AT_ONCE).collectList()));
-    // The lowest says which superblock is the last valid one; of the others one a look.
+    // Always check the lowest fault, which gives the last valid superblock, and one other.
     superblocks.faultAbove(GENESIS).blockOptional().ifPresent(lowest -> due.add(lowest.number()));
     lastFaulty =
         superblocks

@@ -21,7 +21,6 @@ import org.springframework.context.annotation.Import;
 @Import(NewEventSignal.class)
 public class SuperblockServiceApplication {
 
-  /** The service's name, and that of its settings file. */
   public static final String NAME = "superblock-service";
 
   public static void main(String[] args) {

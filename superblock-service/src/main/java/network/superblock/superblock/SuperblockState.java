@@ -1,10 +1,10 @@
 package network.superblock.superblock;
 
-/** Where a superblock stands; the names are API facts. */
+/** The state of a superblock. The names are part of the API. */
 public enum SuperblockState {
-  /** Checked, and no L1 transaction of it was sent. */
+  /** It passed the check, and no L1 transaction was sent for it yet. */
   QUEUED,
-  /** An L1 transaction of it was sent, and stands in no block that counts. */
+  /** An L1 transaction was sent for it, and is in no canonical block. */
   SENT,
   /** It stands in an L1 block that is not final. */
   INCLUDED,
@@ -12,6 +12,6 @@ public enum SuperblockState {
   FINALIZED,
   /** A settlement rollback has made it void. */
   ROLLED_BACK,
-  /** It contradicts what it is made of, or builds on one that does. */
+  /** It failed the check, or builds on a superblock that did. */
   REFUSED
 }

@@ -20,15 +20,15 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.wire.v1.RollupV1;
 
-/** Rollups' blocks, what lets a stranger check them, and what the block store says of them. */
+/** Converts blocks, their evidence and their verdicts. */
 final class BlockCodec {
 
   private static final int MAX_RECEIPTS = 1 << 16;
-  // One for each request type, of which Ethereum has three.
+  // A block has one entry for each request type. Ethereum has three types so far.
   private static final int MAX_REQUESTS = 256;
-  // Two roots for each peer.
+  // A block proves two roots for each peer.
   private static final int MAX_STORAGE_PROOFS = 2 * Scalars.MAX_CHAINS;
-  // A trie of 32-byte keys has no longer path.
+  // No path in a trie of 32-byte keys is longer.
   private static final int MAX_PROOF_NODES = 65;
 
   private BlockCodec() {}

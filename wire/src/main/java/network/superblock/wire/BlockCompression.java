@@ -4,8 +4,8 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
 
 /**
- * Blocks travel as one zstd frame: receipts and calldata are mostly zeroes. A frame announces
- * itself: its magic number starts with 0x28, field 5 as a varint, which no Message holds.
+ * Compresses blocks into one zstd frame, because receipts and calldata are mostly zeroes. A frame
+ * starts with 0x28, which no Message does: it would be field 5 as a varint.
  */
 final class BlockCompression {
 
@@ -29,7 +29,7 @@ final class BlockCompression {
     return Zstd.compress(message, LEVEL);
   }
 
-  /** The frame says how much it holds, and holds no more: nothing larger is ever allocated. */
+  /** A frame must declare its size and stay within it, which bounds the memory. */
   static byte[] decompress(byte[] frame) {
     try {
       return unpack(frame, Zstd.getFrameContentSize(frame));

@@ -2,13 +2,13 @@ package network.superblock.wire;
 
 import network.superblock.protocol.message.ProtocolMessage;
 
-/** What a record's value turned out to be. Bytes from outside are answered, never thrown. */
+/** The result of decoding a record's value. Bad input gives a result, never an exception. */
 public sealed interface Decoding {
 
   record Decoded(Sender sender, ProtocolMessage message) implements Decoding {}
 
   /**
-   * Not a message of this protocol, now or ever.
+   * The value is not a message of this protocol.
    *
    * @param reason for people and the dead-letter topic; names the field where it can
    */

@@ -7,8 +7,8 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 
 /**
- * Counts a message's fields before anything is built of them: two bytes of input can ask for an
- * object of forty, so the size of the input alone does not bound the memory.
+ * Counts a message's fields before it is parsed. Two bytes of input can create an object of forty
+ * bytes, so the input's size alone does not bound the memory.
  */
 final class FieldCounter {
 

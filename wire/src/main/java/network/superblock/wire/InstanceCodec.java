@@ -36,7 +36,7 @@ import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.wire.v1.RollupV1;
 
-/** What is said of one instance of an xT: its start, messages, votes and decision. */
+/** Converts the start, messages, votes and decision of an instance. */
 final class InstanceCodec {
 
   private static final int MAX_DIGESTS = 4096;

@@ -32,10 +32,10 @@ import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.wire.v1.RollupV1;
 
-/** Where settlement and each rollup stand. */
+/** Converts the ledger. */
 final class LedgerCodec {
 
-  /** The highest slots of xTs at which one rollup may settle: that of each slot not closed. */
+  /** A rollup's ledger holds one accepted block for each slot that is not closed. */
   private static final int MAX_ACCEPTED = 64;
 
   private LedgerCodec() {}
@@ -60,7 +60,7 @@ final class LedgerCodec {
     return out.build();
   }
 
-  /** What each xT waits for; the wire has it with the xT, since each is also unsettled. */
+  /** Groups the outstanding candidate blocks by xT, as the wire format does. */
   private static Map<InstanceId, List<RollupV1.CommittedXt.Outstanding>> outstandingOf(
       Ledger ledger) {
     var byXt = new TreeMap<InstanceId, List<RollupV1.CommittedXt.Outstanding>>();

@@ -32,8 +32,8 @@ import network.superblock.wire.v1.RollupV1;
 import network.superblock.wire.v1.RollupV1.Message;
 
 /**
- * Turns messages into a record's value and back. Reading is strict and bounded: a value that reads
- * at all is one that the protocol types accept. See docs/protocol.md, "Messages".
+ * Turns messages into a record's value and back. Decoding is strict and bounded, and yields only
+ * valid protocol values. See docs/protocol.md, "Messages".
  *
  * <p>An {@link L2Block} is written as a zstd frame of its Message and read either way. Texts for
  * people are cut at 256 bytes when they are written. A field that a later version added is skipped,
@@ -71,7 +71,7 @@ public final class MessageCodec {
     }
   }
 
-  /** The canonical serialization that the xT id is the SHA-256 of. */
+  /** Returns the canonical serialization, whose SHA-256 is the xT's id. */
   public static Bytes encodeXtRequest(XtRequest request) {
     return Bytes.of(XtCodec.toWire(request).toByteArray());
   }

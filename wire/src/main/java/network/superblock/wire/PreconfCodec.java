@@ -9,7 +9,7 @@ import network.superblock.protocol.message.PreconfirmationRecord.Commitment;
 import network.superblock.protocol.message.PreconfirmationRecord.TxList;
 import network.superblock.wire.v1.RollupV1;
 
-/** Preconfirmations between the sequencers and the gossip network. */
+/** Converts preconfirmation records. */
 final class PreconfCodec {
 
   private PreconfCodec() {}

@@ -8,7 +8,7 @@ import static network.superblock.wire.Role.XT_QUEUE_SERVICE;
 
 import java.util.Set;
 
-/** Who works from which topic: what a service does not need it is not shown. */
+/** Says which roles may read each topic. A service gets only the topics that it needs. */
 final class ReadRights {
 
   private ReadRights() {}
@@ -23,7 +23,7 @@ final class ReadRights {
       case BLOCK_VERDICT -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, SEQUENCER);
       case XT -> Set.of(SLOT_SERVICE);
       case SUPERBLOCK -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, BLOCK_STORE_SERVICE, P2P_GATEWAY);
-      // A sequencer finds its own promises there again.
+      // A sequencer reads its own preconfirmations again.
       case PRECONF_COMMITMENT -> Set.of(P2P_GATEWAY, SEQUENCER);
       case PRECONF_TXLIST -> Set.of(P2P_GATEWAY);
     };

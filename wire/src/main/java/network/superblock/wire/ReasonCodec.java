@@ -11,7 +11,7 @@ import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.wire.v1.RollupV1;
 
-/** Why a sequencer votes against an xT and why the publisher aborts it. */
+/** Converts the reasons for votes against an xT and for aborts. */
 final class ReasonCodec {
 
   private ReasonCodec() {}

@@ -23,8 +23,8 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 
 /**
- * The record key that puts what must stay in order into one partition. It is text, so that stock
- * tools can filter by it: a chain ID in decimal, an xT id as 0x-hex, nothing on a topic of one
+ * Derives a record's key, so that records which must stay in order share a partition. The key is
+ * text for Kafka's tools: a decimal chain id, an xT id in hex, or empty on a topic of one
  * partition.
  */
 public final class RecordKey {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a sender is in the network. All but the sequencers are services of the publisher. */
+/** A sender's role. All roles but the sequencer are services of the publisher. */
 public enum Role {
   SLOT_SERVICE("slot-service"),
   XT_QUEUE_SERVICE("xt-queue-service"),
@@ -24,7 +24,7 @@ public enum Role {
     this.wireName = wireName;
   }
 
-  /** The name in sender ids, a wire fact. */
+  /** Returns the name in sender ids, which is part of the wire format. */
   public String wireName() {
     return wireName;
   }

@@ -27,19 +27,16 @@ import network.superblock.protocol.message.Bundle;
 import network.superblock.wire.v1.RollupV1;
 
 /**
- * The values that every message is made of. A read refuses what is not the one form of a value, by
- * an {@link IllegalArgumentException} like the protocol types' own, which the codec turns into its
- * answer.
+ * Converts the simple values in messages. A read throws an {@link IllegalArgumentException} for a
+ * value that is not canonical, and the codec reports the message as malformed.
  */
 final class Scalars {
 
-  /** Rollups in one message. */
   static final int MAX_CHAINS = 4096;
 
-  /** xTs in one message. */
   static final int MAX_XTS = 1 << 17;
 
-  /** UTF-8 bytes of a text for people: SlotClosed holds one for each aborted xT. */
+  /** Limits a reason's text in UTF-8 bytes, because a message may hold many of them. */
   static final int MAX_DETAIL = 256;
 
   private Scalars() {}
@@ -82,7 +79,7 @@ final class Scalars {
     return xts.stream().map(Scalars::write).toList();
   }
 
-  /** xT ids in sequence order, each once. */
+  /** Reads xT ids in order, and refuses duplicates. */
   static List<XtId> xtIds(List<ByteString> values, String field) {
     requireAtMost(MAX_XTS, values, field);
     var xts = values.stream().map(Scalars::xtId).toList();
@@ -181,7 +178,7 @@ final class Scalars {
     return Instant.ofEpochSecond(value.getSeconds(), value.getNanos());
   }
 
-  /** Cut where it is too long: a reason for people must never cost the message. */
+  /** Truncates a long text, so that it cannot make its message invalid. */
   static String detail(String text) {
     var utf8 = text.getBytes(UTF_8);
     if (utf8.length <= MAX_DETAIL) return new String(utf8, UTF_8);
@@ -196,7 +193,7 @@ final class Scalars {
     return value.toStringUtf8();
   }
 
-  /** A map of what a list holds, each key once. */
+  /** Reads a list into a map, and refuses duplicate keys. */
   static <W, K extends Comparable<K>, V> SortedMap<K, V> map(
       List<W> items, int max, String field, Function<W, K> key, Function<W, V> value) {
     requireAtMost(max, items, field);

@@ -3,7 +3,7 @@ package network.superblock.wire;
 import java.util.regex.Pattern;
 import network.superblock.protocol.ChainId;
 
-/** Who wrote a message; on the wire {@code role/name}. */
+/** The writer of a message. Its wire form is {@code role/name}. */
 public sealed interface Sender {
 
   Role role();
@@ -11,12 +11,10 @@ public sealed interface Sender {
   /** A replica's name, or a sequencer's chain ID in decimal. */
   String name();
 
-  /** The sender id on the wire. */
   default String id() {
     return role().wireName() + "/" + name();
   }
 
-  /** The sequencer of one rollup. */
   record Sequencer(ChainId chain) implements Sender {
 
     @Override
@@ -61,7 +59,7 @@ public sealed interface Sender {
   /**
    * Reads a sender id.
    *
-   * @throws IllegalArgumentException if {@code id} is not the one spelling of a sender
+   * @throws IllegalArgumentException if {@code id} is not a canonical sender id
    */
   static Sender parse(String id) {
     int slash = id.indexOf('/');

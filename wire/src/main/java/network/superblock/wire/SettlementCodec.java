@@ -11,7 +11,7 @@ import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.wire.v1.RollupV1;
 
-/** What L1 makes of the superblocks. */
+/** Converts superblock statuses and settlement rollbacks. */
 final class SettlementCodec {
 
   private SettlementCodec() {}

@@ -27,7 +27,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.wire.v1.RollupV1;
 
-/** How a slot starts, seals and closes, and who leads. */
+/** Converts leader claims and the start, seal and close of a slot. */
 final class SlotCodec {
 
   private static final int MAX_PARTITIONS = 4096;
@@ -77,7 +77,7 @@ final class SlotCodec {
         .build();
   }
 
-  /** The superblock's number and hash stand there for other readers; the ledger has them too. */
+  /** The superblock's number and hash are repeated for other readers. We use the ledger's. */
   static StartSlot fromWire(RollupV1.StartSlot in) {
     return new StartSlot(
         new SlotOpening(

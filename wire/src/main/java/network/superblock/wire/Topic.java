@@ -21,7 +21,7 @@ public enum Topic {
   BLOCK_VERDICT("sbcp.block-verdict", Size.BY_KEY, Size.NINE_MIB),
   /** One partition keeps a wallet's offers in the order of their nonces. */
   XT("sbcp.xt", Size.SINGLE, Size.MIB),
-  /** What L1 makes of the superblocks, in one order. */
+  /** Carries the superblocks' statuses and the rollbacks, in one order. */
   SUPERBLOCK("sbcp.superblock", Size.SINGLE, Size.MIB),
   /** Keyed by the preconfirmed chain. */
   PRECONF_COMMITMENT("preconf.commitment", Size.BY_KEY, Size.MIB),
@@ -41,17 +41,16 @@ public enum Topic {
     this.maxMessageBytes = maxMessageBytes;
   }
 
-  /** The name in Kafka. */
   public String topicName() {
     return topicName;
   }
 
-  /** Where a consumer puts what can never be processed, with the reason. */
+  /** Names the topic for refused records. */
   public String deadLetterTopicName() {
     return topicName + ".dlt";
   }
 
-  /** 1 where the topic is one total order, which no setting may change. */
+  /** Is 1 for a totally ordered topic, and then no setting may change it. */
   public int defaultPartitions() {
     return defaultPartitions;
   }
@@ -65,10 +64,7 @@ public enum Topic {
     return maxMessageBytes;
   }
 
-  /**
-   * Whether one process at a time writes here, or one for each rollup: readers drop what comes with
-   * a lower term than another process has claimed.
-   */
+  /** Says whether writers claim terms here. Readers then drop records with an outdated term. */
   public boolean hasTerms() {
     return switch (this) {
       case SLOT, VOTE, MAILBOX, BLOCK -> true;
@@ -76,12 +72,10 @@ public enum Topic {
     };
   }
 
-  /** The roles that may write anything here. */
   public Set<Role> writers() {
     return WriteRights.writersOf(this);
   }
 
-  /** The roles that read this. */
   public Set<Role> readers() {
     return ReadRights.readersOf(this);
   }
@@ -95,7 +89,7 @@ public enum Topic {
     return Optional.ofNullable(BY_NAME.get(topicName));
   }
 
-  /** Apart, because an enum's constants cannot see the enum's own static fields. */
+  /** An enum's constants cannot use its own static fields, so these have their own class. */
   private static final class Size {
     static final int SINGLE = 1;
     static final int BY_KEY = 8;

@@ -11,9 +11,7 @@ import static network.superblock.wire.Role.XT_QUEUE_SERVICE;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Who may write what to which topic: nobody speaks for another. See docs/protocol.md, "Envelopes".
- */
+/** Says which role may write which message to each topic. See docs/protocol.md, "Envelopes". */
 final class WriteRights {
 
   private WriteRights() {}

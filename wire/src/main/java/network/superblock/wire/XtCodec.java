@@ -14,7 +14,7 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.wire.v1.RollupV1;
 
-/** Cross-chain requests and the queue's messages about them. */
+/** Converts xT requests, offers and withdrawals. */
 final class XtCodec {
 
   // The queue has tighter limits of its own.

@@ -2,15 +2,11 @@ package network.superblock.wire;
 
 import network.superblock.protocol.message.XtRequest;
 
-/** What bytes that a user sent as an XTRequest turned out to be. */
+/** The result of decoding a user's XTRequest. */
 public sealed interface XtDecoding {
 
   record Decoded(XtRequest request) implements XtDecoding {}
 
-  /**
-   * Not an XTRequest in its one canonical form.
-   *
-   * @param reason for people
-   */
+  /** The bytes are not a canonical XTRequest. */
   record Malformed(String reason) implements XtDecoding {}
 }

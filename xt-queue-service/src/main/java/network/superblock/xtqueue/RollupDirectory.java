@@ -5,7 +5,6 @@ import network.superblock.protocol.ChainId;
 /** The rollup registry as of the last finalized L1 block. */
 public interface RollupDirectory {
 
-  /** A chain's state in the registry. */
   enum Registration {
     ACTIVE,
     /** Registered, but it takes no part now. */

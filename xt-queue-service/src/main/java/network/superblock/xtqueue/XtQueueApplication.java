@@ -14,13 +14,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpMethod;
 
-/** The queue of cross-chain transactions: all replicas admit, one of them offers. */
+/** Runs the queue of xTs. Every replica admits xTs, and the leader offers them. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties(XtQueueProperties.class)
 @Import({LeaderElection.class, NewEventSignal.class})
 public class XtQueueApplication {
 
-  /** The service's name, and that of its settings file. */
   public static final String NAME = "xt-queue-service";
 
   public static void main(String[] args) {

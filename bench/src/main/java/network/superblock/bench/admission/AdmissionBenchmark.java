@@ -19,8 +19,8 @@ import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
 
 /**
- * xTs of two signed transactions each, no two the same, posted over many connections to the queue's
- * service, which answers 202 when Postgres has them on disk.
+ * Posts distinct xTs of two signed transactions to the queue over many connections. The queue
+ * answers 202 once Postgres has an xT on disk.
  */
 public final class AdmissionBenchmark implements Benchmark {
 

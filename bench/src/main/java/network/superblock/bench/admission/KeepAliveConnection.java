@@ -10,10 +10,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/**
- * One HTTP connection that is kept open, as plain as can be: on a small machine the one who asks
- * must not take the processor from the one who answers.
- */
+/** A minimal persistent HTTP connection, so that the client leaves the processor to the server. */
 final class KeepAliveConnection implements AutoCloseable {
 
   private static final int TIMEOUT_MILLIS = 30_000;
@@ -32,7 +29,7 @@ final class KeepAliveConnection implements AutoCloseable {
             .formatted(path, port);
   }
 
-  /** Posts JSON; the status of the answer, whose body is passed over. */
+  /** Posts JSON and returns the response's status. */
   int post(String json) throws IOException {
     var body = json.getBytes(UTF_8);
     var request = (head + "Content-Length: " + body.length + "\r\n\r\n").getBytes(ISO_8859_1);

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The queue's service as it is, with a registry that does not need an L1. */
+/** Runs the real queue service with a registry that needs no L1. */
 @Configuration(proxyBeanMethods = false)
 @Import({XtQueueApplication.class, TopicsAutoConfiguration.class})
 class Queue {

@@ -27,9 +27,9 @@ import network.superblock.wire.envelope.Verification;
 import network.superblock.wire.signature.SigningKey;
 
 /**
- * Closing a slot of many rollups and checking its superblock, in one thread and without Kafka: the
- * verdicts' signatures, the publisher's steps, the signed SlotClosed, then the superblock service's
- * own check, the Merkle tree, the hash and every chain's proof.
+ * Measures, on one thread and without Kafka, how fast a slot of many rollups is closed and checked.
+ * It covers the verdicts' signatures, the publisher's steps, the signed SlotClosed, the superblock
+ * service's check and every chain's proof.
  */
 public final class AssemblyBenchmark implements Benchmark {
 

@@ -96,17 +96,13 @@ final class ManyRollups {
     tell(new PublisherInput.LogCaughtUp(term));
   }
 
-  /** Where settlement stands before the first superblock. */
   SettledState genesis() {
     var none = new Slot(0);
     return new SettledState(
         new SuperblockNumber(0), hash("genesis of superblocks"), none, new TreeMap<>());
   }
 
-  /**
-   * Commits an xT for every two rollups in the next slot and seals it: the verdicts on their
-   * blocks.
-   */
+  /** Commits an xT for every two rollups, seals the slot, and returns the blocks' verdicts. */
   List<Accepted> seal() {
     var slot = SCHEDULE.openAt(now);
     // No replica leads in the first second and a half.
@@ -130,7 +126,7 @@ final class ManyRollups {
     return verdicts;
   }
 
-  /** Takes the verdicts: the slot's end. */
+  /** Feeds in the verdicts and returns the closed slot. */
   SlotClosed close(List<Accepted> verdicts) {
     for (var verdict : verdicts) hear(verdict);
     for (var record : log) if (record instanceof SlotClosed closed) return closed;

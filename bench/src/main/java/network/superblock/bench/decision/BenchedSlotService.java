@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The slot service as it is, with a registry that does not need an L1. */
+/** Runs the real slot service with a registry that needs no L1. */
 @Configuration(proxyBeanMethods = false)
 @Import({SlotServiceApplication.class, TopicsAutoConfiguration.class})
 class BenchedSlotService {

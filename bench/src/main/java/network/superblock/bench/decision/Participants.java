@@ -25,7 +25,7 @@ import network.superblock.wire.envelope.NetworkId;
 import network.superblock.wire.envelope.SenderKeys;
 import network.superblock.wire.signature.SigningKey;
 
-/** Everyone in the network, with a key each; it stands in for the registry on L1. */
+/** Holds a key for each participant, in place of the registry on L1. */
 final class Participants {
 
   static final NetworkId NETWORK = new NetworkId("bench");
@@ -69,7 +69,7 @@ final class Participants {
     return _ -> Optional.of(active);
   }
 
-  /** A block that is nowhere but in messages. */
+  /** Makes up a block that exists only in messages. */
   static BlockRef block(ChainId chain, long number) {
     return new BlockRef(new BlockNumber(number), hash("block %d of %s".formatted(number, chain)));
   }

@@ -27,9 +27,8 @@ import network.superblock.wire.envelope.SignedRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
- * Sequencers that vote for every xT at once, each with its own key; the queue that offers; and the
- * block store that accepts every block. Confined to the reader's thread, but for the signing of
- * offers.
+ * Plays the queue, sequencers that vote for every xT at once, and a block store that accepts every
+ * block. Only the signing of offers may run outside the reader's thread.
  */
 final class ScriptedRollups implements AutoCloseable {
 
@@ -49,7 +48,7 @@ final class ScriptedRollups implements AutoCloseable {
     this.others = Clients.producer(kafka, "queue-and-store");
   }
 
-  /** Signed now, to be written later: the queue's work is not what is measured. */
+  /** Signs an offer in advance, so that signing is not measured. */
   SignedRecord signed(XtOffer offer) {
     return queue.sign(Topic.XT, offer);
   }

@@ -20,7 +20,6 @@ public final class Decisions implements AutoCloseable {
   private final Map<XtId, CompletableFuture<Decision>> awaited = new ConcurrentHashMap<>();
   private final Listening listening;
 
-  /** Listens from now on. */
   public Decisions(String kafka) {
     var consumer = Clients.consumerFromEnd(kafka, "decisions", List.of(Topic.SLOT.topicName()));
     this.listening = Listening.start(consumer, "decisions", this::read);

@@ -12,7 +12,6 @@ public final class JsonReport {
 
   private JsonReport() {}
 
-  /** Writes the file, and the directories above it where they are missing. */
   public static void write(Path file, Machine machine, Instant at, Results results)
       throws IOException {
     var json = JsonMapper.shared().createObjectNode();

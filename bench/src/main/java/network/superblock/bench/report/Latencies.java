@@ -2,7 +2,7 @@ package network.superblock.bench.report;
 
 import java.util.Arrays;
 
-/** Durations, of which percentiles are asked. Safe for many threads. */
+/** Collects durations and computes their percentiles. Safe for many threads. */
 public final class Latencies {
 
   private static final double MILLI = 1e6;

@@ -3,10 +3,7 @@ package network.superblock.bench.report;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/**
- * The processor time of this JVM, all its threads together. Divided by what was done in it, it says
- * more about a shared machine than the clock on the wall.
- */
+/** Reads this JVM's processor time, which on a shared machine is steadier than wall time. */
 public final class Processor {
 
   private static final double MILLI = 1e6;

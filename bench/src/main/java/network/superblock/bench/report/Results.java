@@ -17,11 +17,6 @@ public final class Results {
   private final List<Measurement> measurements = new ArrayList<>();
   private final Map<String, String> failures = new LinkedHashMap<>();
 
-  /**
-   * Creates empty results.
-   *
-   * @param progress gets a line for each number and each step
-   */
   public Results(Consumer<String> progress) {
     this.progress = progress;
   }

@@ -25,7 +25,7 @@ import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 import org.springframework.web.reactive.function.client.WebClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A rollup's geth with nothing around it but somebody who asks it for a block each second. */
+/** Runs a geth without a network, and asks it for a block each second. */
 final class BareClient implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);

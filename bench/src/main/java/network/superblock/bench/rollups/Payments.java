@@ -20,8 +20,8 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 
 /**
- * Eight people who pay on one rollup, together so many times a second, and wait for nothing. They
- * sign before they begin: wallets do that on other machines.
+ * Eight users send payments on one rollup at a fixed total rate, without waiting. They sign in
+ * advance, because real wallets sign on other machines.
  */
 final class Payments implements AutoCloseable {
 
@@ -83,7 +83,7 @@ final class Payments implements AutoCloseable {
     return sent.size();
   }
 
-  /** The part of them that a block held within {@code limit}, in percent; after the last one. */
+  /** Returns the percentage of payments that were in a block within {@code limit}. */
   double includedWithin(Duration limit, HeadWatch heads) {
     var inTime = 0;
     for (var payment : sent) {
@@ -94,7 +94,6 @@ final class Payments implements AutoCloseable {
     return 100.0 * inTime / sent.size();
   }
 
-  /** Stops paying. */
   @Override
   public void close() {
     threads.close();

@@ -25,7 +25,7 @@ import network.superblock.protocol.message.XtRequest;
 /** PingPong xTs between two rollups, one after the other at random moments. */
 final class RunningXts implements AutoCloseable {
 
-  /** Apart from each other by this and up to a second more. */
+  /** Two xTs are this far apart, plus up to a second. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   private static final int BOUND_SECONDS = 60;
@@ -58,7 +58,6 @@ final class RunningXts implements AutoCloseable {
     return demos.rollup(chain);
   }
 
-  /** Measures anew. */
   void forget() {
     decided = new Latencies();
     included = new Latencies();

@@ -46,7 +46,7 @@ final class VerifyingClient implements AutoCloseable {
             Thread.ofVirtual().name("verifying-client-" + chain).factory());
   }
 
-  /** Why it gives no answer now; empty while all is well. */
+  /** Returns why the client does not answer, if it does not. */
   Optional<String> trouble() {
     return trouble;
   }
@@ -68,7 +68,7 @@ final class VerifyingClient implements AutoCloseable {
     });
   }
 
-  /** Empty when nobody waits for an answer any more. */
+  /** Repeats a call until the client answers; empty if the client was closed first. */
   private Optional<PayloadStatus> untilAnswered(
       L2Block block, Function<Payload, PayloadStatus> question) {
     try {

@@ -31,7 +31,7 @@ import org.springframework.util.unit.DataSize;
 import org.springframework.web.reactive.function.client.WebClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The second execution clients that some rollups have, to check what their sequencers built. */
+/** Holds the verifying clients, which execute what the rollups' sequencers built. */
 @Component
 public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
@@ -97,7 +97,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     Objects.requireNonNull(clients.get(block.chain())).adopt(block);
   }
 
-  /** Up in any case: without clients the store works, though its verdicts are worth less. */
+  /** Is always up, because the store also works without verifying clients. */
   @Override
   public Health health() {
     var health = Health.up();

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Blocks by chain, number and hash, and what happens to them. */
+/** Serves blocks by chain, number and hash, and their events. */
 @RestController
 @RequestMapping("/api/v1")
 class BlockController {

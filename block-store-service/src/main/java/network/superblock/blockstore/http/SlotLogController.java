@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The copy of the slot topic, from which {@code superblock restore-log} puts lost records back. */
+/** Serves the copy of the slot topic to {@code superblock restore-log}. */
 @RestController
 @RequestMapping("/api/v1/slot-log")
 class SlotLogController {

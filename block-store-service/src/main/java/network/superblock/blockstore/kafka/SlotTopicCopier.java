@@ -81,11 +81,11 @@ final class SlotTopicCopier implements Activity {
         Thread.sleep(BackOff.DEFAULT.after(++failures));
       }
     } catch (InterruptedException | InterruptException _) {
-      // Stopped.
+      // The service stops.
     }
   }
 
-  /** Copies until something is away, or the topic no longer reaches to the copy's end. */
+  /** Copies until Kafka or Postgres fails, or the topic ends before the copy does. */
   private void follow(Consumer<byte[], byte[]> topic) {
     var slots = topic.assignment();
     var next = copy.extent().blockOptional(PATIENCE).orElseThrow().next();

@@ -53,7 +53,7 @@ public final class ChainChanges {
     for (var key : before.keySet()) if (!after.containsKey(key)) judged.add(key);
   }
 
-  /** After a restart the verifying client is asked again. */
+  /** A running execution is not stored, so the verifying client is asked again after a restart. */
   private static ChainState durable(ChainState state) {
     return state instanceof Executing executing ? executing.interrupted() : state;
   }

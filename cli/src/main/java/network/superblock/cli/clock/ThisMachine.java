@@ -2,7 +2,7 @@ package network.superblock.cli.clock;
 
 import java.time.Instant;
 
-/** The clock that others are compared with. */
+/** Provides this machine's clock. */
 public final class ThisMachine {
 
   private ThisMachine() {}

@@ -43,7 +43,6 @@ public final class MessageText {
 
   private MessageText() {}
 
-  /** The line for a message. */
   public static String of(ProtocolMessage message) {
     return switch (message) {
       case LeaderClaim m -> "%s leads, term %s".formatted(m.leader(), m.term());

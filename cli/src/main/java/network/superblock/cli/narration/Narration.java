@@ -25,7 +25,7 @@ public final class Narration {
     return isNews(message) ? Optional.of(MessageText.of(message)) : Optional.empty();
   }
 
-  /** A leader repeats its claim, rollups make a block a second, and votes tell of candidates. */
+  /** Skips heartbeats, the routine blocks of rollups, and candidate blocks, which votes name. */
   private boolean isNews(ProtocolMessage message) {
     return switch (message) {
       case LeaderClaim claim -> terms.add(claim.term());

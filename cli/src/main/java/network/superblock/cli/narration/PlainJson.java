@@ -10,8 +10,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Protocol types as JSON for tools: a record's components by name, a record of one component as
- * that component, bytes and hashes as 0x-hex. Meant to be read, never to be read back.
+ * Writes protocol types as JSON for tools. A record becomes an object, or its only component, and
+ * bytes become 0x-hex. The output cannot be read back.
  */
 public final class PlainJson {
 
@@ -51,7 +51,6 @@ public final class PlainJson {
     return object;
   }
 
-  /** One of several, so its name matters. */
   private static boolean isVariant(Record record) {
     for (var type : record.getClass().getInterfaces()) if (type.isSealed()) return true;
     return false;

@@ -9,19 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import network.superblock.cli.RefusedException;
 
-/** A slot topic in a file, a record a line. */
+/** Reads and writes a slot topic as a file with one record on each line. */
 public final class LogFile {
 
   private LogFile() {}
 
-  /** Takes one record after the other. */
   @FunctionalInterface
   public interface Reader {
 
     void take(LogLine line) throws IOException;
   }
 
-  /** Hands on all records there are. */
   @FunctionalInterface
   public interface Source {
 
@@ -42,7 +40,7 @@ public final class LogFile {
     }
   }
 
-  /** Writes a file. Only a whole one takes its place. */
+  /** Writes a file, and replaces an existing one only when the new one is complete. */
   public static void write(Path file, Source source) throws IOException {
     var folder = file.toAbsolutePath().getParent();
     var draft = Files.createTempFile(folder, file.getFileName() + ".", ".part");

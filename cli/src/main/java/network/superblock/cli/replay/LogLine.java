@@ -17,11 +17,7 @@ public record LogLine(long offset, Instant at, String sender, long term, Bytes v
   private static final Pattern FORM =
       Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\S+) (\\d{1,18}) (0x[0-9a-f]*)");
 
-  /**
-   * Reads a line.
-   *
-   * @throws IllegalArgumentException if it is none
-   */
+  /** Parses a line, or throws an {@link IllegalArgumentException}. */
   public static LogLine parse(String line) {
     var parts = FORM.matcher(line);
     if (!parts.matches())

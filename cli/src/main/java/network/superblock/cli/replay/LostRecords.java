@@ -89,8 +89,8 @@ public record LostRecords(long from, long next) {
   }
 
   /**
-   * Makes the topic anew of all that is copied, each record at its old offset. What stood before is
-   * gone. It can be called again after a failure, once the topic exists.
+   * Deletes the topic and refills it from the copy, each record at its old offset. After a failure
+   * it can be called again, once the topic exists.
    */
   public static void rebuild(Broker broker, ServiceClient blockStore, LongConsumer progress)
       throws IOException {
@@ -102,7 +102,7 @@ public record LostRecords(long from, long next) {
     try (var topic = TopicRenewal.of(broker, SlotTopic.PARTITION);
         var producer = producer(broker)) {
       topic.makeAnew();
-      // Kafka counts offsets from 0, and the services know their places by the old ones.
+      // Kafka counts offsets from 0, so pad the topic until the copy's first offset.
       for (var i = 0L; i < all.from(); i++) {
         var _ = producer.send(new ProducerRecord<>(Topic.SLOT.topicName(), 0, null, null));
       }

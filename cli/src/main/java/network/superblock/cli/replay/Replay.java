@@ -12,10 +12,7 @@ import network.superblock.wire.Decoding;
 import network.superblock.wire.MessageCodec;
 import network.superblock.wire.Sender;
 
-/**
- * Folds the slot topic as every replica of the publisher does: whose records count, and what state
- * they lead to. It trusts the envelopes; services check the signatures first.
- */
+/** Folds the slot topic as a replica of the publisher does. It does not check signatures. */
 public final class Replay {
 
   private LeaderFilter filter = LeaderFilter.atStart();

@@ -27,9 +27,9 @@ public final class SlotTopic {
   private SlotTopic() {}
 
   /**
-   * Hands on, in order, what is in the topic now.
+   * Reads the topic's current records in order.
    *
-   * @throws UnreachableException if no broker answers, or it stops to
+   * @throws UnreachableException if no broker answers
    * @throws RefusedException if the broker has no such topic
    */
   public static void read(Broker broker, LogFile.Reader reader) throws IOException {
@@ -47,7 +47,6 @@ public final class SlotTopic {
     }
   }
 
-  /** The offset of its next record. */
   static long end(Broker broker) {
     try (var consumer = open(broker)) {
       return consumer.endOffsets(List.of(PARTITION), PATIENCE).getOrDefault(PARTITION, 0L);

@@ -23,15 +23,14 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** Makes a client that sends no API key. */
   public ServiceClient(String name, URI at) {
     this(name, at, Optional.empty());
   }
 
   /**
-   * A good answer.
+   * Returns the body of a successful response.
    *
-   * @throws RefusedException with the problem's own words, if it is none
+   * @throws RefusedException with the problem's detail otherwise
    * @throws UnreachableException if nobody answers
    */
   public JsonNode get(String path) {
@@ -48,7 +47,6 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
     return required(request(path).POST(BodyPublishers.noBody()).build());
   }
 
-  /** Leaves the key out. */
   @Override
   public String toString() {
     return name + " " + at;

@@ -86,7 +86,7 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
   private UnreachableException unreachable(Throwable cause) {
     var inner = cause;
     while (inner.getCause() != null) inner = inner.getCause();
-    // A certificate or a password is not repaired by another address.
+    // Another address would not fix a wrong certificate or password.
     return new UnreachableException(
         cause instanceof AuthenticationException || cause instanceof AuthorizationException
             ? "Kafka at %s refuses the login (%s): check --kafka-config, and that its certificates are valid"

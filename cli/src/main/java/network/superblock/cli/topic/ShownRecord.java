@@ -18,10 +18,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A record as it is shown: decoded, its headers read, its signature not verified. What cannot be
- * read is shown as such, with the reason.
- */
+/** A decoded record whose signature is not verified. An unreadable one shows the reason. */
 public final class ShownRecord {
 
   private static final DateTimeFormatter TIME =
@@ -84,7 +81,7 @@ public final class ShownRecord {
         || names(chain, "chain", "from", "source", "destination", "requests", "blocks", "heads");
   }
 
-  /** Whether the message names a value anywhere under one of the names. */
+  /** Says whether one of these fields, at any depth of the message, has the value. */
   public boolean names(String value, String... fields) {
     return Stream.of(fields)
         .flatMap(field -> message.findValues(field).stream())

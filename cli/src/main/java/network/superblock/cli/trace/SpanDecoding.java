@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** OTLP's protobuf form of spans. */
+/** Decodes spans from OTLP's protobuf form. */
 final class SpanDecoding {
 
   private SpanDecoding() {}

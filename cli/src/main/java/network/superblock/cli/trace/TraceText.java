@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A trace as a tree for people: what was caused by what, when, where and for how long. */
+/** Prints a trace as a tree of spans, with their times and services. */
 public final class TraceText {
 
   private static final Comparator<TracedSpan> BY_START =
@@ -29,12 +29,12 @@ public final class TraceText {
     this.widest = trace.stream().mapToInt(span -> span.replica().length()).max().orElseThrow();
   }
 
-  /** One line for each span of one trace; never none are given. */
+  /** Returns one line for each span. The trace must not be empty. */
   public static List<String> of(List<TracedSpan> trace) {
     var ids = trace.stream().map(TracedSpan::spanId).collect(Collectors.toSet());
     var text = new TraceText(trace);
     var seen = new HashSet<String>();
-    // Also what was caused by a span that has not arrived.
+    // A span whose parent has not arrived counts as a root too.
     return trace.stream()
         .filter(span -> !ids.contains(span.parentId()))
         .sorted(BY_START)

@@ -27,7 +27,7 @@ import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.protocol.http.HttpService;
 
-/** A node's JSON-RPC, as far as setting up a chain and paying on it needs it. Blocks. */
+/** Deploys contracts and sends transactions through a node's JSON-RPC. Its calls block. */
 public final class ChainClient implements AutoCloseable {
 
   private static final Duration INCLUSION = Duration.ofSeconds(30);
@@ -170,6 +170,5 @@ public final class ChainClient implements AutoCloseable {
     web3j.shutdown();
   }
 
-  /** An answer of any shape. */
   static final class TextResponse extends Response<Object> {}
 }

@@ -9,10 +9,7 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.hash.Keccak256;
 import org.web3j.crypto.Credentials;
 
-/**
- * A key that everyone knows: derived from its name, the same on every devnet. Worth nothing
- * anywhere else.
- */
+/** A public test key, derived from its name. Never use it outside a devnet. */
 public record DevKey(String name, String privateKey) {
 
   // Deriving a public key takes milliseconds, and each signature needs it.

@@ -34,7 +34,7 @@ record DemoRun(URI url, SortedMap<ChainId, URI> rollups, Terminal terminal) {
   private static final List<String> FACTS =
       List.of("slot", "sequence", "superblock", "l1Transaction", "reason");
 
-  /** Returns when the xT has come to its end: 0 if it is the one that the demo says, else 1. */
+  /** Waits for the xT's end, and returns 0 if it ended as the demo expects, else 1. */
   int run(Demo demo, DevKey user) {
     var status = report(demo, user).get("status").asString();
     var asItShould = status.equals(demo.end());

@@ -16,12 +16,10 @@ record Terminal(PrintWriter out, InstantSource time) {
     return time.instant();
   }
 
-  /** Says what happens now. */
   void say(String text) {
     say(now(), text);
   }
 
-  /** Says what happened then. */
   void say(Instant then, String text) {
     line(TIME.format(then) + "  " + text);
   }

@@ -34,7 +34,6 @@ public final class Demos implements AutoCloseable {
     this.random = random;
   }
 
-  /** The JSON-RPC of one rollup's sequencer. */
   public ChainClient rollup(ChainId chain) {
     var client = rollups.get(chain);
     if (client == null) throw new IllegalArgumentException("no rollup " + chain);

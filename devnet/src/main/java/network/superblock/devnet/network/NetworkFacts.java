@@ -69,7 +69,7 @@ public record NetworkFacts(
     return new SlotSchedule(genesis, slot, Duration.ofMillis(slot.toMillis() * 2 / 3), vote);
   }
 
-  /** The time of the rollups' blocks 0: a slot before the first, since they start before it. */
+  /** Returns the timestamp of the rollups' genesis blocks, one slot before slot 1. */
   public Instant rollupGenesis() {
     return genesis.minus(slot);
   }

@@ -19,13 +19,12 @@ public final class RestClient implements AutoCloseable {
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
   private final URI service;
 
-  /** An answer of any status. */
   public record Answer(int status, JsonNode body) {
 
     /**
-     * The body of a good answer.
+     * Returns the body of a successful response.
      *
-     * @throws IllegalStateException with the problem's own words, if it is none
+     * @throws IllegalStateException with the problem's detail otherwise
      */
     public JsonNode required() {
       if (status >= 300) throw new IllegalStateException("answered " + status + ": " + body);

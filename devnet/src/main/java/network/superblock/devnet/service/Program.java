@@ -8,7 +8,7 @@ import network.superblock.slot.SlotServiceApplication;
 import network.superblock.superblock.SuperblockServiceApplication;
 import network.superblock.xtqueue.XtQueueApplication;
 
-/** The programs that services are instances of. */
+/** The programs that a devnet's services run. */
 public enum Program {
   SLOT_SERVICE(SlotServiceApplication.NAME, SlotServiceApplication.class),
   XT_QUEUE_SERVICE(XtQueueApplication.NAME, XtQueueApplication.class),
@@ -26,7 +26,7 @@ public enum Program {
     this.main = main;
   }
 
-  /** The module's, and that of its settings file. */
+  /** Returns the name of the module and of its settings file. */
   public String programName() {
     return programName;
   }

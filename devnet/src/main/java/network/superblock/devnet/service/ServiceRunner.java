@@ -80,7 +80,7 @@ public final class ServiceRunner {
     }
   }
 
-  /** Something else that the services need has failed. */
+  /** Reports the failure of something that the services need. */
   public void fail(String reason) {
     failed.complete(reason);
   }

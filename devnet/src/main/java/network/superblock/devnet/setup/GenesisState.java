@@ -35,7 +35,6 @@ public final class GenesisState {
 
   private GenesisState() {}
 
-  /** The accounts of the rollup's genesis. */
   public static SortedMap<Address, Account> of(Rollup rollup) {
     var chainId = rollup.chain().value();
     var options = NodeOptions.l2(chainId).mining(new Mining.EveryTransaction());

@@ -10,7 +10,7 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 
-/** Transactions of one key, mined together at once: a block each would cost seconds each. */
+/** Mines the transactions of one key in one block, because each block takes seconds. */
 final class TransactionBatch {
 
   private final ChainClient chain;

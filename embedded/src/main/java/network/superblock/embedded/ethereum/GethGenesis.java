@@ -16,7 +16,7 @@ final class GethGenesis {
 
   private static final BigInteger ETHER = BigInteger.TEN.pow(18);
 
-  // The Engine API has a method of its own for most forks: the network speaks Prague's.
+  // Most forks change the Engine API's methods, and the network uses those of Prague.
   private static final List<String> LATER_FORKS =
       List.of("osakaTime", "bogotaTime", "amsterdamTime");
 

@@ -2,7 +2,6 @@ package network.superblock.embedded.ethereum;
 
 import java.time.Duration;
 
-/** When a node makes a block. */
 public sealed interface Mining {
 
   /** Only when asked to, by {@code evm_mine}. */

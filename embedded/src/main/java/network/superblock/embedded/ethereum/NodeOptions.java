@@ -15,7 +15,7 @@ import network.superblock.embedded.Port;
 public record NodeOptions(
     Genesis genesis, Mining mining, boolean sequenced, DataDirectory data, Port port) {
 
-  /** An L1: blocks at a steady pace, whoever pays more comes first; temporary, on a free port. */
+  /** Returns a temporary L1 on a free port, with regular blocks ordered by fee. */
   public static NodeOptions l1(long chainId, Duration interval) {
     return new NodeOptions(
         Genesis.of(chainId),
@@ -25,7 +25,7 @@ public record NodeOptions(
         Port.FREE);
   }
 
-  /** An L2 whose sequencer decides when and in which order; temporary, on a free port. */
+  /** Returns a temporary L2 on a free port, whose sequencer orders and mines the blocks. */
   public static NodeOptions l2(long chainId) {
     return new NodeOptions(
         Genesis.of(chainId), new Mining.OnDemand(), true, DataDirectory.temporary(), Port.FREE);

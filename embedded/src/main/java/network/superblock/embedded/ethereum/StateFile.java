@@ -51,9 +51,9 @@ record StateFile(Path path) {
   }
 
   /**
-   * Puts the copy in the place of half a file.
+   * Replaces a truncated file with the copy.
    *
-   * @throws StartFailedException when there is half a file and no copy
+   * @throws StartFailedException if the file is truncated and there is no copy
    */
   void repair() {
     try {

@@ -9,9 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a failing broker from ending the JVM it is embedded in. Kafka's answer to a fatal fault is
- * to exit; here the thread that would have exited fails, and everyone who watches is told. Kafka
- * does not say which broker it was.
+ * Keeps a failing broker from ending the JVM. Kafka exits after a fatal fault; here only the
+ * exiting thread fails, and all watchers are told. Kafka does not say which broker failed.
  */
 final class ProcessExit implements AutoCloseable {
 

@@ -23,7 +23,7 @@ final class NobodyAccount {
   private static final Logger log = LoggerFactory.getLogger(NobodyAccount.class);
   private static final String NOBODY = "65534";
 
-  // Binaries are larger and launchers smaller.
+  // A file above this size is a binary, and a smaller one is a launcher script.
   private static final int LAUNCHER_LIMIT = 4096;
 
   private static final Set<PosixFilePermission> READABLE =
@@ -98,7 +98,7 @@ final class NobodyAccount {
         .formatted(program, NOBODY);
   }
 
-  /** Gives the server's files to it. */
+  /** Makes {@code nobody} the owner of the server's files. */
   static void own(Path data) throws IOException {
     if (Files.getAttribute(data, "unix:uid").equals(Integer.parseInt(NOBODY))) return;
     var chown = new ProcessBuilder("chown", "-R", NOBODY + ":" + NOBODY, data.toString());

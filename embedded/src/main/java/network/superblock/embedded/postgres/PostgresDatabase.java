@@ -11,7 +11,7 @@ public record PostgresDatabase(Port port, String name) {
   /** Lower case, so that it means the same quoted and unquoted; 63 bytes are Postgres' limit. */
   private static final String NAME = "[a-z][a-z0-9_]{0,62}";
 
-  // Duplicate database, and what it is called when two create it at the same moment.
+  // Postgres reports a duplicate database, or a unique violation if two creations race.
   private static final Set<String> ALREADY_EXISTS = Set.of("42P04", "23505");
 
   public PostgresDatabase {

@@ -54,7 +54,7 @@ public final class Gossip implements AutoCloseable {
   // Holds the peers that had no room for the message that the actor is publishing.
   private final SortedSet<PeerId> saturated = new TreeSet<>();
 
-  /** A topic's validator, and the lane on which it is asked. */
+  /** A topic's validator and the executor that calls it in order. */
   private record TopicValidator(Validator validator, SerialExecutor lane) {}
 
   /** Serves the gossip protocols of the swarm; validators run on {@code validation}. */
@@ -94,7 +94,6 @@ public final class Gossip implements AutoCloseable {
     post(new GossipEvent.TopicJoined(topic));
   }
 
-  /** Leaves a topic. */
   public void unsubscribe(String topic) {
     validations.remove(topic);
     post(new GossipEvent.TopicLeft(topic));
@@ -205,7 +204,7 @@ public final class Gossip implements AutoCloseable {
     return answer;
   }
 
-  /** Peers come and go here; a peer with several connections is one peer. */
+  /** Tracks peers. A peer with several connections counts once. */
   private final class Connections implements SwarmListener {
 
     @Override
@@ -223,7 +222,7 @@ public final class Gossip implements AutoCloseable {
       }
       var link = links.get(peer);
       if (link == null || link.connection != connection) return;
-      // The stream went with its connection: begin anew on another one.
+      // The stream closed with its connection, so open a new one on another connection.
       post(new GossipEvent.PeerLost(peer));
       validation.execute(() -> swarm.connection(peer).ifPresent(this::greet));
     }

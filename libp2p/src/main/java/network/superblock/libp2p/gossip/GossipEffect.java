@@ -8,7 +8,7 @@ import network.superblock.libp2p.proto.Rpc;
 /** An order from the router to its driver. */
 sealed interface GossipEffect {
 
-  /** The most important comes first. */
+  /** The constants are in descending order of priority. */
   enum Priority {
     CONTROL,
     OWN,

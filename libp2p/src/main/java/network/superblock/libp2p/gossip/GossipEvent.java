@@ -7,7 +7,7 @@ import network.superblock.libp2p.proto.Rpc;
 /** An input of the router. */
 sealed interface GossipEvent {
 
-  /** A connection to the peer is up; which version it speaks is not known yet. */
+  /** A peer has connected. Its gossip version is not known yet. */
   record PeerConnected(PeerId peer, boolean dialled) implements GossipEvent {}
 
   /** Our stream to the peer is open. */

@@ -11,8 +11,8 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 
 /**
- * Gossipsub without I/O: an event and the time in, effects out. With the same randomness and the
- * same events it does the same. Confined to one thread.
+ * Implements gossipsub without I/O: it takes an event and the time, and returns effects. It is
+ * deterministic for the same random source. Confined to one thread.
  */
 final class GossipRouter {
 
@@ -65,7 +65,7 @@ final class GossipRouter {
     if (state.scores.isGraylisted(peer)) return;
     rpc.getSubscriptionsList().forEach(change -> meshes.onSubscription(peer, sender, change));
     for (var message : rpc.getPublishList()) {
-      // Asked each time: one RPC may hold thousands of forgeries.
+      // Check this for each message, because one RPC may hold thousands of forgeries.
       if (state.scores.isGraylisted(peer)) return;
       relay.receive(peer, message);
     }

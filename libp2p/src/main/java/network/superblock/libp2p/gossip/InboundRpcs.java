@@ -20,12 +20,10 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
 
   private static final Logger log = LoggerFactory.getLogger(InboundRpcs.class);
 
-  /**
-   * RPCs of one stream that the router has not dealt with; tiny ones cost more than their bytes.
-   */
+  /** Limits a stream's unprocessed RPCs, because tiny ones cost more memory than their bytes. */
   private static final int MAX_WAITING = 8192;
 
-  /** Bytes that are returned to the window together: each return wakes the event loop. */
+  /** Window updates are sent in batches of this size, because each wakes the event loop. */
   private static final int RETURNED_AT_ONCE = 16 * 1024;
 
   /** Takes an RPC, and runs {@code done} when the router is through with it. */
@@ -62,7 +60,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
         else stream.consumed(taken);
       }
     } catch (ProtocolViolation e) {
-      // No honest peer sends such a thing: the whole connection goes.
+      // An honest peer never sends this, so close the whole connection.
       log.debug("gossip of {}: {}", connection.peer(), e.getMessage());
       connection.close();
       throw e;
@@ -82,7 +80,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
 
   @Override
   public void remoteClosed(YamuxStream from) {
-    // A stream that ends within a frame would keep it until the peer has read our own end.
+    // Reset a stream that ends inside a frame, or the frame would keep its memory.
     if (frames.held() > 0) stream.reset();
     else stream.closeWrite();
   }

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 
-/** Telling peers outside the mesh of messages, and asking: IHAVE, IWANT and IDONTWANT. */
+/** Tells peers outside the mesh about messages and requests theirs: IHAVE, IWANT, IDONTWANT. */
 final class LazyGossip {
 
   /** Limits the bytes that one IWANT can make us send. */
@@ -43,7 +43,7 @@ final class LazyGossip {
     if (ask.isEmpty()) return;
     sender.usage.idsAskedOfIt += ask.size();
     state.controlTo(peer).addIWantBuilder().addAllIds(ask);
-    // One promise a request keeps the book small, and the peer cannot know which.
+    // Tracking one id of each request saves memory, and the peer cannot know which.
     var deadline = state.now + FOLLOW_UP.toNanos();
     state.awaited.put(ask.getFirst(), new RouterState.AwaitedMessage(peer, deadline));
   }

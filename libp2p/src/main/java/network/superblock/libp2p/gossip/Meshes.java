@@ -92,7 +92,7 @@ final class Meshes {
     if (fanout != null) fanout.peers.remove(peer);
   }
 
-  /** Never answered by a GRAFT: two peers would go on for ever. */
+  /** Never answers with a GRAFT, because two peers would then loop for ever. */
   void onGraft(PeerId peer, String topic) {
     var inMesh = state.mesh.get(topic);
     if (inMesh == null || inMesh.contains(peer)) return;
@@ -134,7 +134,7 @@ final class Meshes {
     if (heartbeats % OPPORTUNISTIC_HEARTBEATS == 0) graftBetter(topic);
   }
 
-  /** Keeps the best, fills up at random, and sees to it that enough of them were our choice. */
+  /** Shrinks the mesh. It keeps the best peers, some random ones, and enough outbound ones. */
   private void cutDown(String topic) {
 
     var ranked = new ArrayList<>(state.pick(state.meshOf(topic), Integer.MAX_VALUE));
@@ -161,7 +161,7 @@ final class Meshes {
     state.pick(candidates, missing).forEach(peer -> graft(peer, topic));
   }
 
-  /** A mesh of poor peers looks for better ones, as it may have been taken over. */
+  /** Adds better peers to a mesh with low scores, which an attacker may have taken over. */
   private void graftBetter(String topic) {
     var inMesh = state.meshOf(topic);
     if (inMesh.size() < 2) return;

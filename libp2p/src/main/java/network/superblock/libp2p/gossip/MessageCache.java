@@ -32,10 +32,7 @@ final class MessageCache {
     }
   }
 
-  /**
-   * Keeps messages for {@code length} heartbeats, of which {@code advertised} are worth
-   * advertising, within a budget of bytes.
-   */
+  /** Keeps messages for {@code length} heartbeats, and advertises them for {@code advertised}. */
   MessageCache(int length, int advertised, long budget) {
     this.length = length;
     this.advertised = advertised;
@@ -65,7 +62,6 @@ final class MessageCache {
         .toList();
   }
 
-  /** Ends a heartbeat. */
   void shift() {
     beat++;
     while (!entries.isEmpty() && beat - entries.firstEntry().getValue().beat() >= length) {

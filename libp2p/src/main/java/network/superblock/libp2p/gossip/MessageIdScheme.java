@@ -14,7 +14,7 @@ import org.xerial.snappy.Snappy;
 public enum MessageIdScheme {
   /** Optimism's rule: the first 20 bytes of SHA-256 over a domain and the decompressed data. */
   KONA,
-  /** The same with the topic and its length in front of the data. */
+  /** Works like KONA, but also hashes the topic and its length. */
   KONA_TOPIC;
 
   private static final int SIZE = 20;

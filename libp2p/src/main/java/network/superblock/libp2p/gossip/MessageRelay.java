@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.GossipMessage;
 
-/** The way of a message: received or authored, judged, forwarded. */
+/** Receives, validates and forwards messages, and sends our own. */
 final class MessageRelay {
 
   private static final Duration SEEN_TTL = Duration.ofMinutes(2);
@@ -42,7 +42,7 @@ final class MessageRelay {
       return;
     }
     if (message.getFrom().equals(signer.self().multihash())) return;
-    // Checked before it counts as seen: else a forgery would keep the genuine message out.
+    // Check before marking it as seen, or a forgery would keep the genuine message out.
     if (!signer.accepts(message)) {
       invalid++;
       state.scores.deliveredInvalid(sender, message.getTopic());
@@ -105,7 +105,7 @@ final class MessageRelay {
     }
   }
 
-  /** The mesh, filled up from other subscribers where it is thin. */
+  /** Returns the mesh, topped up with other subscribers if it is too small. */
   private SortedSet<PeerId> recipients(String topic) {
     var chosen = new TreeSet<>(state.meshOf(topic));
     if (!state.isJoined(topic)) {

@@ -10,14 +10,13 @@ import java.util.Optional;
  */
 final class ReassemblyBudget {
 
-  /** Puts a frame together. */
   interface FrameReceiver {
     /** Drops the frame and its sender. Any thread may call it, also twice. */
     void giveUp(String reason);
   }
 
   private final long budget;
-  // Their sizes, in the order in which they began.
+  // Holds the frames' sizes, in the order in which the frames began.
   private final Map<FrameReceiver, Integer> frames = new LinkedHashMap<>();
   private long bytes;
 
@@ -25,12 +24,12 @@ final class ReassemblyBudget {
     this.budget = budget;
   }
 
-  /** The receiver's frame takes so many bytes by now; this may end the receiver. */
+  /** Notes the current size of the receiver's frame. This may drop the receiver. */
   void hold(FrameReceiver receiver, int size) {
     held(receiver, size).ifPresent(oldest -> oldest.giveUp("too many incomplete frames"));
   }
 
-  /** The receiver's frame is whole or lost. */
+  /** Frees the receiver's share, because its frame is complete or lost. */
   synchronized void release(FrameReceiver receiver) {
     var gone = frames.remove(receiver);
     if (gone != null) bytes -= gone;

@@ -42,7 +42,7 @@ final class RouterState {
   final List<GossipEffect> effects = new ArrayList<>();
   private final SortedMap<PeerId, Rpc.Builder> controls = new TreeMap<>();
 
-  /** Nanoseconds of the present step. */
+  /** Holds the time of the current step, in nanoseconds. */
   long now;
 
   /** Peers for a topic that we publish to without being subscribed. */

@@ -25,7 +25,7 @@ final class SerialExecutor {
     if (waiting.getAndIncrement() == 0) threads.execute(this::drain);
   }
 
-  /** The tasks of one turn leave the count together; those of the next one wait behind others. */
+  /** Runs one turn of tasks. Any others go to the back of the executor's queue. */
   private void drain() {
     var done = 0;
     try {

@@ -4,6 +4,6 @@ package network.superblock.libp2p.gossip;
 public enum SignaturePolicy {
   /** Author, sequence number and signature are required and checked. */
   STRICT_SIGN,
-  /** They must be absent. */
+  /** Author, sequence number and signature must be absent. */
   STRICT_NO_SIGN
 }

@@ -34,7 +34,6 @@ public final class Identify implements SwarmListener {
   private final Supplier<List<Multiaddr>> addresses;
   private final Map<PeerId, PeerDescription> peers = new ConcurrentHashMap<>();
 
-  /** Starts to serve, and to ask every new peer. */
   public Identify(Swarm swarm, Supplier<List<Multiaddr>> addresses) {
     this.swarm = swarm;
 

@@ -65,7 +65,7 @@ final class IdentifyMessage {
     try {
       return Optional.of(Multiaddr.fromBytes(encoded));
     } catch (ProtocolViolation _) {
-      // An address of a kind that is unknown here: of no use, and no fault.
+      // An address of an unknown kind is skipped without a penalty.
       return Optional.empty();
     }
   }

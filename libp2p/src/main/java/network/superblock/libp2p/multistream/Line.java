@@ -24,7 +24,7 @@ final class Line {
     out.writeBytes(bytes).writeByte('\n');
   }
 
-  /** Takes one whole line off {@code in}, or nothing at all. */
+  /** Reads one complete line, or leaves {@code in} untouched. */
   static Optional<String> read(ByteBuf in) {
     var start = in.readerIndex();
     var length = Varint.readLength(in, MAX_LENGTH);

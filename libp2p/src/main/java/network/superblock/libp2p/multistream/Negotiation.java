@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
 /**
- * One side of a negotiation, without I/O: bytes in, bytes out. Whatever follows the agreement in
- * the same bytes is left to the agreed protocol, because a lazy dialer sends it without waiting.
+ * Runs one side of a negotiation without I/O. It leaves any bytes after the agreement to the agreed
+ * protocol, because a lazy dialer sends them without waiting.
  */
 public final class Negotiation {
 
@@ -28,13 +28,11 @@ public final class Negotiation {
     this.dialer = dialer;
   }
 
-  /** The side that proposes, in order of preference. */
   public static Negotiation dialer(List<String> proposals) {
     if (proposals.isEmpty()) throw new IllegalArgumentException("nothing to propose");
     return new Negotiation(proposals, _ -> false, true);
   }
 
-  /** The side that chooses. */
   public static Negotiation listener(Predicate<String> supported) {
     return new Negotiation(List.of(), supported, false);
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Negotiates the next layer of a connection, then makes room for it. ByteString that came with the
+ * Negotiates the next layer of a connection, then removes itself. Bytes that came with the
  * agreement go on to the handlers that {@code next} has added.
  */
 public final class NegotiationHandler extends ByteToMessageDecoder {

@@ -28,10 +28,7 @@ final class CipherState {
     }
   }
 
-  /**
-   * Encrypts into {@code out}, which gets 16 bytes more than {@code length}. It may be {@code
-   * plain} at the same place.
-   */
+  /** Encrypts into {@code out} and adds a 16-byte tag. It may encrypt in place. */
   void encrypt(byte[] data, byte[] plain, int from, int length, byte[] out, int at) {
     try {
       start(Cipher.ENCRYPT_MODE, data);

@@ -13,7 +13,7 @@ final class Frame {
 
   private Frame() {}
 
-  /** Takes one whole frame off {@code in}, or nothing at all. */
+  /** Reads one complete frame, or leaves {@code in} untouched. */
   static Optional<byte[]> read(ByteBuf in, int limit) {
     if (in.readableBytes() < LENGTH_SIZE) return Optional.empty();
     var length = in.getUnsignedShort(in.readerIndex());

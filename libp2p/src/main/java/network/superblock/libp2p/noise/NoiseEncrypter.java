@@ -50,7 +50,7 @@ final class NoiseEncrypter extends ChannelOutboundHandlerAdapter {
   }
 
   private CoalescingBufferQueue queue(ChannelHandlerContext context) {
-    // It counts towards the channel's writability, as if the bytes had gone further.
+    // Queued bytes count towards the channel's writability.
     if (written == null) written = new CoalescingBufferQueue(context.channel());
     return written;
   }

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PublicKey;
 
-/** Shakes hands, then leaves the pipeline to the encrypter and decrypter that it adds. */
+/** Runs the handshake, then replaces itself with the encrypter and decrypter. */
 public final class NoiseHandler extends ByteToMessageDecoder {
 
   public static final String PROTOCOL = "/noise";

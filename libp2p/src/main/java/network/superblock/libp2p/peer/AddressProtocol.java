@@ -55,12 +55,10 @@ public enum AddressProtocol {
     return code;
   }
 
-  /** Has no value. */
   boolean isBare() {
     return size == 0;
   }
 
-  /** Carries the length of its value. */
   boolean isSized() {
     return size == SIZED;
   }

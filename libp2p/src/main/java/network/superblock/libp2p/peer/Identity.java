@@ -6,7 +6,7 @@ import network.superblock.libp2p.proto.KeyMessage;
 import network.superblock.libp2p.wire.Protobuf;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
-/** A node's own key pair. One per replica, never shared: two hosts with one identity fight. */
+/** A node's own key pair. Each replica needs its own, or peers would confuse the hosts. */
 public final class Identity {
 
   private static final int SEED_AND_PUBLIC = 64;
@@ -22,7 +22,6 @@ public final class Identity {
     this.publicKey = new PublicKey(type, ByteString.copyFrom(type.publicKey(secret.toByteArray())));
   }
 
-  /** A fresh Ed25519 identity. */
   public static Identity generate() {
     var seed = new byte[SECRET_SIZE];
     new SecureRandom().nextBytes(seed);

@@ -47,7 +47,7 @@ public final class IdentityFile {
     }
   }
 
-  // Written beside and moved: a crash leaves either no key or a whole one.
+  // Writes a temporary file and renames it, so that a crash never leaves half a key.
   private static Identity create(Path file) throws IOException {
     var identity = Identity.generate();
     var directory = file.toAbsolutePath().getParent();

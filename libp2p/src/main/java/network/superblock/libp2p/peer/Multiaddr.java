@@ -71,7 +71,6 @@ public record Multiaddr(List<AddressPart> parts) {
     return new Multiaddr(parts);
   }
 
-  /** A TCP address, without the peer. */
   public static Multiaddr tcp(InetSocketAddress address) {
     var ip = ByteString.copyFrom(address.getAddress().getAddress());
     var host = new AddressPart(ip.size() == 4 ? AddressProtocol.IP4 : AddressProtocol.IP6, ip);

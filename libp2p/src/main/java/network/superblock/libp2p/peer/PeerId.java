@@ -23,7 +23,7 @@ public record PeerId(ByteString multihash) implements Comparable<PeerId> {
     requireMultihash(multihash);
   }
 
-  /** Both supported kinds of keys are short enough to stand in the id. */
+  /** Both supported kinds of keys are short enough for the id to contain them. */
   static PeerId of(PublicKey key) {
     var encoded = key.toProtobuf();
     var head = new byte[] {IDENTITY, (byte) encoded.size()};
@@ -56,7 +56,6 @@ public record PeerId(ByteString multihash) implements Comparable<PeerId> {
     return ByteString.unsignedLexicographicalComparator().compare(multihash, other.multihash);
   }
 
-  /** Base58, the usual form. */
   @Override
   public String toString() {
     return Base58.encode(multihash);

@@ -36,7 +36,6 @@ public final class Ping implements SwarmListener {
   private final Swarm swarm;
   private final Map<Connection, Integer> inbound = new ConcurrentHashMap<>();
 
-  /** Starts to answer and to ping. */
   public Ping(Swarm swarm) {
     this.swarm = swarm;
 

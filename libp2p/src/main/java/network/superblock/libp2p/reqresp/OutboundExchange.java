@@ -13,7 +13,7 @@ import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
-/** One request of ours: proposal, request and half-close leave at once, one frame comes back. */
+/** Makes one request. It sends proposal, request and half-close at once, and reads one frame. */
 public final class OutboundExchange implements StreamOpener, StreamListener {
 
   private static final int INITIAL_WINDOW = 256 * 1024;
@@ -33,7 +33,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
     this.frames = new FrameAssembler(protocol.maxResponse());
   }
 
-  /** Sends the request. The result never fails: a failure is an answer too. */
+  /** Sends the request. The future never fails, because a failure is a result too. */
   public CompletableFuture<RequestResult> start() {
     connection.open(List.of(protocol.name()), this);
     return result;
@@ -100,7 +100,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
     from.growWindow(frames.expected());
   }
 
-  /** The peer has nothing more to say. Says nothing new when the answer is there. */
+  /** Fails the request, unless its response has already come. */
   private void end(RequestResult.RequestFailure reason, String detail) {
     timeout.cancel(false);
     result.complete(new RequestResult.Failed(reason, detail));

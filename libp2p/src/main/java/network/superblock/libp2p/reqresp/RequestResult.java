@@ -5,15 +5,12 @@ import com.google.protobuf.ByteString;
 /** The result of a request. */
 public sealed interface RequestResult {
 
-  /** The peer's response. */
   record Received(ByteString body) implements RequestResult {}
 
   /** No response; {@code detail} is for the log. */
   record Failed(RequestFailure reason, String detail) implements RequestResult {}
 
-  /** Why there is no response. */
   enum RequestFailure {
-    /** No connection to the peer. */
     NOT_CONNECTED,
     /** The peer does not speak the protocol. */
     UNSUPPORTED,

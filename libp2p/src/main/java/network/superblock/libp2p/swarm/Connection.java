@@ -31,7 +31,6 @@ public final class Connection {
   private final Map<String, StreamHandler> protocols;
   private final YamuxSession session;
 
-  /** Which side opened a connection. */
   public enum Direction {
     INBOUND,
     OUTBOUND
@@ -88,7 +87,7 @@ public final class Connection {
     }
   }
 
-  /** Says goodbye and closes the connection. */
+  /** Sends yamux's go-away frame and closes the connection. */
   public void close() {
     var _ = session.execute(session::close);
   }

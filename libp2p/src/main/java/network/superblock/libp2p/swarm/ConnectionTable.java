@@ -30,7 +30,7 @@ final class ConnectionTable {
     listeners.add(listener);
   }
 
-  /** Reserves a handshake; refused ones must not be released. */
+  /** Reserves a handshake. The caller must end it only if this returns true. */
   synchronized boolean startHandshake(Direction direction) {
     if (direction == Direction.INBOUND && isFull(direction)) return false;
     if (Collections.frequency(handshakes, direction) >= MAX_HANDSHAKES) return false;

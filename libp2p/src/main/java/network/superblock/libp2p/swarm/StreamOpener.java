@@ -3,10 +3,10 @@ package network.superblock.libp2p.swarm;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
-/** Wants a stream. Called on the connection's event loop; exactly one of the outcomes happens. */
+/** Opens a stream. The event loop calls exactly one of {@code opened} and {@code failed}. */
 public interface StreamOpener {
 
-  /** The only proposal is on its way: what is written now travels with it, without a round trip. */
+  /** The only proposal is sent. Bytes written now go with it and save a round trip. */
   default void proposed(YamuxStream stream) {}
 
   /** The peer agreed. */

@@ -135,7 +135,7 @@ public final class Swarm implements AutoCloseable {
             e -> CompletableFuture.failedFuture(new DialFailed("dial " + address, e)));
   }
 
-  /** Dials this peer now and, whenever it is lost, again: with back-off, for ever. */
+  /** Dials this peer now, and again with back-off whenever the connection is lost. */
   public void keepConnected(Multiaddr address) {
     if (staticPeers.add(address)) redial(address, 0);
   }
@@ -172,7 +172,6 @@ public final class Swarm implements AutoCloseable {
     return table.all();
   }
 
-  /** Any connection to the peer. */
   public Optional<Connection> connection(PeerId peer) {
     return table.of(peer).stream().findFirst();
   }
@@ -187,7 +186,7 @@ public final class Swarm implements AutoCloseable {
     disconnect(peer);
   }
 
-  /** Says goodbye to all and stops; returns when every socket is closed. */
+  /** Disconnects all peers, and returns when every socket is closed. */
   @Override
   public void close() {
 

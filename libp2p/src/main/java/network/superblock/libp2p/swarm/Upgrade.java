@@ -117,7 +117,7 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
     return direction == Direction.OUTBOUND;
   }
 
-  /** Once upgraded, the session closes the connection by itself, after its goodbye. */
+  /** Fails an unfinished upgrade. After the upgrade, the session closes the connection. */
   void fail(ChannelOutboundInvoker channel, Throwable cause) {
     if (!result.completeExceptionally(cause)) return;
     var _ = channel.close();

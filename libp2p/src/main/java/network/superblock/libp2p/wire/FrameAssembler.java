@@ -59,7 +59,7 @@ public final class FrameAssembler {
     return Math.max(length, 0);
   }
 
-  /** Memory that a frame takes which is not whole yet: up to twice the bytes that came. */
+  /** Returns the memory of the incomplete frame, which is up to twice its received bytes. */
   public int held() {
     return frame.length;
   }

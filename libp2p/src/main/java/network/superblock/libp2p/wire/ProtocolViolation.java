@@ -1,8 +1,8 @@
 package network.superblock.libp2p.wire;
 
 /**
- * A peer sent what its protocol does not allow. The sender is at fault: the stream or the
- * connection that carried it is closed. It has no stack trace, so that bad peers stay cheap.
+ * A peer broke its protocol, so its stream or connection is closed. This has no stack trace, to
+ * keep bad input cheap.
  */
 public class ProtocolViolation extends RuntimeException {
 

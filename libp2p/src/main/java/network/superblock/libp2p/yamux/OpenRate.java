@@ -2,9 +2,7 @@ package network.superblock.libp2p.yamux;
 
 import java.util.function.LongSupplier;
 
-/**
- * A token bucket over the streams that a peer opens: opening and resetting is cheap for it only.
- */
+/** Limits how fast a peer opens streams, which costs us more than it costs the peer. */
 final class OpenRate {
 
   private static final int BURST_SECONDS = 5;

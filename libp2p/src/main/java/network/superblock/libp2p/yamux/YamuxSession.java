@@ -89,7 +89,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     return Optional.of(stream);
   }
 
-  /** Says goodbye and closes the connection with all its streams. */
+  /** Sends a go-away frame and closes the connection with all its streams. */
   public void close() {
     goAway(NORMAL);
   }
@@ -157,7 +157,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
   }
 
-  // Unanswered when the peer does not read: answers must not pile up.
+  // A peer that does not read gets no answer, so that answers cannot pile up.
   private void onPing(FrameHeader header) {
     if (!header.has(FrameHeader.SYN) || !channel.isWritable()) return;
     send(
@@ -196,7 +196,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private void readBody(ByteBuf in) {
     var piece = in.readSlice((int) Math.min(in.readableBytes(), bodyLeft));
     bodyLeft -= piece.readableBytes();
-    // A stream that is unknown by now was reset by this side: the rest of its data goes nowhere.
+    // If the stream is unknown, we have reset it, and its remaining data is dropped.
     var stream = streams.get(frame.stream());
     if (stream != null) stream.received(piece);
     if (bodyLeft == 0) finish(frame);
@@ -337,7 +337,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     if (!channel.isActive()) return;
     send(new FrameHeader(FrameHeader.FrameType.GO_AWAY, 0, 0, reason), Unpooled.EMPTY_BUFFER);
     channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-    // A peer that does not read would never get the goodbye, and so could never be thrown out.
+    // A peer that does not read never takes the go-away frame, so close after a timeout.
     var late = channel.eventLoop().schedule(this::closeChannel, GOODBYE_SECONDS, TimeUnit.SECONDS);
     channel.closeFuture().addListener(_ -> late.cancel(false));
   }

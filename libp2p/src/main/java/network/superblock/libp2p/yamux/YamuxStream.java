@@ -47,8 +47,8 @@ public final class YamuxStream {
   }
 
   /**
-   * Queues bytes and takes them over. A stream whose reader falls too far behind is reset; writing
-   * to a closed one does nothing.
+   * Queues bytes and takes ownership of them. It resets a stream whose reader falls too far behind,
+   * and does nothing on a closed one.
    */
   public void write(ByteBuf bytes) {
     if (closing || localClosed || !bytes.isReadable()) {
@@ -157,7 +157,7 @@ public final class YamuxStream {
     try {
       listener.received(this, bytes);
     } catch (ProtocolViolation _) {
-      // The stream's protocol was broken, not the connection's.
+      // Only the stream's protocol was violated, so the connection stays open.
       reset();
     }
   }
@@ -169,7 +169,7 @@ public final class YamuxStream {
     forgetIfDone();
   }
 
-  /** The peer's first answer to our stream; true the first time. */
+  /** Notes the peer's answer to our stream, and returns true the first time. */
   boolean acknowledge() {
     var first = !acknowledged;
     acknowledged = true;

@@ -36,12 +36,11 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Peers, heads, commitments and lists of the carried chains, and a way to publish. */
+/** Serves peers, heads, commitments and lists, and publishes preconfirmations. */
 @RestController
 @RequestMapping("/api/v1")
 class GatewayController {
 
-  /** A connected peer. */
   record PeerView(String id, List<String> addresses, double score, double conduct, String agent) {}
 
   record HeadView(
@@ -171,7 +170,7 @@ class GatewayController {
     return sdk;
   }
 
-  /** The storage blocks: not on a thread that serves others. */
+  /** The storage blocks, so the call must leave the event loop. */
   private static <T> Mono<T> asking(Callable<T> question) {
     return Mono.fromCallable(question)
         .subscribeOn(Schedulers.boundedElastic())

@@ -21,7 +21,7 @@ final class GatewayEvents {
   private final NewEventSignal news = new NewEventSignal();
   private final AtomicLong last;
 
-  // Ids grow over restarts too, for a client may come back with one from before.
+  // Ids keep growing after a restart, because a client may reconnect with an old one.
   GatewayEvents(GatewayNode gateway, InstantSource clock) {
     this.last = new AtomicLong(clock.millis() * 1000);
     gateway.listen(this::add);

@@ -5,7 +5,7 @@ import network.superblock.preconfirmation.SdkException;
 import network.superblock.runtime.http.ProblemType;
 import org.springframework.http.HttpStatus;
 
-/** Which problem a node's failure is to the caller. */
+/** Maps a node's failures to HTTP problems. */
 final class SdkProblems {
 
   private static final ProblemType REFUSED =

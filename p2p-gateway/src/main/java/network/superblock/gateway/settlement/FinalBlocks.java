@@ -17,7 +17,7 @@ import network.superblock.runtime.kafka.SlotPlace;
 import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.wire.Topic;
 
-/** The last block of each chain that is final on L1. Confined to one thread at a time. */
+/** Tracks each chain's last block that is final on L1. One thread at a time may use it. */
 final class FinalBlocks {
 
   /** The final blocks have changed. */
@@ -34,7 +34,7 @@ final class FinalBlocks {
     record Advanced(SortedMap<ChainId, BlockNumber> heads, LogPosition place)
         implements FinalityChange {}
 
-    /** Superblocks were rolled back: the blocks stay, but those after these are not final. */
+    /** Superblocks were rolled back, so the blocks after these heads are not final. */
     record RolledBack(SortedMap<ChainId, BlockNumber> heads) implements FinalityChange {}
   }
 
@@ -55,7 +55,7 @@ final class FinalBlocks {
       }
       case SlotRecord.RollBackAndStartSlot start -> {
         var ledger = start.opening().ledger();
-        // Their numbers are given again.
+        // New superblocks will reuse the numbers of the void ones.
         waiting.tailMap(ledger.number().value(), false).clear();
         var settled = new TreeMap<ChainId, ChainHead>();
         ledger.rollups().forEach((chain, rollup) -> settled.put(chain, rollup.settled()));
@@ -82,7 +82,7 @@ final class FinalBlocks {
     var last = newest.get();
     var closed = waiting.get(last.number());
     if (closed == null || !closed.superblock().equals(last.hash())) return Optional.empty();
-    // A superblock names the chains that it moves on; the ones before it may name others.
+    // A superblock names only the chains that it advances, so merge the earlier ones too.
     var heads = new TreeMap<ChainId, BlockNumber>();
     waiting.headMap(last.number(), true).values().forEach(each -> heads.putAll(each.heads()));
     // The last entry stays, because the reader repeats the record after a failure.

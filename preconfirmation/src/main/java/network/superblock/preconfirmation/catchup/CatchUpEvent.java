@@ -26,15 +26,15 @@ public sealed interface CatchUpEvent {
    */
   record PageJudged(PeerId peer, UInt256 local, boolean isNews) implements CatchUpEvent {}
 
-  /** No page, or not the one asked for; this node knows blocks up to {@code local} meanwhile. */
+  /** The peer sent no page or the wrong one. This node knows blocks up to {@code local}. */
   record PageFailed(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
-  /** A page could not be asked for or judged to its end, for a reason of this node's own. */
+  /** A local failure kept this node from requesting or validating a page. */
   record PageNotJudged(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
   /**
-   * Gossip or this node's user brought blocks up to {@code local}, which is lower than before when
-   * a later slot built anew on a lower block.
+   * Gossip or the user brought blocks up to {@code local}. That number falls when a later slot
+   * builds on a lower block.
    */
   record LocalAdvanced(UInt256 local) implements CatchUpEvent {}
 
@@ -44,6 +44,6 @@ public sealed interface CatchUpEvent {
   /** L1 reorganised: what is above {@code local} is to be fetched again. */
   record Reorganised(UInt256 local) implements CatchUpEvent {}
 
-  /** The timer of this number is over; an earlier one's is late and means nothing. */
+  /** The timer with this number has fired. Older timers are ignored. */
   record TimerFired(long timer) implements CatchUpEvent {}
 }

@@ -14,8 +14,8 @@ import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
 /**
- * Reads the data of server-sent events as they come, and notes when it last heard anything. Its
- * body is {@code true}, at the end of the events.
+ * Parses a stream of server-sent events, and notes when the last byte came. Its body is {@code
+ * true} once the stream ends.
  */
 final class EventReader implements BodySubscriber<Boolean> {
 

@@ -7,8 +7,8 @@ import network.superblock.protocol.Address;
 /**
  * Slots of equal length from a genesis on, whose signers take turns in a fixed order.
  *
- * <p>The commitment's time decides the slot: it is the one that begins at or before it. A slot's
- * end that differs shows in {@link Turn.Known#windowEnd()}, for the caller to judge.
+ * <p>The commitment's timestamp selects the slot. The caller compares the commitment's window end
+ * with {@link Turn.Known#windowEnd()}.
  *
  * @param genesis when the first slot begins, seconds since 1970
  * @param slotSeconds a slot's length
@@ -30,7 +30,7 @@ public record FixedLookahead(long genesis, long slotSeconds, List<Address> signe
     if (time < genesis) return new Turn.Impossible();
     var slot = (time - genesis) / slotSeconds;
     var begin = genesis + slot * slotSeconds;
-    // Anyone may send such a time: no number of seconds says when its slot ends.
+    // A peer may send a time so large that the slot's end would overflow.
     if (begin > Long.MAX_VALUE - slotSeconds) return new Turn.Impossible();
     var signer = signers.get((int) (slot % signers.size()));
     return new Turn.Known(signer, UInt256.of(begin + slotSeconds));

@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.lookahead;
 
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** Tells whose turn it is. Quick and safe for any thread: it answers from what it knows already. */
+/** Names the signer of a slot. It answers from memory and is safe for any thread. */
 @FunctionalInterface
 public interface Lookahead {
 

@@ -7,10 +7,10 @@ import java.time.Duration;
  * The address of a schedule and the timeouts for reading it.
  *
  * @param address answers GET with the schedule, and with its events where these are asked for
- * @param answer for which an answer may take
- * @param silence after which a stream without a word is given up
+ * @param answer how long an answer may take
+ * @param silence how long a stream may be silent
  * @param firstPause before the source is asked again, doubled with each failure
- * @param longestPause of these; a source without events is read again after it
+ * @param longestPause the limit of that pause; a source without events is read again after it
  */
 public record ScheduleSource(
     URI address, Duration answer, Duration silence, Duration firstPause, Duration longestPause) {

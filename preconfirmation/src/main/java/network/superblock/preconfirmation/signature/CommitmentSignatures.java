@@ -53,7 +53,7 @@ public record CommitmentSignatures(SigningDomain domain) {
       var canonical = new SignedCommitment(commitment, ByteString.copyFrom(signature));
       return new SignerRecovery.Signed(addressOf(key), canonical, malleated);
     } catch (Secp256k1Exception | IllegalArgumentException e) {
-      // r is no point's x, or r or s is zero or beyond the order.
+      // No curve point has r as its x, or r or s is out of range.
       return new SignerRecovery.Unrecoverable(String.valueOf(e.getMessage()));
     }
   }

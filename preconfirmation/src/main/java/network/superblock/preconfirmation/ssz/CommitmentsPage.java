@@ -7,7 +7,6 @@ import java.util.List;
 /** The answer to {@link CommitmentsRequest}, in the order of block numbers. */
 public record CommitmentsPage(List<SignedCommitment> commitments) {
 
-  /** The most commitments of a page. */
   public static final int MAX_COMMITMENTS = 256;
 
   private static final int FIXED = 4;

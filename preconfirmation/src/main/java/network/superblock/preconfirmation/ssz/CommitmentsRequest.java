@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.ssz;
 import com.google.protobuf.ByteString;
 
 /**
- * The question for commitments by number.
+ * A request for commitments by number.
  *
  * @param start the first block, included
  * @param maxCount the most commitments wanted, 32 bits without a sign

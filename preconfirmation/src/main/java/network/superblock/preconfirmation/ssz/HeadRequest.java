@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.ssz;
 
 import com.google.protobuf.ByteString;
 
-/** The question for a peer's head: a container of one empty list. */
+/** A request for a peer's head. It is a container of one empty list. */
 public record HeadRequest() {
 
   private static final int FIXED = 4;

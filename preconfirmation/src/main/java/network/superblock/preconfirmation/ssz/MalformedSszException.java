@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.ssz;
 
-/** Bytes are not the one encoding of a container. Without a stack trace: bad peers stay cheap. */
+/** The bytes are not a valid container. It has no stack trace, to keep bad input cheap. */
 public final class MalformedSszException extends RuntimeException {
 
   public MalformedSszException(String message) {

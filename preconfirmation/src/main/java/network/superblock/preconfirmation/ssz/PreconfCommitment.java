@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import network.superblock.protocol.Address;
 
 /**
- * A promise and the contract that punishes whoever breaks it.
+ * A preconfirmation and the contract that slashes its signer for breaking it.
  *
  * @param slasherAddress the network's slashing contract
  */

@@ -5,20 +5,19 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
 
 /**
- * A transaction list and its name, as gossiped and as answered (RawTxListGossip and
+ * A transaction list and its hash, as gossiped and as answered (RawTxListGossip and
  * GetRawTxListResponse have one layout). An empty list in an answer says that it was not found.
  *
- * @param hash keccak256 of {@code txList}; whether it is, {@link #matches} says
+ * @param hash keccak256 of {@code txList}; {@link #matches} checks it
  * @param txList the zlib-compressed RLP list, opaque here
  */
 public record RawTxList(Hash32 hash, ByteString txList) {
 
-  /** The most bytes of a list. */
   public static final int MAX_TXLIST = 2 << 20;
 
   private static final int FIXED = 36;
 
-  /** A list under the name it must have. */
+  /** Pairs a list with its hash. */
   public static RawTxList of(ByteString txList) {
     return new RawTxList(Hash32.of(Keccak256.hash(txList.toByteArray())), txList);
   }

@@ -12,7 +12,6 @@ public record SignedCommitment(PreconfCommitment commitment, ByteString signatur
 
   public static final int SIZE = 382;
 
-  /** Bytes of r, s and the recovery id. */
   public static final int SIGNATURE_SIZE = 65;
 
   public SignedCommitment {

@@ -40,7 +40,6 @@ final class SszReader {
     return new UInt256(new BigInteger(1, Arrays.reverse(take(UInt256.SIZE))));
   }
 
-  /** An unsigned number of 32 bits. */
   long uint32() {
     return Integer.toUnsignedLong(Pack.littleEndianToInt(take(Integer.BYTES), 0));
   }

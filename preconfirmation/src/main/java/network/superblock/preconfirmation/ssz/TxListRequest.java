@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.ssz;
 import com.google.protobuf.ByteString;
 import network.superblock.protocol.Hash32;
 
-/** The question for one transaction list. */
+/** A request for one transaction list. */
 public record TxListRequest(Hash32 hash) {
 
   public static final int SIZE = 32;

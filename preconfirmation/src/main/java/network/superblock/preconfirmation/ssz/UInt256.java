@@ -14,7 +14,6 @@ public record UInt256(BigInteger value) implements Comparable<UInt256> {
       throw new IllegalArgumentException("not a number of 256 bits: " + value);
   }
 
-  /** A number that is not negative. */
   public static UInt256 of(long value) {
     return new UInt256(BigInteger.valueOf(value));
   }
@@ -23,7 +22,7 @@ public record UInt256(BigInteger value) implements Comparable<UInt256> {
     return value.signum() == 0;
   }
 
-  /** One more; the largest number has no next one and wraps to zero. */
+  /** Adds one, and wraps to zero after the largest number. */
   public UInt256 next() {
     var sum = value.add(BigInteger.ONE);
     return sum.bitLength() > 256 ? ZERO : new UInt256(sum);

@@ -93,7 +93,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
     var page = byNumber.tailMap(from, true).values().stream().limit(most).toList();
     var last = Optional.ofNullable(byNumber.get(head.blockNumber())).map(NavigableSet::last);
     if (last.isEmpty()) return page.stream().map(NavigableSet::last).toList();
-    // Each block of the chain has one promise: where there is no other, it is the chain's.
+    // Only a number with several commitments needs the walk down from the head.
     if (page.stream().anyMatch(ofOneNumber -> ofOneNumber.size() > 1))
       return chainTo(last.get(), from).stream().limit(most).toList();
     return page.stream()

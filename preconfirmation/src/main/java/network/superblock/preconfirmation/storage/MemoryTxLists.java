@@ -55,8 +55,8 @@ final class MemoryTxLists {
   }
 
   /**
-   * One commitment less names it; without any it goes, unless it may stay from a time on, while
-   * there is room.
+   * Drops one reference to a list. After the last one the list is deleted, unless {@code stays}
+   * lets it remain as an unnamed list.
    */
   void release(Hash32 hash, Optional<Instant> stays) {
     var entry = entries.get(hash);
@@ -104,7 +104,7 @@ final class MemoryTxLists {
     return bytes;
   }
 
-  /** Nothing goes where even that would not be enough. */
+  /** Evicts nothing if that would not be enough. */
   private boolean makeRoom(int size) {
     var free = capacity - bytes;
     var leaving = new ArrayList<Hash32>();

@@ -18,9 +18,8 @@ import network.superblock.protocol.Hash32;
 public interface PreconfirmationStorage {
 
   /**
-   * Keeps a valid commitment, and a list that came with it: binds its signer to this promise,
-   * refers to its list, moves the head, and takes it out of what waits. A signer that is bound to
-   * another promise of the same block and slot is refused.
+   * Stores a valid commitment and its list, moves the head, and removes it from the pending ones.
+   * It refuses a signer that has signed another commitment for the same block and slot.
    */
   CommitmentWrite storeCommitment(KnownCommitment commitment, Optional<RawTxList> list);
 
@@ -52,8 +51,8 @@ public interface PreconfirmationStorage {
   List<Hash32> missingTxLists(int most);
 
   /**
-   * The end of the chain: of the latest slot's promises the highest; {@link PreconfHead#NONE} at
-   * first. A block that a later slot builds anew is the head, though blocks above it are known.
+   * Returns the highest commitment of the latest slot, or {@link PreconfHead#NONE}. If a later slot
+   * rebuilds a lower block, that block is the head.
    */
   PreconfHead head();
 
@@ -72,8 +71,8 @@ public interface PreconfirmationStorage {
   void markSeen(MessageId id, Instant until);
 
   /**
-   * Keeps a commitment that waits. One that waits already keeps its place, whatever it is that it
-   * waits for now. Above the total or the peer's share the oldest goes.
+   * Stores a pending commitment. One that is pending already keeps its place in the order. Above
+   * the total limit or the peer's share, the oldest is dropped.
    */
   void addPending(PendingCommitment pending);
 
@@ -92,7 +91,7 @@ public interface PreconfirmationStorage {
 
   void addEvidence(Equivocation equivocation);
 
-  /** Evidence, the latest first. */
+  /** Lists the equivocations, the latest first. */
   List<Equivocation> evidence(int most);
 
   /** Deletes commitments below a block, and unused lists. A promise binds until its slot ends. */

@@ -72,7 +72,7 @@ public record CommitmentRules(
     var drift = turn.windowEnd().value().subtract(promised.submissionWindowEnd().value()).abs();
     var grace = BigInteger.valueOf(config.rules().executorSlotGrace().toSeconds());
     if (drift.compareTo(grace) > 0) return invalid(ValidationReason.SLOT_DRIFT);
-    // The head is of the latest slot: a promise for a far one would hide all that come before it.
+    // The latest slot gives the head, so a commitment for a far slot would hide all earlier ones.
     if (isAhead(promised)) return pending(ValidationReason.MISSING_SCHEDULE);
     return drift.signum() == 0 ? valid() : validHere(ValidationReason.SLOT_GRACE);
   }
@@ -87,7 +87,7 @@ public record CommitmentRules(
     if (child.parentPreconfirmationHash().equals(Hash32.ZERO))
       return child.blockNumber().isZero() ? valid() : ignored(ValidationReason.ZERO_PARENT);
     if (parent.isPresent()) return judgeStep(parent.get().preconfirmation(), child);
-    // L1 has decided the tip, so its child needs no promise before it.
+    // L1 has confirmed the tip, so its child needs no parent commitment.
     var followsTip = tip.filter(t -> t.blockNumber().next().equals(child.blockNumber()));
     if (followsTip.isEmpty()) return pending(ValidationReason.MISSING_PARENT);
     var named = followsTip.get().preconfirmation();

@@ -6,7 +6,7 @@ import network.superblock.preconfirmation.ssz.Preconfirmation;
 @FunctionalInterface
 public interface LinkRule {
 
-  /** The network's: time goes forward, the L1 anchor does not go back. */
+  /** Requires that time goes forward and that the L1 anchor does not go back. */
   LinkRule DEFAULT =
       (parent, child) ->
           child.timestamp().isAfter(parent.timestamp())

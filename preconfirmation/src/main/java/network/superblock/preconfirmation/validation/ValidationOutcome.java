@@ -18,7 +18,7 @@ public record ValidationOutcome(
     PENDING,
     /** It is dropped without a penalty. */
     IGNORED,
-    /** It must not have been sent. */
+    /** The sender broke a rule by sending it. */
     INVALID
   }
 
@@ -26,7 +26,7 @@ public record ValidationOutcome(
     return new ValidationOutcome(Status.VALID, false, ValidationReason.NONE, Verdict.ACCEPT);
   }
 
-  /** Good enough for this node, but others may refuse it: it is not carried on. */
+  /** This node accepts the message but does not forward it, because others may refuse it. */
   public static ValidationOutcome validHere(ValidationReason reason) {
     return new ValidationOutcome(Status.VALID, false, reason, Verdict.IGNORE);
   }

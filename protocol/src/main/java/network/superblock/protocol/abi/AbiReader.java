@@ -16,18 +16,18 @@ public final class AbiReader {
   }
 
   /**
-   * The argument of one word at {@code index}.
+   * Reads the word at {@code index}.
    *
-   * @throws MalformedAbiException if the encoding ends before
+   * @throws MalformedAbiException if the encoding is too short
    */
   public Hash32 word(int index) throws MalformedAbiException {
     return new Hash32(slice((long) index * AbiWord.SIZE, AbiWord.SIZE));
   }
 
   /**
-   * The address at {@code index}.
+   * Reads the address at {@code index}.
    *
-   * @throws MalformedAbiException if the encoding ends before or the padding is not zero
+   * @throws MalformedAbiException if the encoding is too short or the padding is not zero
    */
   public Address address(int index) throws MalformedAbiException {
     return address(word(index));

@@ -8,7 +8,6 @@ import network.superblock.protocol.Hash32;
 /** Values of one 32-byte word. Numbers are big-endian, everything short is padded on the left. */
 public final class AbiWord {
 
-  /** Bytes of a word. */
   public static final int SIZE = 32;
 
   private AbiWord() {}

@@ -1,15 +1,12 @@
 package network.superblock.protocol.abi;
 
-/**
- * The input is not the ABI encoding that was asked for. Without a stack trace: it must be cheap.
- */
+/** The input is not the expected ABI encoding. It has no stack trace, to keep bad input cheap. */
 public final class MalformedAbiException extends Exception {
 
   public MalformedAbiException(String message) {
     super(message, null, false, false);
   }
 
-  /** Never null: every refusal says why. */
   public String reason() {
     return String.valueOf(getMessage());
   }

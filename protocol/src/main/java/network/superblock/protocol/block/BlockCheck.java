@@ -3,8 +3,8 @@ package network.superblock.protocol.block;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Checks one block by what its message holds, without memory. {@link BlockValidation} reads real
- * blocks; the simulator's have another form.
+ * Checks one block from its message alone. {@link BlockValidation} checks real blocks, and the
+ * simulator has its own implementation.
  */
 public interface BlockCheck {
 

@@ -12,13 +12,13 @@ public enum BlockFault {
   WRONG_NUMBER,
   /** It is not an Ethereum block without ommers and withdrawals. */
   MALFORMED_BLOCK,
-  /** Its header hashes to something else. */
+  /** The hash of its header is not the hash in the message. */
   WRONG_HASH,
   /** Its timestamp is not later than its parent's. */
   WRONG_TIMESTAMP,
   /** It was sent long before its timestamp. */
   FROM_THE_FUTURE,
-  /** The slot that it names is not that of its timestamp. */
+  /** Its timestamp does not lie in the slot that it names. */
   WRONG_SLOT,
   /** The header's transactions root is not that of the body. */
   WRONG_TRANSACTIONS_ROOT,
@@ -32,11 +32,11 @@ public enum BlockFault {
   MISSING_XT,
   /** A transaction of an xT has failed. */
   FAILED_XT_TRANSACTION,
-  /** A transaction of one of its xTs stands in it a second time. */
+  /** A transaction of one of its xTs appears twice. */
   STRAY_XT_TRANSACTION,
   /** The coordinator opens or closes the mailbox outside the top, or more often than it must. */
   STRAY_COORDINATOR_CALL,
-  /** A mailbox message stands outside the xTs, or is of a chain that takes no part in its xT. */
+  /** A mailbox message is outside the xTs, or names a chain that takes no part in its xT. */
   STRAY_MESSAGE,
   /** An xT has exchanged other messages than in the candidate block that was voted on. */
   WRONG_MESSAGES,
@@ -46,7 +46,7 @@ public enum BlockFault {
   INVALID_PROOF,
   /** The mailbox folded other messages than those of the xTs. */
   WRONG_MAILBOX,
-  /** The verifying client has executed it and found something else than it says. */
+  /** The verifying client executed the block and got a different result. */
   INVALID_EXECUTION;
 
   /** The stable name in messages and metrics. */

@@ -48,7 +48,6 @@ public final class BlockJudge {
 
   private record When(ChainState state, ChainInput input) {}
 
-  /** What an input leads to. */
   public Step<ChainState, ChainEffect> on(ChainState state, ChainInput input) {
     return switch (new When(state, input)) {
       case When(var s, SequencerClaimed(var term)) when term.compareTo(s.term()) > 0 ->
@@ -83,7 +82,7 @@ public final class BlockJudge {
     };
   }
 
-  /** What follows from a state that was kept while the process was away. */
+  /** Continues from the stored state after a restart. */
   public Step<ChainState, ChainEffect> resume(ChainState kept) {
     return judge(kept instanceof Executing executing ? executing.interrupted() : kept);
   }
@@ -101,7 +100,7 @@ public final class BlockJudge {
     return new Step<>(now, effects);
   }
 
-  /** Takes the first block that need not wait any more. */
+  /** Handles the first waiting block that can be judged now. */
   private Optional<Step<ChainState, ChainEffect>> first(ChainState state) {
     if (!(state instanceof Known chain)) return Optional.empty();
     var waiting = chain.waiting();
@@ -148,7 +147,7 @@ public final class BlockJudge {
   }
 
   private Step<ChainState, ChainEffect> executed(Executing s) {
-    // Meanwhile the log may have made the vote void for which a candidate block stands.
+    // The log may have released the candidate block's vote in the meantime.
     var place = BlockPlace.of(s.sent(), List.of(), s.known());
     var step =
         place instanceof BlockPlace.Due
@@ -207,8 +206,8 @@ public final class BlockJudge {
   }
 
   /**
-   * With one more at the end. A sequencer makes a candidate block only once it has the answer to
-   * its last vote, so of two that wait the first is void.
+   * Appends a block to the waiting ones. A sequencer sends a new candidate block only after its
+   * last vote was answered, so a new one replaces one that still waits.
    */
   private static List<Sent> queued(List<Sent> waiting, Sent sent) {
     var all = new ArrayList<>(waiting);

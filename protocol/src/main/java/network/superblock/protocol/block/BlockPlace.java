@@ -15,10 +15,10 @@ import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.L2Block;
 
-/** Whether a sent block can be its rollup's next one, whatever it holds. */
+/** Says whether a block's parent and number let it become the rollup's next block. */
 sealed interface BlockPlace {
 
-  /** It can, if it holds exactly these xTs. */
+  /** The block is next, and must hold exactly these xTs. */
   record Due(SortedMap<InstanceId, Bundle> xts) implements BlockPlace {
 
     public Due {
@@ -32,22 +32,15 @@ sealed interface BlockPlace {
     }
   }
 
-  /** That depends on a block before it, or on a record that was not read yet. */
+  /** The block must wait for an earlier block, or for a record that was not read yet. */
   record Early() implements BlockPlace {}
 
   record Refused(BlockFault fault, String detail) implements BlockPlace {}
 
-  /**
-   * Nobody waits for a verdict: it is a candidate block whose vote counts no more, or from before
-   * this store's time.
-   */
+  /** The block needs no verdict: its vote no longer counts, or it is older than this store. */
   record Past() implements BlockPlace {}
 
-  /**
-   * The place of {@code sent} on {@code chain}.
-   *
-   * @param before what was sent before it and waits as well
-   */
+  /** Places a block on the chain. {@code before} lists the earlier blocks that also wait. */
   static BlockPlace of(Sent sent, List<Sent> before, Known chain) {
     return switch (sent) {
       case BlockSent block -> onHead(block.block(), before, chain);

@@ -13,9 +13,9 @@ import network.superblock.protocol.mailbox.MailboxEvent.Ended;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * Reads a block's top: each xT as the coordinator's {@code begin} and the xT's own transactions,
- * and {@code end} after the last one. The coordinator's calls are known by what the mailbox logs:
- * one that fails does nothing, and anyone may send it.
+ * Reads a block's top: for each xT the coordinator's {@code begin} and the xT's own transactions,
+ * then one {@code end}. It recognises the coordinator's calls by the mailbox's logs, because anyone
+ * can send such a call, which then fails and logs nothing.
  */
 final class BlockTop {
 
@@ -30,7 +30,7 @@ final class BlockTop {
     this.messages = new XtMessages(expected);
   }
 
-  /** The messages of the xTs that a block must hold: each whole, in its place, and nothing else. */
+  /** Checks that the top holds exactly the expected xTs, in order, and returns their messages. */
   static XtMessages messages(ExpectedBlock expected, List<MinedTransaction> transactions)
       throws InvalidBlockException {
     var top = new BlockTop(expected, transactions);

@@ -23,19 +23,15 @@ import network.superblock.protocol.trie.OrderedRoot;
 
 /**
  * Checks a real block by the evidence that its sequencer sends with it: header, top, receipts and
- * the mailbox's storage. Whether its state is what its transactions lead to, only a client can say.
- * See docs/protocol.md, "Verdicts".
+ * the mailbox's storage. Only an execution client can check that the transactions lead to its
+ * state. See docs/protocol.md, "Verdicts".
  */
 public final class BlockValidation implements BlockCheck {
 
   private final Address mailbox;
   private final SlotSchedule schedule;
 
-  /**
-   * For the blocks of one rollup.
-   *
-   * @param mailbox the contract's registered address there
-   */
+  /** Checks the blocks of the rollup whose mailbox contract has this address. */
   public BlockValidation(Address mailbox, SlotSchedule schedule) {
     this.mailbox = mailbox;
     this.schedule = schedule;

@@ -7,7 +7,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.ChainHead;
 
-/** Whether a block is what the log demands. */
+/** The result of checking a block against the log. */
 public sealed interface BlockValidity {
 
   /**
@@ -23,10 +23,6 @@ public sealed interface BlockValidity {
     }
   }
 
-  /**
-   * The block breaks a rule.
-   *
-   * @param detail for people
-   */
+  /** The block breaks a rule. The detail is a text for operators. */
   record Invalid(BlockFault fault, String detail) implements BlockValidity {}
 }

@@ -7,29 +7,29 @@ import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.Bundle;
 
-/** How far a bundle has come on one rollup, until a block holds it or it is decided 0. */
+/** The state of a bundle on one rollup, until a block holds it or it is decided 0. */
 public sealed interface BundleProgress {
 
   Bundle bundle();
 
   /**
-   * It runs, and no vote with an accepted candidate block waits for an answer.
+   * The bundle runs, and the rollup has no open vote with an accepted candidate block.
    *
-   * @param released the rollup's votes up to this number count no more
+   * @param released the rollup's votes up to this number no longer count
    */
   record Started(Bundle bundle, VoteNumber released) implements BundleProgress {}
 
-  /** It runs and may be decided 1 at any time: the rollup's next block has to wait for that. */
+  /** The bundle may be decided 1 at any time, so the rollup's next block must wait. */
   record VotedOn(Bundle bundle, Candidate candidate) implements BundleProgress {}
 
-  /** It is decided 1: the rollup's next block holds it. */
+  /** The bundle is decided 1, so the rollup's next block must hold it. */
   sealed interface Owed extends BundleProgress {
 
-    /** The messages that it has to exchange there with each other participant. */
+    /** Returns the messages that the bundle must exchange in that block. */
     Digests digests();
   }
 
-  /** It is decided 1 by this candidate block. */
+  /** The bundle was decided 1 with this candidate block. */
   record Committed(Bundle bundle, Candidate candidate) implements Owed {
 
     @Override
@@ -38,7 +38,7 @@ public sealed interface BundleProgress {
     }
   }
 
-  /** It was decided 1 before this store knew of the rollup's candidate block. */
+  /** The bundle was decided 1 before this store saw the rollup's candidate block. */
   record Inherited(Bundle bundle, Digests digests) implements Owed {}
 
   /** An accepted candidate block and the messages that the bundle exchanges in it. */
@@ -52,7 +52,7 @@ public sealed interface BundleProgress {
       return sent.candidate().vote();
     }
 
-    /** As if the rollup had sent it as its next block. */
+    /** Treats the candidate block as the rollup's next block. */
     BlockSent asBlock() {
       return new BlockSent(sent.term(), sent.block(), sent.at());
     }

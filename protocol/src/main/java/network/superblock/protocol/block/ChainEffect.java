@@ -8,8 +8,8 @@ import network.superblock.protocol.message.SlotRecord;
 public sealed interface ChainEffect {
 
   /**
-   * The verifying client executes the block and keeps its head. Only VALID and INVALID are answers:
-   * while it is away or syncing it is asked again.
+   * Have the verifying client execute the block without moving its head. Ask again until it answers
+   * VALID or INVALID.
    */
   record Execute(L2Block block) implements ChainEffect {}
 
@@ -20,7 +20,7 @@ public sealed interface ChainEffect {
   record Adopt(L2Block block) implements ChainEffect {}
 
   /**
-   * Read the rollup's part of the block topic up to the end that it has now, then say {@link
+   * Read the rollup's partition of the block topic to its current end, then answer with {@link
    * ChainInput.ReadUpTo}.
    */
   record ReadOn(SlotRecord.AdoptCandidate record) implements ChainEffect {}

@@ -7,24 +7,24 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord;
 
-/** What the block store hears that concerns one rollup's chain. */
+/** The block store's inputs for one rollup. */
 public sealed interface ChainInput {
 
-  /** A record of the slot topic, by its current leader. In the topic's order, without gaps. */
+  /** The current leader wrote this slot record. Records come in order and without gaps. */
   record LogRead(SlotRecord record) implements ChainInput {}
 
-  /** A process became the rollup's sequencer: what comes with a lower term counts no more. */
+  /** A process became the rollup's sequencer, so records with a lower term no longer count. */
   record SequencerClaimed(Term term) implements ChainInput {}
 
   /** A block or a candidate block of the rollup, signed by its sequencer, in the topic's order. */
   sealed interface Sent extends ChainInput {
 
-    /** That of the sequencer's claim. */
+    /** Returns the term of the sequencer that sent the block. */
     Term term();
 
     L2Block block();
 
-    /** When the block store read it. */
+    /** Returns when the block store read the block. */
     Instant at();
   }
 
@@ -44,10 +44,6 @@ public sealed interface ChainInput {
   /** The verifying client says VALID. */
   record FoundValid(Hash32 block) implements ChainInput {}
 
-  /**
-   * The verifying client says INVALID.
-   *
-   * @param reason in its words
-   */
+  /** The verifying client says INVALID, and gives this reason. */
   record FoundInvalid(Hash32 block, String reason) implements ChainInput {}
 }

@@ -33,14 +33,14 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 
-/** What the slot topic says of one rollup's xTs. A record that was read before changes nothing. */
+/** Applies the slot topic to one rollup's chain. A repeated record changes nothing. */
 final class ChainLog {
 
   private ChainLog() {}
 
   /**
-   * Whether the rollup's chain goes on from where the ledger says: it is named for the first time
-   * or with a later anchor, or the store has lost accepted blocks.
+   * Says whether the chain must restart from the ledger. It must if the rollup is new, has a later
+   * anchor, or the store has lost accepted blocks.
    */
   static boolean startsAnew(ChainState state, SlotOpening opening) {
     return switch (state) {
@@ -54,8 +54,8 @@ final class ChainLog {
   }
 
   /**
-   * The chain from the ledger's last accepted block on. Nobody can say what the next block holds as
-   * long as an xT is outstanding whose start was not read: then a later slot has to do.
+   * Starts the chain at the ledger's last accepted block. The chain stays unknown until a later
+   * slot if the store has not read the start of every outstanding xT.
    */
   static ChainState start(ChainState state, SlotOpening opening) {
     var chain = state.chain();
@@ -90,7 +90,6 @@ final class ChainLog {
     return new ChainHead(head.number(), head.hash(), head.timestamp(), mailbox);
   }
 
-  /** The chain after one more record. */
   static Known fold(Known chain, SlotRecord record) {
     return switch (record) {
       case Opens opens -> reached(chain, new InstanceId(opens.slot(), new SequenceNumber(0)));

@@ -16,18 +16,16 @@ import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainInput.Sent;
 import network.superblock.protocol.message.ChainHead;
 
-/** A rollup's chain of accepted blocks, and what may become the next one. */
 public sealed interface ChainState {
 
   ChainId chain();
 
-  /** That of the last process that claimed to be the rollup's sequencer. */
+  /** Returns the term of the rollup's latest sequencer. */
   Term term();
 
   /** Blocks and candidate blocks without a verdict yet, in the order in which they came. */
   List<Sent> waiting();
 
-  /** Before anything was read. */
   static ChainState unknown(ChainId chain) {
     return new Unknown(chain, new Term(0), List.of());
   }
@@ -43,10 +41,10 @@ public sealed interface ChainState {
   /**
    * The chain is known up to its last accepted block.
    *
-   * @param since the head from which this store follows it: up to there it gives no verdicts
+   * @param since the store began at this block, and judges only later ones
    * @param head the last accepted block, with all of its mailbox's roots
    * @param next the first instance that the log, as far as it was read, may still start
-   * @param xts those that run, and those that are decided 1 and in no accepted block yet
+   * @param xts the bundles that run, or are decided 1 and in no accepted block yet
    */
   record Known(
       ChainId chain,
@@ -72,7 +70,7 @@ public sealed interface ChainState {
       return owed;
     }
 
-    /** Whether a vote waits for its answer: until then nobody knows what the next block holds. */
+    /** Says whether a vote awaits its decision, on which the next block's content depends. */
     boolean hasOpenVote() {
       return xts.values().stream().anyMatch(VotedOn.class::isInstance);
     }
@@ -101,7 +99,7 @@ public sealed interface ChainState {
       return new Known(chain, term, since, head, next, others, waiting);
     }
 
-    /** With a block on top that holds all committed xTs. */
+    /** Adds a block that holds all committed xTs. */
     Known extendedBy(ChainHead block) {
       var others = new TreeMap<>(xts);
       others.keySet().removeAll(owed().keySet());
@@ -112,9 +110,9 @@ public sealed interface ChainState {
   }
 
   /**
-   * The verifying client executes a block; whatever else comes waits for its answer.
+   * The verifying client is executing a block, and all other blocks wait for its answer.
    *
-   * @param known the chain, without that block among what waits
+   * @param known the chain, whose waiting blocks do not include this one
    */
   record Executing(Known known, Sent sent, Valid validity) implements ChainState {
 
@@ -133,7 +131,7 @@ public sealed interface ChainState {
       return Stream.concat(Stream.of(sent), known.waiting().stream()).toList();
     }
 
-    /** The chain as if the client had not been asked: what a service keeps of this state. */
+    /** Returns the chain as it was before the client was asked. The service stores this state. */
     public Known interrupted() {
       return known.waitingFor(waiting());
     }

@@ -21,7 +21,7 @@ import network.superblock.protocol.message.XtRequest;
  * @param parent the last accepted block, with all of its mailbox's roots
  * @param bundles what the top must hold, in this order and nothing else: the xTs decided 1 that no
  *     block holds yet; in a candidate block also the one that is voted on
- * @param latest the block's timestamp must not lie behind it
+ * @param latest the latest timestamp that the block may have
  */
 public record ExpectedBlock(
     ChainId chain, ChainHead parent, SortedMap<InstanceId, Bundle> bundles, Instant latest) {
@@ -37,7 +37,7 @@ public record ExpectedBlock(
     return bundles.values().stream().flatMap(bundle -> bundle.xts().stream()).toList();
   }
 
-  /** The other rollups of its xTs: the evidence proves the mailbox's roots towards each. */
+  /** Lists the other rollups of the xTs. The evidence must prove the mailbox roots for each. */
   public SortedSet<ChainId> peers() {
     return bundles.values().stream()
         .flatMap(bundle -> bundle.chains().stream())

@@ -20,12 +20,12 @@ import network.superblock.protocol.trie.Proven.Invalid;
 import network.superblock.protocol.trie.Proven.Present;
 import network.superblock.protocol.trie.StateProof;
 
-/** What the evidence proves of the mailbox under the block's state root. */
+/** Checks a block's proofs of the mailbox against its state root. */
 final class MailboxProofs {
 
   private MailboxProofs() {}
 
-  /** The proofs show exactly these roots of the mailbox {@code contract}, and nothing else. */
+  /** Requires that the proofs show exactly these roots of the mailbox {@code contract}. */
   static void requireRoots(
       MailboxRoots roots, Address contract, Hash32 stateRoot, BlockEvidence evidence)
       throws InvalidBlockException {

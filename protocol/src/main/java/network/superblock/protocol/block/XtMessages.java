@@ -14,13 +14,12 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.Bundle;
 
-/** The messages of a block's xTs, folded as the mailbox folds them and as votes name them. */
+/** Folds the messages of a block's xTs into mailbox roots and into the digests of votes. */
 final class XtMessages {
 
   private final SortedMap<ChainId, PairRoots> roots = new TreeMap<>();
   private final SortedMap<InstanceId, Digests> digests = new TreeMap<>();
 
-  /** None yet. */
   XtMessages(ExpectedBlock expected) {
 
     for (var peer : expected.peers()) roots.put(peer, expected.parent().mailbox().towards(peer));

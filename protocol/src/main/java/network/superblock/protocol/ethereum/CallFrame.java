@@ -22,7 +22,6 @@ public record CallFrame(
     Optional<String> failure,
     List<CallFrame> calls) {
 
-  /** How the code was entered. */
   public enum Kind {
     CALL,
     STATICCALL,
@@ -55,7 +54,7 @@ public record CallFrame(
     return Stream.concat(Stream.of(this), calls.stream().flatMap(CallFrame::all));
   }
 
-  /** As {@link #all()}, without what was undone. */
+  /** Works like {@link #all()}, but skips reverted calls. */
   public Stream<CallFrame> lasting() {
     return failed()
         ? Stream.empty()

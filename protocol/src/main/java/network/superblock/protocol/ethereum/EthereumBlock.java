@@ -25,11 +25,7 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
     transactions = List.copyOf(transactions);
   }
 
-  /**
-   * The block that {@code rlp} encodes.
-   *
-   * @throws MalformedRlpException if it is none
-   */
+  /** Decodes a block from its RLP. */
   public static EthereumBlock decode(Bytes rlp) throws MalformedRlpException {
     var parts = RlpDecoder.decode(rlp, RlpLimits.BLOCK).asList().sized(4, 4);
     List<Bytes> transactions = new ArrayList<>();
@@ -42,17 +38,16 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
   /**
    * The block's RLP.
    *
-   * @throws IllegalArgumentException if one of the transactions is none
+   * @throws IllegalArgumentException if a transaction is malformed
    */
   public Bytes encoded() {
     return RlpList.of(header.rlp(), transactionList(), NONE, NONE).encoded();
   }
 
   /**
-   * The transactions as they stand in the block's RLP: a legacy one as a list, a typed one as a
-   * string.
+   * Encodes a legacy transaction as a list and a typed one as a string, as a block's RLP does.
    *
-   * @throws IllegalArgumentException if one of them is no transaction
+   * @throws IllegalArgumentException if a transaction is malformed
    */
   public RlpList transactionList() {
     return RlpList.of(transactions.stream().map(EthereumBlock::item).toList());

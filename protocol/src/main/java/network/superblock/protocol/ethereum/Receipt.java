@@ -37,11 +37,7 @@ public record Receipt(
     depositFields = List.copyOf(depositFields);
   }
 
-  /**
-   * The receipt that {@code encoded} holds as the receipts trie does (EIP-2718).
-   *
-   * @throws MalformedRlpException if it holds none
-   */
+  /** Decodes a receipt as the receipts trie holds it (EIP-2718). */
   public static Receipt decode(Bytes encoded) throws MalformedRlpException {
     var typed = !encoded.isEmpty() && encoded.get(0) >= 0;
     int type = typed ? encoded.get(0) : 0;

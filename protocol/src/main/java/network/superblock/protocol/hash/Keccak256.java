@@ -12,17 +12,14 @@ import org.bouncycastle.crypto.digests.KeccakDigest;
  */
 public final class Keccak256 {
 
-  /** Bytes of a digest. */
   public static final int DIGEST_SIZE = 32;
 
   private final KeccakDigest keccak = new KeccakDigest(8 * DIGEST_SIZE);
 
-  /** The digest of one input. */
   public static byte[] hash(byte[] input) {
     return new Keccak256().update(input).digest();
   }
 
-  /** The digest of one input. */
   public static Hash32 hash(Bytes input) {
     return Hash32.of(hash(input.toArray()));
   }
@@ -45,7 +42,7 @@ public final class Keccak256 {
     return this;
   }
 
-  /** The digest of everything since the last digest. The hasher is then as new. */
+  /** Returns the digest of the input so far, and resets the hasher. */
   public byte[] digest() {
     var digest = new byte[DIGEST_SIZE];
     keccak.doFinal(digest, 0);

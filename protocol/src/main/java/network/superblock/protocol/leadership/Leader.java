@@ -3,7 +3,7 @@ package network.superblock.protocol.leadership;
 import network.superblock.protocol.Term;
 
 /**
- * Who wrote a record of the slot topic, as its envelope says.
+ * The replica that wrote a record of the slot topic, as its envelope says.
  *
  * @param replica the replica's name, as in its claim
  */

@@ -4,27 +4,23 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 
 /**
- * Which records of the slot topic count. Every reader passes every record through it, in offset
- * order: the first claim of a term in log order wins, and whatever is not of the current leader is
- * dropped. So a late record of a deposed leader changes nothing anywhere, while one that lies
- * before the new claim counts for everyone. See docs/protocol.md, "Leadership and the log".
+ * Decides which records of the slot topic count. The first claim of a term wins, and records of any
+ * other writer are dropped. Every reader filters every record in offset order, so all agree on
+ * which records of a deposed leader count. See docs/protocol.md, "Leadership and the log".
  */
 public sealed interface LeaderFilter {
 
   /** No claim was read yet. */
   record Leaderless() implements LeaderFilter {}
 
-  /** The last claim that won was this leader's. */
+  /** This leader made the last winning claim. */
   record LedBy(Leader leader) implements LeaderFilter {}
 
-  /** At the first record of the log. */
   static LeaderFilter atStart() {
     return new Leaderless();
   }
 
-  /**
-   * Right after an accepted record of {@code leader}, where a reader goes on that kept its place.
-   */
+  /** Returns the filter for a reader that resumes after an accepted record of {@code leader}. */
   static LeaderFilter after(Leader leader) {
     return new LedBy(leader);
   }
@@ -41,7 +37,7 @@ public sealed interface LeaderFilter {
     if (!writer.equals(new Leader(claim.term(), claim.leader()))) return false;
     return switch (this) {
       case Leaderless _ -> true;
-      // The leader's own claim again is its heartbeat.
+      // The leader repeats its claim as a heartbeat.
       case LedBy(var leader) -> claim.term().compareTo(leader.term()) > 0 || writer.equals(leader);
     };
   }
@@ -61,15 +57,14 @@ public sealed interface LeaderFilter {
     return new Reading.Dropped(this);
   }
 
-  /** What became of a record. */
+  /** Says whether the filter accepted a record. */
   sealed interface Reading {
 
-    /** The filter for the record after it. */
     LeaderFilter next();
 
     record Accepted(LeaderFilter next, SlotRecord record) implements Reading {}
 
-    /** It is not of the current leader. */
+    /** The current leader did not write the record. */
     record Dropped(LeaderFilter next) implements Reading {}
   }
 }

@@ -18,9 +18,8 @@ import network.superblock.protocol.leadership.LeadershipState.Leading;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 
 /**
- * Leadership through the log itself: the first claim of a term in log order wins, so the replicas
- * need no other referee. Safety does not rest on the clocks; they only say when it is worth
- * claiming.
+ * Elects the leader through the log: the first claim of a term wins. Clocks only decide when a
+ * replica claims, so safety does not depend on them.
  */
 public final class Leadership {
 
@@ -41,7 +40,7 @@ public final class Leadership {
       LeadershipState state, LeadershipEvent event, Instant now) {
     return switch (new When(state, event)) {
       case When(Following s, LeaderHeard _) -> Step.to(new Following(s.term(), now));
-      // A claim of ours that we gave up waiting for leads nowhere: silence will end its term.
+      // If this is our own abandoned claim, we stay silent, and so its term ends.
       case When(Following _, ClaimRead e) -> Step.to(new Following(e.claim().term(), now));
       case When(Following s, Ticked _) when hasElapsed(s.heardAt(), rules.silence(), now) ->
           claim(s, now);

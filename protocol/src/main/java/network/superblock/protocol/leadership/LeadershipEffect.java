@@ -8,9 +8,9 @@ public sealed interface LeadershipEffect {
   /** Append the claim: a new one, or the leader's own again as its heartbeat. */
   record AppendClaim(LeaderClaim claim) implements LeadershipEffect {}
 
-  /** Go on with the slot as the log up to the claim tells it. */
+  /** Continue the slot from the state of the log at the claim. */
   record TakeOver() implements LeadershipEffect {}
 
-  /** Write nothing more; what was not read back in the log does not count. */
+  /** Stop writing. Records that were not read back from the log do not count. */
   record StepDown() implements LeadershipEffect {}
 }

@@ -2,21 +2,19 @@ package network.superblock.protocol.leadership;
 
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 
-/** What can happen to a replica's part. */
+/** An event that can change a replica's role. */
 public sealed interface LeadershipEvent {
 
-  /** A record of the leader was read. */
   record LeaderHeard() implements LeadershipEvent {}
 
-  /** A claim was read that holds: the first of a new term, or the leader's repeated one. */
+  /** A valid claim was read: the first of a new term, or the leader's heartbeat. */
   record ClaimRead(LeaderClaim claim) implements LeadershipEvent {}
 
   /** This replica's records were acknowledged. */
   record Written() implements LeadershipEvent {}
 
-  /** An append of this replica failed or timed out: nobody knows whether it is in the log. */
+  /** An append failed or timed out. Its records may or may not be in the log. */
   record AppendFailed() implements LeadershipEvent {}
 
-  /** Time has passed. */
   record Ticked() implements LeadershipEvent {}
 }

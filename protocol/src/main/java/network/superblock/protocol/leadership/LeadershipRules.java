@@ -3,7 +3,7 @@ package network.superblock.protocol.leadership;
 import java.time.Duration;
 
 /**
- * How replicas take turns.
+ * The settings of the leader election.
  *
  * @param replica this replica's name, unique in the network
  * @param heartbeat how long a leader is silent at most

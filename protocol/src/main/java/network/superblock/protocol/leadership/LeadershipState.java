@@ -3,7 +3,7 @@ package network.superblock.protocol.leadership;
 import java.time.Instant;
 import network.superblock.protocol.Term;
 
-/** A replica's part in the publisher. */
+/** A replica's role in the publisher. */
 public sealed interface LeadershipState {
 
   /** The highest term whose claim was accepted; 0 before the first. */

@@ -2,7 +2,7 @@ package network.superblock.protocol.mailbox;
 
 import network.superblock.protocol.ChainId;
 
-/** What an execution did to the mailbox; frames of reverted calls do not count. */
+/** A write or read of the mailbox by a call that was not reverted. */
 public sealed interface MailboxAccess extends MailboxEvent {
 
   MailboxMessage message();

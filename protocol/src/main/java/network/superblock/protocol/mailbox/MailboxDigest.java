@@ -8,7 +8,6 @@ import network.superblock.protocol.Hash32;
  */
 public record MailboxDigest(Hash32 sent, Hash32 received) {
 
-  /** Nothing sent, nothing received. */
   public static final MailboxDigest NONE = new MailboxDigest(Hash32.ZERO, Hash32.ZERO);
 
   public boolean mirrors(MailboxDigest peers) {

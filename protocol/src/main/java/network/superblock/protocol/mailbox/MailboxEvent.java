@@ -12,7 +12,7 @@ import network.superblock.protocol.abi.AbiReader;
 import network.superblock.protocol.abi.MalformedAbiException;
 import network.superblock.protocol.hash.Keccak256;
 
-/** What the Mailbox contract logs of a message. See docs/protocol.md, "The mailbox". */
+/** An event that the Mailbox contract logs. See docs/protocol.md, "The mailbox". */
 public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, MailboxEvent.Ended {
 
   Hash32 WRITTEN = messageTopic("MessageWritten");
@@ -27,7 +27,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   record Ended() implements MailboxEvent {}
 
   /**
-   * Reads a log entry of the mailbox on {@code chain}; empty when it is another.
+   * Reads a log entry of the mailbox on {@code chain}; empty for other events.
    *
    * @throws MalformedAbiException if it is not what the contract logs
    */

@@ -5,10 +5,10 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.hash.Keccak256;
 
-/** How a mailbox root takes in a message. See docs/protocol.md, "The mailbox". */
+/** Folds a message into a mailbox root. See docs/protocol.md, "The mailbox". */
 public final class MailboxFold {
 
-  /** Where the data stands in {@code abi.encode(root, key, data)}: behind three words. */
+  /** In {@code abi.encode(root, key, data)} the data follows three words. */
   private static final Hash32 DATA_OFFSET = AbiWord.of(3 * AbiWord.SIZE);
 
   private MailboxFold() {}

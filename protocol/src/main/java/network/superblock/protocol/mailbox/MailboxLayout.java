@@ -8,7 +8,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.hash.Keccak256;
 
-/** Where a rollup's mailbox keeps what is proven of it: the contract's source promises it. */
+/** Locates the mailbox's roots in its storage. The contract's source fixes this layout. */
 public final class MailboxLayout {
 
   private static final Hash32 INBOX_ROOTS = AbiWord.of(1);

@@ -2,5 +2,5 @@ package network.superblock.protocol.mailbox;
 
 import network.superblock.protocol.Bytes;
 
-/** What one contract tells another: the header that names it and its payload. */
+/** A message from one contract to another. */
 public record MailboxMessage(MailboxHeader header, Bytes data) {}

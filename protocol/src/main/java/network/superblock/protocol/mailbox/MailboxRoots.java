@@ -8,8 +8,8 @@ import network.superblock.protocol.ChainId;
 /**
  * A rollup's mailbox as it is proven under a block's state root.
  *
- * @param pairs the roots towards other rollups; the text of whoever holds them says whether these
- *     are all or only those that changed
+ * @param pairs the roots towards other rollups: all of them, or only the changed ones, as each user
+ *     of this type documents
  */
 public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
 
@@ -24,7 +24,7 @@ public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
     return pairs.getOrDefault(peer, PairRoots.NONE);
   }
 
-  /** These roots with those in their place that a later block changed. */
+  /** Returns these roots, overwritten by those that a later block changed. */
   public MailboxRoots updatedBy(MailboxRoots changed) {
     if (changed.pairs.isEmpty()) return this;
     var merged = new TreeMap<>(pairs);

@@ -7,7 +7,7 @@ public record PairRoots(Hash32 inbox, Hash32 outbox) {
 
   public static final PairRoots NONE = new PairRoots(Hash32.ZERO, Hash32.ZERO);
 
-  /** Everything one side wrote the other has consumed, and the reverse. */
+  /** Says whether each side has consumed everything that the other wrote. */
   public boolean mirrors(PairRoots peers) {
     return inbox.equals(peers.outbox) && outbox.equals(peers.inbox);
   }

@@ -7,12 +7,12 @@ import java.util.TreeMap;
 import network.superblock.protocol.ChainId;
 
 /**
- * Messages of one instance that have arrived and that nobody has asked for yet. They are found by
- * all six header fields; of two with the same header the first counts.
+ * Holds the messages of one instance that have arrived and that no execution has read yet. If two
+ * have the same header, the first one counts.
  */
 public record UnreadMessages(SortedMap<MailboxHeader, MailboxMessage> messages) {
 
-  /** How many messages one source may have waiting; further ones are lost, to its own xT's harm. */
+  /** Further messages of a source are dropped, which harms only that source's xT. */
   public static final int CAPACITY_PER_SOURCE = 1024;
 
   public static final UnreadMessages EMPTY = new UnreadMessages(Collections.emptySortedMap());
@@ -21,7 +21,7 @@ public record UnreadMessages(SortedMap<MailboxHeader, MailboxMessage> messages) 
     messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
   }
 
-  /** This inbox with {@code message}; the same if it is a repetition or finds no room. */
+  /** Adds a message, unless it is a duplicate or its source has too many waiting. */
   public UnreadMessages with(MailboxMessage message) {
     var header = message.header();
     if (messages.containsKey(header) || countFrom(header.source()) >= CAPACITY_PER_SOURCE)
@@ -42,7 +42,6 @@ public record UnreadMessages(SortedMap<MailboxHeader, MailboxMessage> messages) 
     return Optional.ofNullable(messages.get(header));
   }
 
-  /** How many messages of {@code source} wait. */
   private long countFrom(ChainId source) {
     return messages.keySet().stream().filter(header -> header.source().equals(source)).count();
   }

@@ -5,7 +5,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 
 /**
- * What lets a stranger check a block without its node.
+ * The data with which the block store checks a block without executing it.
  *
  * @param receipts the receipts as the receipts trie holds them (EIP-2718), in order
  * @param mailboxAccount the EIP-1186 account proof of the mailbox under the block's state root

@@ -7,7 +7,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
 
-/** The block store's word on a block or a candidate block. */
+/** The block store's verdict on a block or a candidate block. */
 public sealed interface BlockVerdict extends ProtocolMessage {
 
   ChainId chain();
@@ -66,7 +66,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
     }
   }
 
-  /** How much a verdict is worth. */
+  /** Says how thoroughly the block was checked. */
   enum CheckedBy {
     /** Header, receipts and mailbox proofs agree; the state itself is the sequencer's claim. */
     EVIDENCE,

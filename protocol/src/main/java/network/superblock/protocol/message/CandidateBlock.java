@@ -4,9 +4,8 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 
 /**
- * A block that its rollup has executed and not adopted: a vote for the instance stands for it. It
- * holds the xTs that the rollup's next block must hold anyway, and that of the instance as the
- * last.
+ * A block that a rollup has executed but not adopted, to back its vote on an instance. It holds the
+ * xTs that the rollup's next block owes anyway, followed by those of the instance.
  *
  * @param vote the number of that vote
  */

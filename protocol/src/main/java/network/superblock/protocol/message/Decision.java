@@ -11,7 +11,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 
-/** The publisher's word on an instance. */
+/** The publisher's decision on an instance. */
 public sealed interface Decision {
 
   /**
@@ -38,7 +38,6 @@ public sealed interface Decision {
     }
   }
 
-  /** A vote for the xT that was counted. */
   record CountedVote(VoteNumber number, Vote.Ballot.Commit ballot) {}
 
   static Decision abort(AbortReason reason) {
@@ -49,7 +48,6 @@ public sealed interface Decision {
     return this instanceof Commit;
   }
 
-  /** Why an instance was aborted. */
   sealed interface AbortReason {
 
     /** A participant voted against it. */
@@ -59,8 +57,8 @@ public sealed interface Decision {
     record MailboxMismatch(ChainId one, ChainId other) implements AbortReason {}
 
     /**
-     * The candidate block of a participant is not valid. The fault is that rollup's sequencer's,
-     * not the xT's.
+     * The candidate block of a participant is not valid. That is the fault of its sequencer, not of
+     * the xT.
      *
      * @param fault the rule that it breaks, as in the block's verdict
      */
@@ -81,7 +79,7 @@ public sealed interface Decision {
     /** Another replica took the lead before the decision. */
     record LeaderChanged() implements AbortReason {}
 
-    /** Whether the reason says nothing of the xT itself, so that it may run again. */
+    /** Says whether the xT may run again, because it did not cause the abort. */
     default boolean mayRunAgain() {
       return switch (this) {
         case VotedDown v -> v.refusal().isForNow();

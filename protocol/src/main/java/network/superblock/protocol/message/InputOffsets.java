@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * From where a publisher reads its inputs again when it takes over a slot: the next offset of each
- * topic partition, named {@code topic-partition}. Opaque to the protocol.
+ * The offsets from which a new leader reads its inputs again, keyed by {@code topic-partition}. The
+ * protocol does not interpret them.
  */
 public record InputOffsets(SortedMap<String, Long> next) {
 

@@ -10,7 +10,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * Where settlement stands. Every StartSlot carries it, so the log can be folded from any of them.
+ * The state of settlement. Every StartSlot carries it, so a reader can start at any slot.
  *
  * @param number the last superblock's number
  * @param hash the last superblock's hash

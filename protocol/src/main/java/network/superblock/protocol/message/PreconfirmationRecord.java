@@ -5,15 +5,15 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 
 /**
- * What a rollup's sequencer promises before L1 knows, on its way between the sequencer and the
- * gossip network. Opaque to the protocol; the gateway reads and checks it.
+ * A part of a preconfirmation, on its way between a sequencer and the gossip network. The protocol
+ * does not interpret it; the gateway reads and checks it.
  */
 public sealed interface PreconfirmationRecord extends ProtocolMessage {
 
   ChainId chain();
 
   /**
-   * A signed promise of one block.
+   * A signed preconfirmation of one block.
    *
    * @param signed the 382 bytes of the SSZ SignedCommitment
    */
@@ -29,7 +29,7 @@ public sealed interface PreconfirmationRecord extends ProtocolMessage {
   }
 
   /**
-   * The transactions of a promised block.
+   * The transactions of a preconfirmed block.
    *
    * @param hash keccak256 of {@code raw}, by which a commitment names it
    * @param raw the zlib-compressed RLP list; not empty

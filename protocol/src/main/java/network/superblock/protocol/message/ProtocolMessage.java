@@ -1,6 +1,6 @@
 package network.superblock.protocol.message;
 
-/** Whatever one part of the network tells another: the value of one record of a topic. */
+/** A message between two parts of the network. Each Kafka record holds one. */
 public sealed interface ProtocolMessage
     permits BlockRequest,
         BlockVerdict,

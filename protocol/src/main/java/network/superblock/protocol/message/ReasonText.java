@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import network.superblock.protocol.message.Decision.AbortReason;
 
-/** Reasons in words, for people. */
+/** Describes abort reasons in words. */
 public final class ReasonText {
 
   private ReasonText() {}

@@ -30,11 +30,10 @@ public record RollupLedger(
     SortedMap<InstanceId, Hash32> outstanding,
     int missedSeals) {
 
-  /** Whether a rollup takes part. */
   public enum Membership {
-    /** The registry names it in this slot. */
+    /** The registry lists the rollup as active in this slot. */
     ACTIVE,
-    /** The registry does not. It stays in the slots while it has outstanding xTs. */
+    /** The rollup is no longer active. It stays in the slots while it has outstanding xTs. */
     LEFT,
     /** A settlement rollback has excluded it for good; see docs/protocol.md, P10. */
     RETIRED
@@ -45,7 +44,7 @@ public record RollupLedger(
     outstanding = Collections.unmodifiableSortedMap(new TreeMap<>(outstanding));
   }
 
-  /** The last accepted block, with the changed roots alone unless it is the settled one. */
+  /** Returns the last accepted block. An unsettled one has only the roots that changed. */
   public ChainHead head() {
     return accepted.isEmpty() ? settled : accepted.sequencedValues().getLast();
   }

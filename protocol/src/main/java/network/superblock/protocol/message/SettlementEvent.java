@@ -20,12 +20,12 @@ public sealed interface SettlementEvent extends ProtocolMessage {
   /** A rollback stands in an L1 block that is not final yet. */
   record RollBackSeen(long ordinal) implements SettlementEvent {}
 
-  /** The rollback seen before is gone with its L1 block. */
+  /** An L1 reorg has removed the rollback. */
   record RollBackReorgedOut(long ordinal) implements SettlementEvent {}
 
   /**
-   * The rollback is final. It is told again, with a higher {@code last}, for each superblock that
-   * is built before the publisher has applied it.
+   * The rollback is final. The event is repeated, with a higher {@code last}, for each superblock
+   * that is built before the publisher has applied it.
    *
    * @param lastValid the last superblock that remains
    * @param last the last superblock that was ever built; all after {@code lastValid} are void
@@ -44,7 +44,7 @@ public sealed interface SettlementEvent extends ProtocolMessage {
   }
 
   /**
-   * Where settlement stood after a superblock.
+   * The state of settlement after a superblock.
    *
    * @param slot the slot whose end made it
    * @param heads the settled head of each rollup that had one, with all of its mailbox's roots

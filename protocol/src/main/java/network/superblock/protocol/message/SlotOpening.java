@@ -9,7 +9,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Slot;
 
 /**
- * What a slot starts from.
+ * The state with which a slot starts.
  *
  * @param version the protocol that the publisher speaks; a rollup with an older one keeps making
  *     blocks and takes no xT
@@ -25,7 +25,7 @@ public record SlotOpening(
     InputOffsets inputs,
     Ledger ledger) {
 
-  /** The protocol of this code. */
+  /** This code implements this version of the protocol. */
   public static final int VERSION = 3;
 
   public SlotOpening {
@@ -38,9 +38,8 @@ public record SlotOpening(
   }
 
   /**
-   * When the last accepted block of {@code chain} was due. What its sequencer has sent since then
-   * may still matter, so one that starts reads its topics from there. Empty before the ledger knows
-   * it.
+   * Returns the timestamp of the chain's last accepted block, if the ledger knows it. A starting
+   * sequencer reads its topics from that time on.
    */
   public Optional<Instant> acceptedUpTo(ChainId chain) {
     return Optional.ofNullable(ledger.rollups().get(chain))

@@ -15,13 +15,13 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 
-/** What stands in the slot topic: the protocol's total order and the publisher's log. */
+/** A record of the slot topic, which is the publisher's log and orders the whole protocol. */
 public sealed interface SlotRecord extends ProtocolMessage {
 
   /** A candidate takes the lead; the first claim of a term in log order wins. */
   record LeaderClaim(Term term, String leader) implements SlotRecord {}
 
-  /** What belongs to one slot, as all records but the claims do. */
+  /** A record that belongs to one slot. Only claims do not. */
   sealed interface InSlot extends SlotRecord {
     Slot slot();
   }
@@ -53,7 +53,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
   }
 
-  /** What concerns one instance. */
+  /** A record about one instance. */
   sealed interface OfInstance extends InSlot {
     InstanceId instance();
 
@@ -80,7 +80,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
       xts = List.copyOf(xts);
     }
 
-    /** Whether the xTs only run again: a 0 counts against an xT only if it ran alone. */
+    /** Says whether the xTs just run again. A 0 counts against an xT only if it ran alone. */
     public boolean putsOff() {
       return xts.size() > 1 && !decision.isCommit();
     }
@@ -121,11 +121,10 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
   }
 
-  /** What a slot came to. */
   sealed interface Outcome {
 
     /**
-     * A superblock.
+     * The slot made a superblock.
      *
      * @param heads the rollups whose settled head moved, each with all of its mailbox's roots
      * @param xts the xTs that it settles

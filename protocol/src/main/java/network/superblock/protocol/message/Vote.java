@@ -15,7 +15,6 @@ import network.superblock.protocol.mailbox.Digests;
 public record Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number, Ballot ballot)
     implements ProtocolMessage {
 
-  /** For or against. */
   public sealed interface Ballot {
 
     /** The rollup's execution client has built and executed the block that holds the bundle. */

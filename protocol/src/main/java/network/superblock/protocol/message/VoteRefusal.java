@@ -7,7 +7,6 @@ package network.superblock.protocol.message;
  */
 public record VoteRefusal(Cause cause, String detail) {
 
-  /** The kinds of refusal; their names are wire and API facts. */
   public enum Cause {
     /** A transaction reverted or ran out of gas. */
     EXECUTION_FAILED,
@@ -21,7 +20,7 @@ public record VoteRefusal(Cause cause, String detail) {
     MESSAGE_MISSING,
     /** The xT's gas limits do not fit what is left of the block. */
     BLOCK_FULL,
-    /** The sequencer is not in step with the publisher. */
+    /** The sequencer has not caught up with the publisher. */
     RECOVERING,
     /** The sequencer's execution client does not answer. */
     NODE_UNAVAILABLE,
@@ -31,7 +30,7 @@ public record VoteRefusal(Cause cause, String detail) {
     NONCE_TOO_HIGH
   }
 
-  /** Whether it says nothing of the xT itself, so that the xT may run again. */
+  /** Says whether the xT may run again, because it did not cause the refusal. */
   public boolean isForNow() {
     return switch (cause) {
       case EXECUTION_FAILED, INVALID_TRANSACTION, WRITE_TO_NON_PARTICIPANT, LABEL_NOT_UTF8 -> false;

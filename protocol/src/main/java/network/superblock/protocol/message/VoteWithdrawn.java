@@ -5,8 +5,8 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 
 /**
- * A rollup takes its votes back because its next block is due before the decision. It counts until
- * the publisher answers with {@link SlotRecord.VoteReleased}: the xT may be decided 1 by then.
+ * A rollup takes its votes back because its next block is due before the decision. The vote still
+ * counts, and may commit the xT, until the publisher answers with {@link SlotRecord.VoteReleased}.
  *
  * @param number every vote up to this one is withdrawn, also one that is read later
  */

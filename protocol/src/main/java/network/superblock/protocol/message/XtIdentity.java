@@ -10,8 +10,8 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.XtId;
 
 /**
- * The canonical serialization of an XTRequest: protobuf, fields ascending, none unknown. It stands
- * here because the identity is a protocol fact; the wire module's tests hold both encodings equal.
+ * Serializes an XTRequest canonically: protobuf with ascending fields and no unknown ones. The xT's
+ * id depends on it. The wire module's tests check that both encodings are equal.
  */
 final class XtIdentity {
 

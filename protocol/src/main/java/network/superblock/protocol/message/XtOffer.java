@@ -11,12 +11,11 @@ import network.superblock.protocol.XtId;
  * The queue offers an xT for one slot; the publisher starts it or not.
  *
  * @param slot the slot of the log, already open when the queue made the offer
- * @param attempt how often the xT was started before: an offer that is read late or twice is known
- *     by it
+ * @param attempt how often the xT was started before, which reveals a late or repeated offer
  * @param id the request's identity
  * @param rank the queue's order: the lowest starts first
  * @param queuedAt when the xT first entered the queue
- * @param expiresAt from when on it must not start any more
+ * @param expiresAt it must not start after this time
  * @param signers the wallets that signed it: their later xTs must not overtake it
  */
 public record XtOffer(
@@ -30,7 +29,7 @@ public record XtOffer(
     List<Address> signers)
     implements ProtocolMessage {
 
-  /** The queue's order, made total by the identity. */
+  /** Orders by rank, then by id. */
   public static final Comparator<XtOffer> BY_RANK =
       Comparator.comparingLong(XtOffer::rank).thenComparing(XtOffer::id);
 

@@ -29,12 +29,10 @@ public record XtRequest(List<TransactionRequest> transactions) implements Protoc
     return XtIdentity.of(this);
   }
 
-  /** The rollups concerned. */
   public SortedSet<ChainId> chains() {
     return Collections.unmodifiableSortedSet(chainsOf(transactions));
   }
 
-  /** Whether the xT has a leg on {@code chain}. */
   public boolean concerns(ChainId chain) {
     return transactions.stream().anyMatch(leg -> leg.chain().equals(chain));
   }

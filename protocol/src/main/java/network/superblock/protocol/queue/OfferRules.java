@@ -5,9 +5,9 @@ import java.time.Duration;
 /**
  * How many xTs the queue keeps in front of the publisher.
  *
- * @param maxOffers that stand at a time
- * @param maxPerChain of them that touch one chain: enough to keep it busy, few enough that the
- *     others get their share of the window
+ * @param maxOffers how many offers may be open at a time
+ * @param maxPerChain how many of them may touch one chain: enough to keep it busy, few enough that
+ *     the others get their share of the window
  * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains;
  *     the publisher has the same rule for what it was offered
  */

@@ -14,15 +14,15 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
 
 /**
- * The offers that stand for one slot, spread over the chains: an xT whose chains are busy must not
- * keep others out of the publisher's sight. See docs/protocol.md, "The publisher".
+ * Tracks the open offers of one slot and spreads them over the chains, so that xTs for busy chains
+ * do not crowd out the others. See docs/protocol.md, "The publisher".
  */
 public final class OfferWindow {
 
   /** A waiting xT that may run in the slot. */
   public record Candidate(XtId id, long rank, SortedSet<ChainId> chains, Instant queuedAt) {
 
-    /** The queue's order, made total by the identity. */
+    /** Orders by rank, then by id. */
     public static final Comparator<Candidate> BY_RANK =
         Comparator.comparingLong(Candidate::rank).thenComparing(Candidate::id);
 
@@ -35,18 +35,17 @@ public final class OfferWindow {
   private final Map<XtId, SortedSet<ChainId>> standing = new TreeMap<>();
   private final Map<ChainId, Integer> load = new TreeMap<>();
 
-  /** An empty window. Confined to one thread. */
+  /** Creates an empty window, which only one thread may use. */
   public OfferWindow(OfferRules rules) {
     this.rules = rules;
   }
 
-  /** Notes an offer that stands. */
   public void add(XtId xt, SortedSet<ChainId> chains) {
     if (standing.putIfAbsent(xt, chains) == null)
       chains.forEach(chain -> load.merge(chain, 1, Integer::sum));
   }
 
-  /** Notes that an offer stands no more; without effect if it did not. */
+  /** Removes an offer, if the window has it. */
   public void remove(XtId xt) {
     var chains = standing.remove(xt);
     if (chains != null) chains.forEach(chain -> load.merge(chain, -1, Integer::sum));
@@ -61,7 +60,7 @@ public final class OfferWindow {
     return standing.size();
   }
 
-  /** Those of {@code chains} that one more offer may touch; none when the window is full. */
+  /** Returns the chains that have room for one more offer; none when the window is full. */
   public SortedSet<ChainId> withRoom(Collection<ChainId> chains) {
     var open = new TreeSet<ChainId>();
     if (standing.size() < rules.maxOffers())
@@ -69,7 +68,7 @@ public final class OfferWindow {
     return open;
   }
 
-  /** Which of the candidates are offered now, best rank first; they stand from then on. */
+  /** Adds the candidates that fit, best rank first, and returns them. */
   public List<Candidate> fill(Collection<Candidate> candidates, Instant now) {
     var ordered = new TreeSet<>(Candidate.BY_RANK);
     ordered.addAll(candidates);
@@ -91,7 +90,7 @@ public final class OfferWindow {
         .allMatch(chain -> !reserved.contains(chain) && loadOf(chain) < rules.maxPerChain());
   }
 
-  /** A wide xT must not starve: once old enough, it holds its chains until it can be offered. */
+  /** An old xT reserves its chains, so that an xT with many chains does not starve. */
   private boolean isReserving(Candidate candidate, Instant now) {
     return !now.isBefore(candidate.queuedAt().plus(rules.reserveAfter()));
   }

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Who goes first. The rank is a virtual arrival time, fixed when the xT enters: a higher tip
- * arrives earlier than it did, an abort of its signers later. Because newcomers arrive later and
- * later, an xT that waits outranks all of them in the end, and the order can stand in an index.
+ * Ranks xTs by a virtual arrival time, which is fixed at admission. A higher tip makes it earlier,
+ * and recent aborts of the signers make it later. A waiting xT therefore outranks all newcomers in
+ * the end, and a database can index the order.
  */
 public final class QueueOrder {
 

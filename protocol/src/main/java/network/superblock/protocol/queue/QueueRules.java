@@ -3,7 +3,7 @@ package network.superblock.protocol.queue;
 import java.time.Duration;
 
 /**
- * What the queue allows.
+ * The limits of the queue.
  *
  * @param maxQueued how many xTs wait at most
  * @param maxPerSigner how many of them one signer may have waiting

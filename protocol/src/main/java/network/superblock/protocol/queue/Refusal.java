@@ -1,11 +1,9 @@
 package network.superblock.protocol.queue;
 
-/** Why a request does not enter the queue; the names are API facts. */
+/** Why the queue refuses a request. The names are part of the API. */
 public enum Refusal {
-  /** Fewer than two chains. */
   SINGLE_CHAIN,
   CHAIN_NAMED_TWICE,
-  /** A chain is named without a transaction. */
   EMPTY_LEG,
   /** No rollup of this chain ID is registered. */
   UNKNOWN_CHAIN,
@@ -13,7 +11,6 @@ public enum Refusal {
   INACTIVE_CHAIN,
   /** A transaction does not decode or its signature is invalid. */
   MALFORMED_TRANSACTION,
-  /** A transaction is signed for another chain than its leg's. */
   WRONG_CHAIN,
   TOO_LARGE,
   TOO_MANY_CHAINS,
@@ -23,6 +20,5 @@ public enum Refusal {
   SIGNER_LIMIT,
   /** The request's expiry is past or too far away. */
   BAD_EXPIRY,
-  /** An operator has paused the admission. */
   ADMISSION_PAUSED
 }

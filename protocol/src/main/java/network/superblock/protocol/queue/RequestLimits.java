@@ -4,8 +4,8 @@ import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * How large a request may be: facts of the network, not settings. See docs/protocol.md, "The life
- * of an xT".
+ * The size limits of a request. They are fixed for the whole network. See docs/protocol.md, "The
+ * life of an xT".
  */
 public final class RequestLimits {
 
@@ -18,7 +18,6 @@ public final class RequestLimits {
 
   private RequestLimits() {}
 
-  /** The bytes of all signed transactions together. */
   public static long sizeOf(XtRequest xt) {
     return xt.transactions().stream()
         .map(TransactionRequest::transactions)

@@ -26,8 +26,8 @@ public sealed interface XtEvent {
   }
 
   /**
-   * An accepted block of a participant holds it. That can be read before the decision, since it
-   * stands in another topic; a block with an undecided xT is never accepted.
+   * An accepted block of a participant holds the xT, which implies that it was decided 1. This
+   * event comes from another topic, so it may arrive before the decision.
    */
   record IncludedIn(InstanceId instance, ChainId chain, BlockRef block) implements XtEvent {}
 
@@ -42,20 +42,12 @@ public sealed interface XtEvent {
   /** A settlement rollback was applied; superblocks after {@code lastValid} are void. */
   record RolledBackTo(SuperblockNumber lastValid) implements XtEvent {}
 
-  /** The next slot has started: what was offered for the one before cannot start any more. */
+  /** The next slot has started, so offers for the previous slot have ended. */
   record SlotStarted() implements XtEvent {}
 
-  /**
-   * Its user wants it back.
-   *
-   * @param offered whether it stands offered for the slot in progress
-   */
+  /** The user withdraws the xT. {@code offered} says whether it has an open offer. */
   record WithdrawalRequested(boolean offered) implements XtEvent {}
 
-  /**
-   * The time came from when on it must not start any more.
-   *
-   * @param offered whether it stands offered for the slot in progress, which may still start it
-   */
+  /** The xT has expired. If it has an open offer, the current slot may still start it. */
   record ExpiryPassed(boolean offered) implements XtEvent {}
 }

@@ -32,9 +32,9 @@ import network.superblock.protocol.queue.XtStatus.Withdrawing;
 import network.superblock.protocol.queue.XtStatus.Withdrawn;
 
 /**
- * An xT's way from the queue to L1, or to its other ends. The events come from several topics, each
- * in its own order, and each event may come twice: what is old or known changes nothing. See
- * docs/protocol.md, "The life of an xT".
+ * Moves an xT from status to status. The events come from several topics in no common order, and
+ * may come twice, so an old or repeated event changes nothing. See docs/protocol.md, "The life of
+ * an xT".
  */
 public final class XtLifecycle {
 
@@ -44,11 +44,7 @@ public final class XtLifecycle {
     this.maxAttempts = rules.maxAttempts();
   }
 
-  /**
-   * What is fixed of an xT from its admission on.
-   *
-   * @param expiresAt from when on it must not start any more
-   */
+  /** The facts of an xT that are fixed at its admission. */
   public record Terms(SortedSet<ChainId> participants, Instant expiresAt) {}
 
   private record When(XtStatus status, XtEvent event) {}
@@ -130,7 +126,7 @@ public final class XtLifecycle {
         : new Committed(blocks);
   }
 
-  /** The blocks stay whatever settlement does: only the superblock is gone. */
+  /** A rollback voids only the superblock. The xT stays in its blocks. */
   private static Included unsettled(Final status) {
     return new Included(status.blocks());
   }

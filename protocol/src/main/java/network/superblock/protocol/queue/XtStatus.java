@@ -20,7 +20,7 @@ public sealed interface XtStatus {
    */
   record Queued(int attempts) implements XtStatus {}
 
-  /** Its user took it back, but the offer of it for this slot may still be taken up. */
+  /** The user has withdrawn it, but the publisher may still start its offer in this slot. */
   record Withdrawing(int attempts) implements XtStatus {}
 
   /** Its participants vote. */
@@ -69,7 +69,7 @@ public sealed interface XtStatus {
   record Finalized(Blocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
       implements Final {}
 
-  /** It was decided 0 for a reason that lies in the xT itself. */
+  /** It was decided 0 through its own fault. */
   record Aborted(AbortReason reason) implements XtStatus {}
 
   /** It was started as often as the queue allows, and never decided 1. */

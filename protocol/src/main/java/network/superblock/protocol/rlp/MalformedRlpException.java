@@ -1,16 +1,12 @@
 package network.superblock.protocol.rlp;
 
-/**
- * The input is not the RLP that was asked for. Checked, because input from others may always be
- * wrong; without a stack trace, because a flood of it must stay cheap.
- */
+/** The input is not the expected RLP. It has no stack trace, to keep bad input cheap. */
 public final class MalformedRlpException extends Exception {
 
   public MalformedRlpException(String message) {
     super(message, null, false, false);
   }
 
-  /** Never null: every refusal says why. */
   public String reason() {
     return String.valueOf(getMessage());
   }

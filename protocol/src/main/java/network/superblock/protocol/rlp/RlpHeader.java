@@ -11,7 +11,7 @@ final class RlpHeader {
 
   private RlpHeader() {}
 
-  /** Bytes of the header of a payload that does not stand for itself. */
+  /** Returns the header's size for a payload other than a single byte below 0x80. */
   static int sizeFor(int payloadLength) {
     return payloadLength <= MAX_SHORT_LENGTH ? 1 : 1 + bytesOf(payloadLength);
   }

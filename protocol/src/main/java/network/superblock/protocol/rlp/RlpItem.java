@@ -8,7 +8,7 @@ import network.superblock.protocol.hash.Keccak256;
 /** A string or a list, together with its one canonical encoding. Immutable; equal by encoding. */
 public abstract sealed class RlpItem permits RlpString, RlpList {
 
-  // A view: decoding a block of megabytes must not copy each of its parts.
+  // Items share the input array, so that decoding a large block does not copy its parts.
   final byte[] source;
   final int start;
   final int payload;
@@ -26,28 +26,16 @@ public abstract sealed class RlpItem permits RlpString, RlpList {
     return Bytes.of(Arrays.copyOfRange(source, start, end));
   }
 
-  /** Bytes of {@link #encoded()}. */
   public int encodedSize() {
     return end - start;
   }
 
-  /** Keccak-256 of the encoding. */
   public Hash32 hash() {
     return Hash32.of(new Keccak256().update(source, start, end - start).digest());
   }
 
-  /**
-   * This item, which must be a string.
-   *
-   * @throws MalformedRlpException if it is a list
-   */
   public abstract RlpString asString() throws MalformedRlpException;
 
-  /**
-   * This item, which must be a list.
-   *
-   * @throws MalformedRlpException if it is a string
-   */
   public abstract RlpList asList() throws MalformedRlpException;
 
   void copyEncodingTo(byte[] target, int offset) {
@@ -67,7 +55,6 @@ public abstract sealed class RlpItem permits RlpString, RlpList {
     return hash;
   }
 
-  /** The encoding in hex. */
   @Override
   public String toString() {
     return encoded().toString();

@@ -1,7 +1,7 @@
 package network.superblock.protocol.rlp;
 
 /**
- * What a decoder will take on before it refuses.
+ * The limits above which a decoder refuses its input.
  *
  * @param maxBytes of the whole input
  * @param maxDepth of nested lists; a list of strings has depth 1

@@ -42,40 +42,21 @@ public final class RlpList extends RlpItem {
     return items.isEmpty();
   }
 
-  /**
-   * The item at {@code index}.
-   *
-   * @throws MalformedRlpException if the list is shorter
-   */
   public RlpItem get(int index) throws MalformedRlpException {
     if (index >= items.size())
       throw new MalformedRlpException("a list has " + items.size() + " items, none at " + index);
     return items.get(index);
   }
 
-  /**
-   * The string at {@code index}.
-   *
-   * @throws MalformedRlpException if the list is shorter or has a list there
-   */
   public RlpString string(int index) throws MalformedRlpException {
     return get(index).asString();
   }
 
-  /**
-   * The list at {@code index}.
-   *
-   * @throws MalformedRlpException if the list is shorter or has a string there
-   */
   public RlpList list(int index) throws MalformedRlpException {
     return get(index).asList();
   }
 
-  /**
-   * Refuses a list of another size.
-   *
-   * @throws MalformedRlpException unless the list has {@code min} to {@code max} items
-   */
+  /** Requires that the list has {@code min} to {@code max} items. */
   public RlpList sized(int min, int max) throws MalformedRlpException {
     if (items.size() < min || items.size() > max)
       throw new MalformedRlpException(

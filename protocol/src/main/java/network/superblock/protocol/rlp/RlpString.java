@@ -49,7 +49,6 @@ public final class RlpString extends RlpItem {
     return new RlpString(frame, 0, payload, frame.length);
   }
 
-  /** Bytes of the value. */
   public int size() {
     return end - payload;
   }
@@ -62,31 +61,17 @@ public final class RlpString extends RlpItem {
     return Bytes.of(Arrays.copyOfRange(source, payload, end));
   }
 
-  /**
-   * The value as a hash.
-   *
-   * @throws MalformedRlpException unless it has 32 bytes
-   */
   public Hash32 toHash() throws MalformedRlpException {
     requireSize(Hash32.ZERO.bytes().size(), "a hash");
     return new Hash32(value());
   }
 
-  /**
-   * The value as an address.
-   *
-   * @throws MalformedRlpException unless it has 20 bytes
-   */
   public Address toAddress() throws MalformedRlpException {
     requireSize(20, "an address");
     return new Address(value());
   }
 
-  /**
-   * The value as a number below 2^63.
-   *
-   * @throws MalformedRlpException if it has leading zeros or is larger
-   */
+  /** Reads a number below 2^63, and refuses leading zeros. */
   public long toLong() throws MalformedRlpException {
     requireNumber(Long.BYTES);
     long number = 0;
@@ -95,11 +80,7 @@ public final class RlpString extends RlpItem {
     return number;
   }
 
-  /**
-   * The value as a number below 2^256.
-   *
-   * @throws MalformedRlpException if it has leading zeros or is larger
-   */
+  /** Reads a number below 2^256, and refuses leading zeros. */
   public BigInteger toUint256() throws MalformedRlpException {
     requireNumber(32);
     return new BigInteger(1, source, payload, end - payload);

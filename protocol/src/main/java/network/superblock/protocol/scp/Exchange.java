@@ -11,7 +11,8 @@ import network.superblock.protocol.mailbox.UnreadMessages;
  * The messages of one xT, as one participant sees them.
  *
  * @param arrived messages that no execution has asked for yet
- * @param delivered messages that one has asked for, in that order: {@code begin} delivers them
+ * @param delivered messages that an execution has asked for, in that order: {@code begin} delivers
+ *     them
  * @param sent messages on their way to peers, in the order in which they were first written
  */
 public record Exchange(
@@ -41,7 +42,7 @@ public record Exchange(
     return delivered.stream().anyMatch(message -> message.header().equals(header));
   }
 
-  /** Those of {@code written} that no earlier execution has written: they are yet to be sent. */
+  /** Returns the written messages that were not sent yet. */
   List<MailboxMessage> unsent(List<MailboxMessage> written) {
     return written.stream().filter(message -> sentUnder(message.header()).isEmpty()).toList();
   }

@@ -41,7 +41,7 @@ public record Leg(
     return new Leg(instance, xt.id(), chain, peers, xt.transactionsOn(chain));
   }
 
-  /** Whether such a message can reach this leg: from a peer to us. */
+  /** Says whether the message goes from a peer of this leg to its chain. */
   boolean expects(MailboxHeader header) {
     return header.destination().equals(chain) && peers.contains(header.source());
   }

@@ -19,7 +19,7 @@ import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
-/** What makes it certain that a leg cannot commit. See docs/protocol.md, "One run of an xT". */
+/** Finds the reasons why a leg cannot commit. See docs/protocol.md, "One run of an xT". */
 final class Objections {
 
   /** A message has to fit a record of the mailbox topic, envelope included. */
@@ -27,7 +27,7 @@ final class Objections {
 
   private Objections() {}
 
-  /** Why {@code result} forces a vote against; empty if it does not. */
+  /** Returns the refusal that {@code result} forces, if any. */
   static Optional<VoteRefusal> to(Executing s, SimulationResult result) {
     return switch (result) {
       case Failed failed -> Optional.of(failed.refusal());
@@ -58,7 +58,7 @@ final class Objections {
         .flatMap(_ -> refusal(HEAD_MOVED, "it was sent with other data: " + header));
   }
 
-  /** A peer may have consumed what an earlier execution sent. */
+  /** Refuses a leg that no longer writes a message that was sent: a peer may have consumed it. */
   private static Optional<VoteRefusal> toSilence(Exchange exchange, List<MailboxMessage> written) {
     return exchange.sent().stream()
         .filter(sent -> !written.contains(sent))
@@ -67,8 +67,8 @@ final class Objections {
   }
 
   /**
-   * A leg reads exactly what was delivered for it: what an earlier xT left in the mailbox belongs
-   * to no digest, and what it leaves unread is void.
+   * Refuses a leg that does not read exactly its delivered messages. No digest would cover a
+   * message that an earlier xT left in the mailbox, or one that stays unread.
    */
   private static Optional<VoteRefusal> toReads(Exchange exchange, List<MailboxMessage> consumed) {
     for (var message : consumed)

@@ -11,7 +11,7 @@ public sealed interface ParticipantState {
 
   Leg leg();
 
-  /** Nothing speaks against the leg so far. */
+  /** The leg can still commit. */
   sealed interface Running extends ParticipantState {
     Exchange exchange();
 

@@ -28,9 +28,8 @@ import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.message.VoteWithdrawn;
 
 /**
- * One undecided instance as the publisher's leader sees it. Votes, withdrawals and verdicts come
- * from topics that know no common order, so each may be read before what it belongs to. See
- * docs/protocol.md, P3 to P5.
+ * The leader's view of one undecided instance. Votes, withdrawals and verdicts come from different
+ * topics, so they may arrive in any order. See docs/protocol.md, P3 to P5.
  */
 public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> participants) {
 
@@ -40,25 +39,22 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
     participants = Collections.unmodifiableSortedMap(new TreeMap<>(participants));
   }
 
-  /** Nobody has voted yet. */
   public static ScpLeader of(Bundle bundle) {
     var silent = new TreeMap<ChainId, Participant>();
     for (var chain : bundle.chains()) silent.put(chain, Participant.SILENT);
     return new ScpLeader(bundle.ids(), silent);
   }
 
-  /** Notes a vote; without effect if it was withdrawn before. */
   public ScpLeader voted(Vote vote) {
     return with(vote.from(), participant -> participant.voted(vote));
   }
 
-  /** Whether the withdrawal is one of a participant that was not answered yet. */
+  /** Says whether the withdrawal comes from a participant and was not answered yet. */
   public boolean isNew(VoteWithdrawn withdrawal) {
     var participant = participants.get(withdrawal.from());
     return participant != null && withdrawal.number().isAfter(participant.withdrawn());
   }
 
-  /** Notes a new withdrawal. */
   public ScpLeader withdrawn(VoteWithdrawn withdrawal) {
     return with(withdrawal.from(), participant -> participant.withdrawn(withdrawal.number()));
   }
@@ -71,7 +67,7 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
     return with(verdict.chain(), participant -> participant.rejected(verdict));
   }
 
-  /** What the votes and verdicts lead to; empty while some are missing. */
+  /** Returns the decision; empty while votes or verdicts are missing. */
   public Optional<Decision> decision() {
     for (var each : participants.entrySet()) {
       var objection = each.getValue().objection(each.getKey());
@@ -81,13 +77,13 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
     var commits = new TreeMap<ChainId, CountedVote>();
     participants.forEach(
         (chain, participant) -> participant.counted().ifPresent(vote -> commits.put(chain, vote)));
-    // Only what valid blocks show is the xT's own fault.
+    // A mismatch counts against the xT only if all candidate blocks are valid.
     return firstMismatch(commits)
         .map(this::withinBundle)
         .or(() -> Optional.of(new Decision.Commit(commits)));
   }
 
-  /** The participants of which a vote, or the verdict on its candidate block, is missing. */
+  /** Lists the participants whose vote or verdict is missing. */
   public SortedSet<ChainId> silent() {
     return participants.entrySet().stream()
         .filter(each -> each.getValue().counted().isEmpty())
@@ -126,7 +122,7 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
   }
 
   /**
-   * What was read of one participant.
+   * The votes and verdicts of one participant.
    *
    * @param withdrawn its votes up to this one do not count
    * @param votes those after it; the last one counts
@@ -166,7 +162,7 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
           withdrawn, votes, accepted, and(rejected, verdict.hash(), verdict.reason()));
     }
 
-    /** Why the xT can't be decided 1 with the vote that counts. */
+    /** Returns why the participant's current vote rules out a 1, if it does. */
     private Optional<Decision.Abort> objection(ChainId chain) {
       if (votes.isEmpty()) return Optional.empty();
       return switch (votes.sequencedValues().getLast().ballot()) {
@@ -185,7 +181,7 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
       };
     }
 
-    /** The vote that counts, if it is one for the xT and its candidate block is valid. */
+    /** Returns the current vote if it is a 1 and its candidate block is valid. */
     private Optional<CountedVote> counted() {
       if (votes.isEmpty()
           || !(votes.sequencedValues().getLast().ballot() instanceof Ballot.Commit commit))

@@ -25,7 +25,6 @@ public final class ScpParticipant {
 
   private ScpParticipant() {}
 
-  /** Starts the leg. */
   public static Executing start(Leg leg) {
     return new Executing(leg, Exchange.NONE);
   }
@@ -65,7 +64,7 @@ public final class ScpParticipant {
         .orElseGet(() -> new AwaitingMessage(s.leg(), s.exchange(), r.header()));
   }
 
-  /** Sends what no earlier execution has written: once each, however often it is executed. */
+  /** Sends each written message once, however often the leg is executed. */
   private static Step<Exchange, CircMessage> send(Executing s, List<MailboxMessage> written) {
     var unsent = s.exchange().unsent(written);
     var messages = unsent.stream().map(message -> new CircMessage(s.leg().xt(), message)).toList();

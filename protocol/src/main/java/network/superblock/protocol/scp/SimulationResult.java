@@ -8,7 +8,7 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.VoteRefusal;
 
-/** What the execution of a leg came to, read from the client's receipts and call traces. */
+/** The result of executing a leg, read from the client's receipts and call traces. */
 public sealed interface SimulationResult {
 
   /**

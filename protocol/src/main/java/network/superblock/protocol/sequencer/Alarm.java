@@ -4,7 +4,7 @@ import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.SequencerClaim;
 
-/** What an operator must look at. */
+/** A condition that an operator must look at. */
 public sealed interface Alarm {
 
   /** Another process has become this rollup's sequencer; this one must end. */

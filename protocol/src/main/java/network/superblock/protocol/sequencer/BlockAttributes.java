@@ -21,9 +21,9 @@ public record BlockAttributes(
     BlockRef parent, Instant timestamp, Address feeRecipient, Hash32 randomness) {
 
   /**
-   * The attributes of a block where no beacon chain gives the randomness, so that whoever knows the
-   * parent can predict it. It is what anvil takes, which cannot be told another one: Keccak-256 of
-   * the parent's hash and of the block's number in eight bytes, the lowest first.
+   * Returns the next block's attributes for a chain without a beacon. The randomness is
+   * predictable. It follows anvil's formula, which cannot be changed: Keccak-256 of the parent's
+   * hash and the block's number as eight little-endian bytes.
    */
   public static BlockAttributes after(BlockRef parent, Instant timestamp, Address feeRecipient) {
     var number = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -32,7 +32,6 @@ public record BlockAttributes(
     return new BlockAttributes(parent, timestamp, feeRecipient, randomness);
   }
 
-  /** The number of the block itself. */
   public BlockNumber number() {
     return parent.number().next();
   }

@@ -8,13 +8,13 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.message.BlockRef;
 
 /**
- * Says when a block is due and with which attributes, where nobody else does (op-node would).
+ * Plans each block's time and attributes, as op-node does in the OP Stack.
  *
  * @param blockTime whole seconds, so that the blocks of all rollups are due at the same moments
  */
 public record BlockClock(Duration blockTime, Address feeRecipient) {
 
-  /** Up to so much of missed time is made up with one block for each block time. */
+  /** After a gap of up to this length, the rollup builds every block that it missed. */
   private static final Duration MADE_UP = Duration.ofMinutes(1);
 
   public BlockClock {

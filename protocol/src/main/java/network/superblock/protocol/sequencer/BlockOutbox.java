@@ -10,8 +10,8 @@ import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * How far the rollup's blocks are sent and accepted. Blocks that wait are kept here only if they
- * are few or hold xTs; the others are read from the execution client when their turn comes.
+ * Tracks which blocks are sent and accepted. It keeps a few unsent blocks, and all that hold xTs.
+ * The sequencer reads the others from the execution client when their turn comes.
  */
 final class BlockOutbox {
 
@@ -21,7 +21,7 @@ final class BlockOutbox {
   private BlockRef accepted;
   private BlockRef sent;
 
-  /** Sent and without a verdict: what follows the accepted block, up to the last sent one. */
+  /** These blocks are sent and have no verdict yet. */
   private final TreeMap<BlockNumber, L2Block> unjudged = new TreeMap<>();
 
   private final TreeMap<BlockNumber, L2Block> unsent = new TreeMap<>();
@@ -37,7 +37,6 @@ final class BlockOutbox {
     this.sent = head;
   }
 
-  /** The last block that was sent. */
   BlockRef sent() {
     return sent;
   }
@@ -47,22 +46,22 @@ final class BlockOutbox {
     return Math.max(0, head.number().value() - sent.number().value());
   }
 
-  /** A process before this one has sent the block. */
+  /** Notes a block that an earlier process sent. */
   void inherit(L2Block block) {
     unjudged.put(block.number(), block);
   }
 
-  /** The block of a process before this one was rejected. */
+  /** Notes that a block of an earlier process was rejected. */
   void disown(BlockRef block) {
     disowned.add(block);
   }
 
-  /** The block is accepted, whoever has sent it. */
+  /** Notes an accepted block, which any process may have sent. */
   void start(BlockRef block) {
     if (block.number().compareTo(accepted.number()) >= 0) accepted = block;
   }
 
-  /** Goes on behind the blocks that were sent already and follow the accepted one. */
+  /** Resumes after the accepted block and its descendants that were sent already. */
   void join(BlockRef named) {
     start(named);
     sent = accepted;
@@ -86,14 +85,14 @@ final class BlockOutbox {
     return sent != null && sent.ref().equals(block);
   }
 
-  /** The client's chain ends with this block, which was not sent yet unless it is an old one. */
+  /** Notes the client's new head, and queues it unless its number was sent already. */
   void add(L2Block block) {
     unsent.tailMap(block.number(), true).clear();
     if (block.number().compareTo(sent.number()) <= 0) return;
     if (unsent.size() < WINDOW || !block.includedXts().isEmpty()) unsent.put(block.number(), block);
   }
 
-  /** The client's chain has the block at its place. */
+  /** Queues a block that was read from the client. */
   void fill(L2Block block) {
     unsent.put(block.number(), block);
   }
@@ -102,9 +101,7 @@ final class BlockOutbox {
     unsent.clear();
   }
 
-  /**
-   * The number of the block to be sent next; empty if there is none, or if too many are under way.
-   */
+  /** Returns the next number to send; empty if all are sent or the window is full. */
   Optional<BlockNumber> next(BlockRef head) {
     return countUnsent(head) > 0 && !isFull()
         ? Optional.of(sent.number().next())
@@ -153,15 +150,14 @@ final class BlockOutbox {
   }
 
   /**
-   * The block on which siblings of the rejected blocks may stand, if this is one of those that were
-   * sent. Verdicts come in order: whatever was sent before it and is not accepted was rejected,
-   * too, even if this process did not read so.
+   * Returns the block to build on after a rejection; empty if the rejected block was not waiting.
+   * Verdicts come in order, so the blocks between the two were rejected too.
    */
   Optional<BlockRef> parentOfRejected(BlockRef block) {
     return isUnjudged(block) ? Optional.of(accepted) : Optional.empty();
   }
 
-  /** The client's chain goes on from {@code block}: what was sent behind it counts no more. */
+  /** Continues from {@code block}, and forgets the blocks that were sent after it. */
   void restartAfter(BlockRef block) {
     if (!holds(block)) {
       accepted = block;

@@ -44,7 +44,7 @@ public record BundleLegs(List<Running> all, Instant deadline) {
     return new BundleLegs(List.copyOf(byXt.values()), deadline);
   }
 
-  /** Forgets the results, which were those of another head. */
+  /** Forgets the results, because the head has changed. */
   BundleLegs toExecuteAgain() {
     return new BundleLegs(all.stream().<Running>map(ScpParticipant::again).toList(), deadline);
   }

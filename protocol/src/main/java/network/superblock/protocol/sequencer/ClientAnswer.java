@@ -8,7 +8,7 @@ import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 
-/** What the execution client came to with an order. */
+/** The execution client's answer to an order. */
 public sealed interface ClientAnswer {
 
   /**
@@ -24,14 +24,13 @@ public sealed interface ClientAnswer {
   }
 
   /**
-   * The client puts a transaction of this instance into no block: nonce, fee, balance, gas.
+   * The client refuses a transaction of this instance for its nonce, fee, balance or gas.
    *
    * @param blamed the xTs that may hold the transaction; empty if the client does not tell
    */
   record TopRefused(InstanceId instance, VoteRefusal refusal, List<XtId> blamed)
       implements ClientAnswer {}
 
-  /** The client's head. */
   record HeadIs(BlockRef head, Instant timestamp) implements ClientAnswer {}
 
   /** The client lacks the parent of the block to adopt, or its state; its head is this one. */
@@ -42,10 +41,6 @@ public sealed interface ClientAnswer {
   /** The head's chain has no block of this number. */
   record NoBlock() implements ClientAnswer {}
 
-  /**
-   * Nothing came of it: the client is away, syncing or slow, or the coordinator cannot pay.
-   *
-   * @param detail for people
-   */
+  /** The order failed: the client is away, syncing or slow, or the coordinator cannot pay. */
   record Failed(String detail) implements ClientAnswer {}
 }

@@ -9,7 +9,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L2Block;
 
-/** What the sequencer wants of its execution client. Any order may be answered by Failed. */
+/** An order to the execution client. Any order may be answered by Failed. */
 public sealed interface ClientOrder {
 
   default boolean movesHead() {
@@ -26,15 +26,13 @@ public sealed interface ClientOrder {
     }
   }
 
-  /** What follows the top. */
   sealed interface Pool {
 
-    /** Nothing. */
     record Empty() implements Pool {}
 
     /**
-     * What the client takes from its mempool, but no transaction of the coordinator and none of
-     * {@code withheld}: legs of an xT that is not decided yet.
+     * The client fills the block from its mempool. It skips the coordinator's transactions and
+     * {@code withheld}, the legs of undecided xTs.
      */
     record Mempool(SortedSet<Bytes> withheld) implements Pool {
       public Mempool {

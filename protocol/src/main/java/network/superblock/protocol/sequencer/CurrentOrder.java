@@ -6,7 +6,7 @@ import java.util.Optional;
 import network.superblock.protocol.sequencer.SequencerEffect.GiveOrder;
 import network.superblock.protocol.sequencer.SequencerInput.ClientAnswered;
 
-/** The one order that the execution client has, and how long it is left alone after a failure. */
+/** Tracks the execution client's one open order, and pauses orders after a failure. */
 final class CurrentOrder {
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -18,8 +18,8 @@ final class CurrentOrder {
   private Instant givenAt = Instant.MIN;
 
   /**
-   * Gives the client what is wanted now, also in place of what it has. It is left alone while it
-   * moves its head, which could otherwise move after the next order.
+   * Replaces the open order with the wanted one. An order that moves the head is never replaced,
+   * because the head could then move after the next order.
    */
   Optional<GiveOrder> give(Optional<ClientOrder> wanted, Instant now) {
     if (wanted.equals(order) || order.filter(ClientOrder::movesHead).isPresent())
@@ -29,7 +29,7 @@ final class CurrentOrder {
     return order.map(given -> new GiveOrder(++number, given));
   }
 
-  /** The order that was answered; empty if it does not count any more. */
+  /** Returns the order that was answered; empty if a newer one has replaced it. */
   Optional<ClientOrder> answered(ClientAnswered answer) {
     if (answer.order() != number) return Optional.empty();
     var answered = order;
@@ -37,7 +37,6 @@ final class CurrentOrder {
     return answered;
   }
 
-  /** Returns when the client got its last order. */
   Instant givenAt() {
     return givenAt;
   }
@@ -46,7 +45,7 @@ final class CurrentOrder {
     return order.filter(wanted::equals).isPresent();
   }
 
-  /** Nothing came of an order; whether that is news. */
+  /** Notes a failed order, and returns whether it is the first failure in a row. */
   boolean fail(Instant now) {
     var isNews = !isFailing;
     isFailing = true;
@@ -58,7 +57,6 @@ final class CurrentOrder {
     isFailing = false;
   }
 
-  /** When the client is asked again. */
   Instant pausedUntil() {
     return pausedUntil;
   }

@@ -12,8 +12,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.sequencer.XtRun.Inherited;
 
 /**
- * What the topics tell a sequencer after its start of the instance that the rollup may be in. They
- * are read side by side, so a vote may be read before its instance's start or after its decision.
+ * Finds, after a restart, the instance that the rollup may still be in. The topics are read in
+ * parallel, so a vote may arrive before its instance's start or after its decision.
  */
 final class EarlierVotes {
 
@@ -29,14 +29,13 @@ final class EarlierVotes {
     decided.add(instance);
   }
 
-  /** Notes a vote or a withdrawal. */
   void vote(InstanceId instance, VoteNumber number) {
     votes.merge(instance, number, (one, other) -> one.isAfter(other) ? one : other);
   }
 
   /**
-   * The instance that the rollup is in, with the number of the withdrawal that voids whatever was
-   * voted in it. Those of earlier slots were decided before {@code slot}, the last one, was opened.
+   * Returns the undecided instance of {@code slot}, the latest slot, with a withdrawal number that
+   * covers all earlier votes in it. Instances of earlier slots are always decided.
    */
   Optional<Inherited> running(Slot slot) {
     return started.entrySet().stream()

@@ -12,8 +12,8 @@ import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 
 /**
- * Mailbox messages that came before their instance: topics keep no order among each other. Bounded
- * for each source, so that a chain that floods harms its own xTs alone.
+ * Holds mailbox messages that arrive before their instance starts. Each source has its own limit,
+ * so a chain that floods harms only its own xTs.
  */
 final class EarlyMessages {
 

@@ -35,13 +35,12 @@ final class OutstandingXts {
     this.chain = chain;
   }
 
-  /** Begins with what the ledger says of the rollup. */
   void read(SlotOpening slot) {
     xts.clear();
     sealed = slot.ledger().sealed();
     var rollup = slot.ledger().rollups().get(chain);
     if (rollup == null) return;
-    // Such an xT's candidate block stands on the accepted head: else it could not be decided 1.
+    // An outstanding xT was voted on with a child of the accepted head.
     var number = rollup.head().number().next();
     slot.ledger()
         .unsettled()
@@ -57,7 +56,6 @@ final class OutstandingXts {
     return instance.compareTo(decided) > 0;
   }
 
-  /** Notes the decision on an instance of the rollup. */
   void read(Decided end) {
     decided = end.instance();
     if (end.decision() instanceof Decision.Commit(var votes) && votes.containsKey(chain)) {
@@ -72,22 +70,22 @@ final class OutstandingXts {
     if (slot.isAfter(sealed)) sealed = slot;
   }
 
-  /** An accepted block holds them. */
+  /** Forgets the instances that an accepted block holds. */
   void accept(Collection<InstanceId> accepted) {
     xts.keySet().removeAll(accepted);
   }
 
-  /** Forgets the xT whose candidate block this is: that very block was rejected. */
+  /** Forgets the bundle whose candidate block was rejected. */
   void reject(BlockRef candidate) {
     xts.values().removeIf(xt -> xt.candidate().equals(candidate));
   }
 
-  /** Whether some are of a sealed slot. */
+  /** Says whether an outstanding xT belongs to a sealed slot. */
   boolean areOverdue() {
     return !xts.isEmpty() && !xts.firstKey().slot().isAfter(sealed);
   }
 
-  /** The last one that belongs into a block after {@code sent}: its candidate block holds all. */
+  /** Returns the last bundle owed after {@code sent}. Its candidate block holds all owed xTs. */
   Optional<Outstanding> owedAfter(BlockNumber sent) {
     return Optional.ofNullable(xts.lastEntry())
         .map(Map.Entry::getValue)

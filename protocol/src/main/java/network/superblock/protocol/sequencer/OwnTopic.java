@@ -1,9 +1,7 @@
 package network.superblock.protocol.sequencer;
 
-/** The topics in which a sequencer speaks for its rollup, and so must be the only one. */
+/** The topics in which only the rollup's current sequencer may write for it. */
 public enum OwnTopic {
-  /** Votes and their withdrawals. */
   VOTES,
-  /** Blocks and candidate blocks. */
   BLOCKS
 }

@@ -13,9 +13,9 @@ import network.superblock.protocol.sequencer.ClientOrder.GoBack;
 import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
 
 /**
- * Brings the execution client to a block that it must have: back to one whose parent it has, then
- * forward again. It remembers the blocks' names alone, and of a long way only the first part: the
- * rest is found again afterwards.
+ * Restores a block that the execution client lacks. It walks back to a block whose parent the
+ * client has, then adopts the blocks in order. It keeps only references, and of a long path only
+ * the target and the oldest part. It finds the rest again later.
  */
 final class Restoration {
 
@@ -24,13 +24,13 @@ final class Restoration {
 
   private final KnownBlocks known;
 
-  /** The block that the chain of the client's head must hold. */
+  /** The client is being asked whether its chain holds this block. */
   private Optional<BlockRef> unchecked = Optional.empty();
 
-  /** The block of the client's chain that must be its head again. */
+  /** The client must move its head back to this block. */
   private Optional<BlockRef> left = Optional.empty();
 
-  /** The blocks that must become the head, the last one first. */
+  /** The client must adopt these blocks. The newest comes first. */
   private final Deque<BlockRef> way = new ArrayDeque<>();
 
   private Instant askAt = Instant.MIN;
@@ -43,19 +43,19 @@ final class Restoration {
     return unchecked.isEmpty() && left.isEmpty() && way.isEmpty();
   }
 
-  /** The client's chain must hold the block, whatever follows it there. */
+  /** Starts a check that the client's chain holds the block. */
   void hold(BlockRef block) {
     clear();
     unchecked = Optional.of(block);
   }
 
-  /** The client must go back to this block of its chain. */
+  /** Starts moving the client's head back to this block. */
   void goBack(BlockRef block) {
     clear();
     left = Optional.of(block);
   }
 
-  /** The block must become the client's head, which may lack it. */
+  /** Starts making the block the client's head. The client may lack it. */
   void adopt(BlockRef block) {
     clear();
     lead(block);
@@ -67,7 +67,7 @@ final class Restoration {
     way.clear();
   }
 
-  /** What the client must do now; empty while a block is missing. */
+  /** Returns the client's next order; empty while a block is missing. */
   Optional<ClientOrder> order() {
     return unchecked
         .<ClientOrder>map(block -> new ReadBlock(block.number()))
@@ -75,35 +75,31 @@ final class Restoration {
         .or(() -> way.isEmpty() ? Optional.empty() : known.find(way.getLast()).map(Adopt::new));
   }
 
-  /** The block that the client was asked for; empty if it was not asked for this one. */
   Optional<BlockRef> checking() {
     return unchecked;
   }
 
-  /** The client's chain holds the block. */
   void found() {
     unchecked = Optional.empty();
   }
 
-  /** The client was told to go back and has this head. */
+  /** Takes the client's head after GoBack. If it is the wrong one, the block must be adopted. */
   void wentBack(BlockRef head) {
     var wanted = left.orElseThrow();
     if (head.equals(wanted)) clear();
     else adopt(wanted);
   }
 
-  /** The block is the client's head. */
   void adopted(BlockRef block) {
     if (isAdopting(block)) way.removeLast();
     askAt = Instant.MIN;
   }
 
-  /** Whether the client is being told to adopt the block. */
   boolean isAdopting(BlockRef block) {
     return block.equals(way.peekLast());
   }
 
-  /** The client can't adopt the block before its parent. */
+  /** Adds the block's parent to the path, because the client lacks it. */
   void parentMissing(L2Block block) {
     if (!isAdopting(block.ref())) return;
     if (way.size() == LONGEST_WAY) {
@@ -127,7 +123,7 @@ final class Restoration {
     return missing;
   }
 
-  /** When a block that does not come is to be requested again. */
+  /** Returns when to request the missing block again. */
   Optional<Instant> wakeAt() {
     return missing().map(_ -> askAt);
   }

@@ -6,12 +6,12 @@ import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 
-/** What must be done next, in this order. */
+/** An action that the sequencer service must carry out, in order. */
 public sealed interface SequencerEffect {
 
   /**
-   * Hand the order to the execution client. At most one order counts at a time: a new one takes the
-   * place of one that was not answered yet, whose answer changes nothing any more.
+   * Give the order to the execution client. It replaces an unanswered order, whose answer is then
+   * ignored.
    */
   record GiveOrder(long number, ClientOrder order) implements SequencerEffect {}
 
@@ -21,7 +21,7 @@ public sealed interface SequencerEffect {
    */
   record Send(Term term, ProtocolMessage message) implements SequencerEffect {}
 
-  /** Write the claim to this topic, as Send. */
+  /** Write the claim to this topic, with the same guarantees as Send. */
   record Claim(OwnTopic topic, SequencerClaim claim) implements SequencerEffect {}
 
   /**
@@ -30,6 +30,5 @@ public sealed interface SequencerEffect {
    */
   record HeadMoved(BlockRef head, Instant timestamp) implements SequencerEffect {}
 
-  /** Tell the operator. */
   record Report(Alarm alarm) implements SequencerEffect {}
 }

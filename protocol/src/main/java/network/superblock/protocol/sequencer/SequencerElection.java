@@ -8,10 +8,9 @@ import network.superblock.protocol.sequencer.SequencerEffect.Claim;
 import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
 
 /**
- * Whether this process is the rollup's one sequencer. It claims the next term in the vote topic,
- * and in the block topic once it has read that claim: so of two processes that claim the same term
- * only one gets as far as the block topic. Once it has read its claim in a topic, nothing of an
- * earlier process can follow there.
+ * Makes this process the rollup's only sequencer. It claims the next term in the vote topic, and
+ * then, once it has read that claim, in the block topic. If two processes claim the same term, only
+ * one reaches the block topic. After a claim, readers drop the records of earlier processes.
  */
 final class SequencerElection {
 
@@ -45,19 +44,19 @@ final class SequencerElection {
     return phase == Phase.LOST;
   }
 
-  /** Whether a record of the block topic counts, which is read in order with the claims there. */
+  /** Says whether a block counts, given the claims read so far in the block topic. */
   boolean countsBlocksOf(Term writer) {
     return writer.compareTo(termOfBlocks) >= 0;
   }
 
-  /** A record of the rollup has this term. */
+  /** Notes the term of one of the rollup's records. */
   void note(Term writer) {
     if (phase == Phase.READING && writer.compareTo(term) > 0) term = writer;
   }
 
   /**
-   * The topics are read up to their ends: claims a term above all in them. The time stands for
-   * those whose records are older than what was read.
+   * Claims a term above all that were read. The term is also above the time in milliseconds, and so
+   * above the terms of records that were too old to be read.
    */
   SequencerEffect claim(Instant now) {
     phase = Phase.CLAIMING_VOTES;
@@ -74,7 +73,7 @@ final class SequencerElection {
     };
   }
 
-  /** What follows from a claim in a topic. */
+  /** Takes a claim from a topic, and returns the reaction to it, if any. */
   Optional<SequencerEffect> read(ClaimRead read, Instant now) {
     var claim = read.claim();
     if (read.topic() == OwnTopic.BLOCKS && countsBlocksOf(claim.term()))
@@ -87,7 +86,7 @@ final class SequencerElection {
         term = claim.term();
         yield Optional.empty();
       }
-      // The other process was first, which may be dead by now.
+      // Another process claimed first. It may be dead by now, so claim a higher term.
       case CLAIMING_VOTES -> {
         term = claim.term();
         yield Optional.of(claim(now));

@@ -7,15 +7,13 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * What one sequencer is told by its operator.
+ * The settings of one sequencer.
  *
- * @param chain the rollup
- * @param process this process's name, another one after each start
- * @param schedule the network's
+ * @param process this process's name, which changes with each start
  */
 public record SequencerRules(ChainId chain, String process, SlotSchedule schedule) {
 
-  /** No vote is cast so shortly before a block is due. */
+  /** The sequencer casts no vote when a block is due within this time. */
   static final Duration VOTE_MARGIN = Duration.ofMillis(200);
 
   /** How long a due block waits for the answer to a withdrawal. */

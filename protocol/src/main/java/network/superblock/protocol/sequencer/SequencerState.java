@@ -1,12 +1,12 @@
 package network.superblock.protocol.sequencer;
 
 /**
- * A sequencer's place in the protocol. In each of them blocks come on time. See docs/protocol.md,
- * "The sequencer".
+ * The sequencer's state. It builds blocks on time in every state. See docs/protocol.md, "The
+ * sequencer".
  */
 public sealed interface SequencerState {
 
-  /** Not in step with the publisher: no xT is run. */
+  /** The sequencer has not caught up with the publisher, and runs no xT. */
   record Waiting(WaitReason reason) implements SequencerState {}
 
   /** Why a sequencer takes no xT. */
@@ -22,7 +22,6 @@ public sealed interface SequencerState {
       this.text = text;
     }
 
-    /** For people. */
     public String text() {
       return text;
     }
@@ -31,7 +30,7 @@ public sealed interface SequencerState {
   /** No xT of the rollup is running: the next one may start. */
   sealed interface Ready extends SequencerState {}
 
-  /** Nothing is owed to a sealed slot. */
+  /** The rollup owes no xT of a sealed slot. */
   record BuildingFree() implements Ready {}
 
   /** Some xT of a sealed slot is in no accepted block of the rollup yet. */

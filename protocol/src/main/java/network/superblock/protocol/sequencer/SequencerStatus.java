@@ -7,10 +7,10 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRef;
 
 /**
- * Where a sequencer stands, for people.
+ * The sequencer's status, for operators.
  *
  * @param head the execution client's head
- * @param timestamp the head's
+ * @param timestamp the head's timestamp
  * @param outOfStep why no xT can run now; empty when one can
  * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet
  * @param keptBack blocks that the client has adopted and that may not be sent yet

@@ -10,7 +10,6 @@ public sealed interface XtRun {
 
   InstanceId instance();
 
-  /** Returns the first xT of the bundle. */
   XtId xt();
 
   /** The sequencer has executed the legs or will do so. */
@@ -33,14 +32,14 @@ public sealed interface XtRun {
     }
   }
 
-  /** Votes were withdrawn and the publisher has not answered: the xT may be decided 1 by them. */
+  /** The publisher has not answered a withdrawal, so the votes may still commit the xT. */
   sealed interface Unanswered extends XtRun {
 
     /** The withdrawal's number. */
     VoteNumber number();
   }
 
-  /** No vote counts. */
+  /** The sequencer has not voted, or the publisher has released its votes. */
   record Unvoted(BundleLegs legs, VoteNumber number) implements Taken {
     @Override
     public Unvoted with(BundleLegs next) {
@@ -48,7 +47,6 @@ public sealed interface XtRun {
     }
   }
 
-  /** Voted 1. */
   record Voted(BundleLegs legs, VoteNumber number) implements Taken {
     @Override
     public Voted with(BundleLegs next) {
@@ -56,11 +54,7 @@ public sealed interface XtRun {
     }
   }
 
-  /**
-   * Voted 1, and taken back because a block is due.
-   *
-   * @param until how long that block waits for the answer
-   */
+  /** The sequencer withdrew its 1 because a block is due. That block waits {@code until} then. */
   record Withdrawn(BundleLegs legs, VoteNumber number, Instant until) implements Taken, Unanswered {
     @Override
     public Withdrawn with(BundleLegs next) {
@@ -68,9 +62,8 @@ public sealed interface XtRun {
     }
   }
 
-  /** Whatever a process before this one has voted is taken back. */
+  /** The sequencer has withdrawn all votes that an earlier process may have cast. */
   record Inherited(InstanceId instance, XtId xt, VoteNumber number) implements Unanswered {}
 
-  /** Voted 0. */
   record Refused(InstanceId instance, XtId xt) implements XtRun {}
 }

@@ -29,7 +29,7 @@ import network.superblock.protocol.sequencer.XtRun.Unvoted;
 import network.superblock.protocol.sequencer.XtRun.Voted;
 import network.superblock.protocol.sequencer.XtRun.Withdrawn;
 
-/** What a sequencer says in an instance: mailbox messages, votes and withdrawals. */
+/** Writes a sequencer's mailbox messages, votes and withdrawals for one instance. */
 final class XtVoting {
 
   private final ChainId chain;

@@ -46,13 +46,13 @@ public record LedgerState(
     long rollBacks,
     Superblocks superblocks) {
 
-  /** What L1 says of the superblocks that the ledger counts on. */
+  /** Says whether L1 has rolled back superblocks that the ledger builds on. */
   public sealed interface Superblocks {
 
-    /** They stand. */
+    /** No superblock was rolled back. */
     record Valid() implements Superblocks {}
 
-    /** Some are void. The next slot starts from what is left; until then nothing settles. */
+    /** Some superblocks are void. Nothing settles until the next slot applies the rollback. */
     record RolledBack(RollBackFinalized by) implements Superblocks {}
   }
 
@@ -69,7 +69,7 @@ public record LedgerState(
         new Superblocks.Valid());
   }
 
-  /** As a StartSlot carries it. */
+  /** Returns the ledger in the form that a StartSlot carries. */
   public Ledger toLedger() {
     return new Ledger(number, hash, built, sealed, closed, rollups, unsettled, rollBacks);
   }
@@ -131,7 +131,7 @@ public record LedgerState(
             instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))));
   }
 
-  /** The blocks of a rollup that left and owes nothing any more are no concern of the network. */
+  /** Notes an accepted block. It ignores a rollup that has left and owes nothing. */
   LedgerState accepted(BlockVerdict.Accepted block) {
     var rollup = rollups.get(block.chain());
     return rollup != null && takesPart(rollup)
@@ -192,9 +192,8 @@ public record LedgerState(
   }
 
   /**
-   * The rollups that L1 has registered. One that comes back with an anchor ahead of its last
-   * accepted block starts there, once nothing from its time before is unsettled. A retired one
-   * never comes back.
+   * Applies the registry. A returning rollup starts at its new anchor if that is ahead of its last
+   * accepted block and all its earlier xTs are settled. A retired rollup never returns.
    */
   LedgerState registered(SortedMap<ChainId, BlockRef> anchors) {
     var next = each(rollups, LedgerState::leaving);
@@ -240,9 +239,9 @@ public record LedgerState(
   }
 
   /**
-   * From the last valid superblock on everything settles again, but nothing of a rollup that L1 no
-   * longer names: its blocks may be what made the superblocks void. What the others shared with it
-   * and is unsettled is forgotten, so that they can settle. See docs/protocol.md, P10.
+   * Makes everything after the last valid superblock unsettled again. A rollup that L1 no longer
+   * lists is retired, because its blocks may have caused the rollback. Its unsettled xTs are
+   * forgotten, so that its partners can settle. See docs/protocol.md, P10.
    */
   LedgerState afterRollBack(RollBackFinalized by) {
     var last = by.lastValid();

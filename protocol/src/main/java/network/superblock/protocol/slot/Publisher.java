@@ -30,9 +30,9 @@ import network.superblock.protocol.slot.PublisherInput.LogRead;
 import network.superblock.protocol.slot.PublisherInput.TimePassed;
 
 /**
- * One replica of the publisher. It takes one input at a time and answers with what is to be done;
- * it has no clock, no thread and no I/O. It always folds the log; while it leads, it is ahead of
- * the fold by the records that were not read back yet. Confined to one thread.
+ * One replica of the publisher. It takes one input at a time and returns effects, without a clock,
+ * a thread or I/O. Every replica folds the log. The leader's state also includes the records that
+ * it has not read back yet. Confined to one thread.
  */
 public final class Publisher {
 
@@ -55,7 +55,6 @@ public final class Publisher {
   private Optional<SlotDriver> leader = Optional.empty();
   private Instant alarm = Instant.MIN;
 
-  /** A replica that has read nothing yet. */
   public Publisher(SlotRules rules, LeadershipRules replicas, Ledger genesis, Rollups rollups) {
     this.rules = rules;
     this.replicas = replicas;
@@ -98,12 +97,12 @@ public final class Publisher {
     return ordered;
   }
 
-  /** This replica's part. */
+  /** Returns this replica's role. */
   public LeadershipState standing() {
     return standing;
   }
 
-  /** Where the network stands, as far as this replica knows. */
+  /** Returns the network's state, as far as this replica knows it. */
   public SlotState state() {
     return leader.map(SlotDriver::state).orElse(followed);
   }
@@ -123,7 +122,7 @@ public final class Publisher {
   }
 
   private void goOn(Instant now) {
-    // An append that was not answered yet says enough of this replica's part.
+    // While an append is open, its answer shows whether this replica still leads.
     if (!isAppending) apply(new LeadershipEvent.Ticked(), now);
     leader.ifPresent(l -> {
       l.pass(now);
@@ -155,7 +154,7 @@ public final class Publisher {
           };
       if (turn.isBefore(next)) next = turn;
     }
-    // An alarm that rings too early is set again then; that is cheaper than moving it each time.
+    // An alarm that rings early is just set again, which is cheaper than moving it each time.
     var isSet = now.isBefore(alarm) && !next.isBefore(alarm);
     if (isSet || next.equals(Instant.MAX)) return;
     alarm = next;

@@ -6,7 +6,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SlotRecord;
 
-/** What a replica of the publisher wants done, in this order. */
+/** An action that the slot service must carry out, in order. */
 public sealed interface PublisherEffect {
 
   /**
@@ -30,6 +30,6 @@ public sealed interface PublisherEffect {
   /** Read the inputs no further. */
   record StopInputs() implements PublisherEffect {}
 
-  /** Say {@link PublisherInput.TimePassed} then. Only the last one asked for counts. */
+  /** Send {@link PublisherInput.TimePassed} at this time. It replaces an earlier request. */
   record WakeAt(Instant at) implements PublisherEffect {}
 }

@@ -4,18 +4,18 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 
-/** What comes to a replica of the publisher, one at a time. */
+/** An input of a publisher replica. */
 public sealed interface PublisherInput {
 
   /**
-   * Reading the slot topic begins at its very first record, and nothing was cut off. Comes before
-   * every {@link LogRead}; not at all when the reading begins elsewhere.
+   * The reader starts at the slot topic's very first record. This comes before any {@link LogRead},
+   * and not at all if the reader starts elsewhere.
    */
   record LogIsWhole() implements PublisherInput {}
 
   /**
-   * A record that counts stands in the slot topic, also one that this replica wrote. The reader has
-   * passed it through {@link network.superblock.protocol.leadership.LeaderFilter}.
+   * A record of the slot topic has passed the {@link
+   * network.superblock.protocol.leadership.LeaderFilter}. The replica also reads its own records.
    */
   record LogRead(SlotRecord record) implements PublisherInput {}
 
@@ -28,7 +28,7 @@ public sealed interface PublisherInput {
 
   /**
    * A message of an input topic was read: votes, offers, verdicts, settlement events. The topics'
-   * other messages are handed over too, since their place counts.
+   * other messages are handed over too, to advance the offsets.
    *
    * @param term the leadership that reads it; another one's inputs change nothing
    * @param partition the topic partition, as {@code topic-partition}
@@ -40,12 +40,12 @@ public sealed interface PublisherInput {
   /** The input topics were read up to the ends that they had when the term began to read them. */
   record InputsCaughtUp(Term term) implements PublisherInput {}
 
-  /** The log has acknowledged the batch that was last to be appended. */
+  /** Kafka has acknowledged the last batch. */
   record Appended() implements PublisherInput {}
 
-  /** That is not known, and will not be: some, all or none of the batch may stand in the log. */
+  /** Kafka did not acknowledge the last batch. Some, all or none of it may be in the log. */
   record AppendFailed() implements PublisherInput {}
 
-  /** The time came for which the publisher asked, or just some time. */
+  /** Time has passed. This may also come before the time that the publisher asked for. */
   record TimePassed() implements PublisherInput {}
 }

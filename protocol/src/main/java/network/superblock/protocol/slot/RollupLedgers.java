@@ -16,20 +16,20 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.RollupLedger.Membership;
 
-/** How one rollup's part of the ledger changes. */
+/** Updates one rollup's part of the ledger. */
 final class RollupLedgers {
 
-  /** The key of the accepted blocks that hold no xT of a slot which is still to be closed. */
+  /** Accepted blocks have this key when all their xTs belong to closed slots. */
   private static final Slot CLOSED = new Slot(0);
 
   private RollupLedgers() {}
 
-  /** A rollup from its anchor on, where its mailbox is empty. */
+  /** Starts a new rollup at its anchor, with an empty mailbox. */
   static RollupLedger joining(BlockRef anchor) {
     return from(anchor, MailboxRoots.EMPTY);
   }
 
-  /** A rollup from a new anchor on. Its mailbox is as it was settled: only xTs change it. */
+  /** Restarts a rollup at a new anchor. It keeps its settled mailbox, which only xTs change. */
   static RollupLedger returning(RollupLedger r, BlockRef anchor) {
     return from(anchor, r.settled().mailbox());
   }
@@ -44,7 +44,7 @@ final class RollupLedgers {
         0);
   }
 
-  /** No xT starts on the anchor: its time is unknown, and taken as long ago. */
+  /** The anchor's timestamp is unknown, so the head gets the epoch. */
   static ChainHead headAt(BlockRef anchor, MailboxRoots mailbox) {
     return new ChainHead(anchor.number(), anchor.hash(), Instant.EPOCH, mailbox);
   }
@@ -54,14 +54,14 @@ final class RollupLedgers {
         r.anchor(), membership, r.settled(), r.accepted(), r.outstanding(), r.missedSeals());
   }
 
-  /** An xT was decided 1 that the rollup takes part in. */
+  /** Adds a committed xT that the rollup must deliver. */
   static RollupLedger owing(RollupLedger r, InstanceId xt, Hash32 candidate) {
     var outstanding = new TreeMap<>(r.outstanding());
     outstanding.put(xt, candidate);
     return with(r, r.accepted(), outstanding);
   }
 
-  /** The last accepted block is now this one; a block that is known already changes nothing. */
+  /** Adds an accepted block. A block that is known already changes nothing. */
   static RollupLedger accepting(RollupLedger r, BlockVerdict.Accepted block, Slot closed) {
     if (block.head().number().compareTo(r.head().number()) <= 0) return r;
     var slot = r.accepted().isEmpty() ? CLOSED : r.accepted().lastKey();
@@ -77,7 +77,7 @@ final class RollupLedgers {
     return !r.outstanding().isEmpty() && !r.outstanding().firstKey().slot().isAfter(slot);
   }
 
-  /** A slot was sealed, the last one before it was {@code last}. */
+  /** Counts a missed seal if the rollup still owes xTs of {@code last}, the seal before. */
   static RollupLedger sealed(RollupLedger r, Slot last) {
     var missed = owes(r, last) ? r.missedSeals() + 1 : 0;
     return missed == r.missedSeals()
@@ -86,14 +86,14 @@ final class RollupLedgers {
             r.anchor(), r.membership(), r.settled(), r.accepted(), r.outstanding(), missed);
   }
 
-  /** Where it may settle with the slot, with all of its mailbox's roots; empty if nowhere new. */
+  /** Returns the newest block that may settle with the slot, with all its mailbox roots. */
   static Optional<ChainHead> settlementPoint(RollupLedger r, Slot slot) {
     return r.accepted().headMap(slot.next()).values().stream()
         .reduce(RollupLedgers::followedBy)
         .map(point -> followedBy(r.settled(), point));
   }
 
-  /** It settles at {@code head}. A follower may know fewer accepted blocks than the leader did. */
+  /** Settles at {@code head}. A follower may know fewer accepted blocks than the leader did. */
   static RollupLedger settling(RollupLedger r, ChainHead head, Collection<InstanceId> xts) {
     var accepted = new TreeMap<>(r.accepted());
     accepted.values().removeIf(block -> block.number().compareTo(head.number()) <= 0);
@@ -101,7 +101,7 @@ final class RollupLedgers {
         r.anchor(), r.membership(), head, accepted, without(r.outstanding(), xts), r.missedSeals());
   }
 
-  /** What was accepted for the slot now settles with any later one. */
+  /** Lets the blocks that were accepted for a closed slot settle with any later slot. */
   static RollupLedger closed(RollupLedger r, Slot slot) {
     var old = r.accepted().headMap(slot.next());
     if (old.isEmpty() || old.lastKey().equals(CLOSED)) return r;
@@ -112,7 +112,7 @@ final class RollupLedgers {
     return with(r, accepted, r.outstanding());
   }
 
-  /** Its blocks after {@code valid} are unsettled again, and some xTs are forgotten. */
+  /** Makes the blocks after {@code valid} unsettled again, and drops the forgotten xTs. */
   static RollupLedger rolledBack(
       RollupLedger r, ChainHead valid, Collection<InstanceId> forgotten) {
     var accepted = new TreeMap<>(r.accepted());
@@ -127,7 +127,7 @@ final class RollupLedgers {
         r.missedSeals());
   }
 
-  /** Nothing of it settles any more. */
+  /** Excludes the rollup from settlement for good. */
   static RollupLedger retired(RollupLedger r) {
     return new RollupLedger(
         r.anchor(),

@@ -15,8 +15,8 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;
 
 /**
- * What settles when a slot is closed: the accepted blocks with everything that was decided before
- * its seal, and nothing decided later. See docs/protocol.md, "The settlement cut".
+ * Chooses what settles when a slot closes: the accepted blocks with all xTs decided before its
+ * seal, and with none decided later. See docs/protocol.md, "The settlement cut".
  */
 final class SettlementCut {
 
@@ -71,7 +71,7 @@ final class SettlementCut {
       SortedMap<InstanceId, CommittedBundle> xts,
       SortedSet<ChainId> leftOut,
       long settleAfter) {
-    // On void superblocks nothing can be built.
+    // No superblock can be built on void ones.
     if (!(ledger.superblocks() instanceof LedgerState.Superblocks.Valid))
       return new Outcome.NothingToSettle();
     var slot = ledger.sealed();

@@ -26,9 +26,9 @@ import network.superblock.protocol.slot.SlotState.Sealing;
 import network.superblock.protocol.slot.SlotState.StartingSlot;
 
 /**
- * Steps the leader's table, for one leadership. It begins by reading again what its predecessor had
- * read. Until then no xT starts, and no slot starts or ends: the blocks that it waits for may have
- * been accepted long ago.
+ * Runs {@link SlotProtocol} for one leadership. It first reads its predecessor's inputs again.
+ * Until then it starts no xT and starts or ends no slot, because the blocks that it waits for may
+ * have been accepted long ago.
  */
 final class SlotDriver {
 
@@ -51,7 +51,7 @@ final class SlotDriver {
     this.rollups = rollups;
     this.protocol = new SlotProtocol(rules);
     this.inputs = new TreeMap<>(from.next());
-    // An input that can't be read costs one slot at most: all that is missing then is news.
+    // If an input cannot be read, the leader goes on without it after one slot.
     this.readingOverdue = now.plus(schedule.duration());
     this.state = state;
     on(new TookLead(), now);
@@ -98,7 +98,7 @@ final class SlotDriver {
       start(nextSlot(starting, now), now);
   }
 
-  /** When something is due next; an answer of the registry is no matter of time. */
+  /** Returns when the next timer is due. Waiting for the registry needs no timer. */
   Instant next(Instant now) {
     if (!hasReadInputs) return readingOverdue;
     var next =
@@ -119,7 +119,7 @@ final class SlotDriver {
     };
   }
 
-  /** The first slot in which xTs can start, also after an outage; never one again. */
+  /** Returns the first slot in which xTs can still start. A slot is never opened twice. */
   private Slot nextSlot(StartingSlot starting, Instant now) {
     var open = schedule.openAt(now.plus(rules.sealGrace()));
     var next = starting.ledger().sealed().next();

@@ -8,7 +8,6 @@ import network.superblock.protocol.message.ProtocolMessage;
 /** What can happen to the publisher's leader. Time is an event like any other. */
 sealed interface SlotEvent {
 
-  /** This replica has taken the lead. */
   record TookLead() implements SlotEvent {}
 
   /**
@@ -18,10 +17,8 @@ sealed interface SlotEvent {
    */
   record SlotDue(Slot slot, ActiveRollups rollups, InputOffsets inputs) implements SlotEvent {}
 
-  /** A message from one of the input topics. */
   record Received(ProtocolMessage message) implements SlotEvent {}
 
-  /** The SCP timer of an instance has run out. */
   record VotingTimedOut(InstanceId instance) implements SlotEvent {}
 
   /** The cutover is as near as {@link SlotRules#sealGrace}. */

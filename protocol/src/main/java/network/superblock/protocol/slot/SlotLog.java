@@ -18,20 +18,19 @@ import network.superblock.protocol.slot.SlotState.Instance;
 import network.superblock.protocol.slot.SlotState.StartingSlot;
 
 /**
- * Folds the slot topic into the publisher's state. The leader's own steps go through it too, so a
- * new leader stands where the old one stood, less the votes, offers and verdicts: those it reads
+ * Folds the slot topic into the publisher's state. The leader applies its own steps the same way,
+ * so a new leader reaches the same state. It lacks only votes, offers and verdicts, and reads those
  * again from the offsets in the slot's opening.
  */
 public final class SlotLog {
 
   private SlotLog() {}
 
-  /** The state before the first record. */
   public static SlotState beforeFirst(Ledger genesis) {
     return new StartingSlot(LedgerState.of(genesis));
   }
 
-  /** The state after a slot's opening, whatever came before: it carries all that matters. */
+  /** Returns the state after a slot's opening, which does not depend on earlier records. */
   public static SlotState startingWith(Opens opens) {
     return new Free(SlotRun.opened(opens.opening()));
   }

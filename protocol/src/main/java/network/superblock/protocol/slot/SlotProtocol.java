@@ -59,7 +59,6 @@ final class SlotProtocol {
 
   private record When(SlotState state, SlotEvent event) {}
 
-  /** What {@code event} leads to in {@code state} at {@code now}. */
   Step<SlotState, SlotRecord> on(SlotState state, SlotEvent event, Instant now) {
     return switch (new When(state, event)) {
       // P0
@@ -96,7 +95,7 @@ final class SlotProtocol {
       case When(SlotState s, Received(RollBackFinalized e)) when isNew(s.ledger(), e) ->
           Step.to(s.with(s.ledger().rolledBack(e)));
 
-      // What comes too late, too early or twice changes nothing.
+      // A late, early or repeated event changes nothing.
       case When(_, TookLead _),
           When(_, SlotDue _),
           When(_, Received _),
@@ -155,7 +154,7 @@ final class SlotProtocol {
     };
   }
 
-  /** Notes what was read of an instance, and decides it if that was the last thing missing. */
+  /** Applies a vote or verdict to an instance, and decides it if nothing else is missing. */
   private Step<SlotState, SlotRecord> count(
       InSlot s, InstanceId id, UnaryOperator<ScpLeader> reading, Instant now) {
     var next = s.with(id, reading);
@@ -238,7 +237,7 @@ final class SlotProtocol {
     return write(step, SettlementCut.close(step.state().ledger(), rules.settleAfterSlots()));
   }
 
-  /** Told again for each superblock built since: then the older word says too little. */
+  /** A rollback is repeated for each later superblock. Only one that covers our last counts. */
   private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
     return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;
   }

@@ -5,7 +5,7 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.message.Bundle;
 
 /**
- * What the operators of a network agree on.
+ * The settings that all publisher replicas share.
  *
  * @param sealGrace how long before the cutover no xT starts any more, so that those that run can
  *     still be decided

@@ -23,7 +23,7 @@ public sealed interface SlotState {
 
   SlotState with(LedgerState ledger);
 
-  /** Between the seal of one slot and the start of the next: the same batch, if all goes well. */
+  /** One slot is sealed and the next has not started. Usually one batch holds both records. */
   record StartingSlot(LedgerState ledger) implements SlotState {
     @Override
     public StartingSlot with(LedgerState next) {
@@ -31,11 +31,9 @@ public sealed interface SlotState {
     }
   }
 
-  /** A slot is open. */
   sealed interface InSlot extends SlotState {
     SlotRun run();
 
-    /** The instances being voted on. */
     SortedMap<InstanceId, Instance> running();
 
     InSlot with(SlotRun run, SortedMap<InstanceId, Instance> running);
@@ -54,16 +52,12 @@ public sealed interface SlotState {
       return with(next, running());
     }
 
-    /**
-     * An instance that is being voted on.
-     *
-     * @throws NullPointerException if it is not
-     */
+    /** Returns a running instance, which must exist. */
     default Instance instance(InstanceId id) {
       return Objects.requireNonNull(running().get(id), "not being voted on");
     }
 
-    /** With something read of an instance that is being voted on. */
+    /** Returns this state with the voting of a running instance updated. */
     default InSlot with(InstanceId id, UnaryOperator<ScpLeader> reading) {
       var next = new TreeMap<>(running());
       next.put(id, new Instance(instance(id).start(), reading.apply(instance(id).voting())));
@@ -86,7 +80,6 @@ public sealed interface SlotState {
     }
   }
 
-  /** xTs may start. */
   sealed interface Building extends InSlot {
 
     @Override
@@ -95,7 +88,6 @@ public sealed interface SlotState {
     }
   }
 
-  /** No xT is being voted on. */
   record Free(SlotRun run) implements Building {
     @Override
     public SortedMap<InstanceId, Instance> running() {
@@ -103,7 +95,6 @@ public sealed interface SlotState {
     }
   }
 
-  /** At least one xT is being voted on. */
   record Locked(SlotRun run, SortedMap<InstanceId, Instance> running) implements Building {
     public Locked {
       if (running.isEmpty()) throw new IllegalArgumentException("nothing is being voted on");
@@ -112,8 +103,8 @@ public sealed interface SlotState {
   }
 
   /**
-   * The cutover is near: no xT starts, those that run are still decided. Only the leader's clock
-   * says so; to whoever folds the log the slot is Free or Locked until its seal.
+   * The cutover is near, so no xT starts, but running ones are still decided. Only the leader has
+   * this state. Readers of the log see Free or Locked until the seal.
    */
   record Sealing(SlotRun run, SortedMap<InstanceId, Instance> running) implements InSlot {
     public Sealing {

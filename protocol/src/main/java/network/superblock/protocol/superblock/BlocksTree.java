@@ -18,7 +18,7 @@ import network.superblock.protocol.message.BlockRef;
  */
 public final class BlocksTree {
 
-  /** More siblings than any tree has levels. */
+  /** No tree has this many levels. */
   private static final int MAX_PROOF_SIZE = 64;
 
   // A heap: the root at 0, the children of i at 2i + 1 and 2i + 2, the sorted leaves backwards from

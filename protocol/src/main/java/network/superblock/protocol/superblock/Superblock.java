@@ -30,7 +30,6 @@ public record Superblock(
     includedXts = List.copyOf(includedXts);
   }
 
-  /** The Merkle root over the blocks. */
   public Hash32 blocksRoot() {
     return BlocksTree.of(blocks).root();
   }
@@ -42,7 +41,6 @@ public record Superblock(
     return Hash32.of(hasher.digest());
   }
 
-  /** What L1 stores of it. */
   public SuperblockHeader header() {
     return new SuperblockHeader(number, slot, parentHash, blocksRoot(), xtsHash());
   }

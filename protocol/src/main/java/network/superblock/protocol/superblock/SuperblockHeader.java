@@ -15,7 +15,6 @@ import network.superblock.protocol.hash.Keccak256;
 public record SuperblockHeader(
     SuperblockNumber number, Slot slot, Hash32 parentHash, Hash32 blocksRoot, Hash32 xtsHash) {
 
-  /** The superblock's hash. */
   public Hash32 hash() {
     return Hash32.of(
         new Keccak256()

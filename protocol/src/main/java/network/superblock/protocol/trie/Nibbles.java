@@ -38,7 +38,7 @@ final class Nibbles {
     return new Nibbles(Arrays.copyOfRange(values, from, to));
   }
 
-  /** Whether {@code part} stands here at {@code index}. */
+  /** Says whether {@code part} occurs at {@code index}. */
   boolean has(Nibbles part, int index) {
     int end = index + part.size();
     return end <= size() && Arrays.equals(values, index, end, part.values, 0, part.size());

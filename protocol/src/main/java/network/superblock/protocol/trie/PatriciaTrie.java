@@ -21,7 +21,6 @@ import network.superblock.protocol.trie.TrieNode.Nothing;
  */
 public final class PatriciaTrie {
 
-  /** The root of a trie without entries. */
   public static final Hash32 EMPTY_ROOT = RlpString.EMPTY.hash();
 
   private static final int RADIX = 16;
@@ -46,10 +45,7 @@ public final class PatriciaTrie {
     return top instanceof Nothing ? EMPTY_ROOT : top.encoding().hash();
   }
 
-  /**
-   * The nodes from the root towards {@code key} that a verifier cannot see inside their parents:
-   * they prove the key's value, or that it has none.
-   */
+  /** Returns the nodes that prove the key's value or its absence, without the embedded ones. */
   public List<Bytes> proof(Bytes key) {
     var path = Nibbles.of(key);
     List<Bytes> nodes = new ArrayList<>();
@@ -66,7 +62,7 @@ public final class PatriciaTrie {
     if (entries.isEmpty()) return new Nothing();
     var first = entries.getFirst().path();
     if (entries.size() == 1) return leaf(entries.getFirst(), depth);
-    // Of sorted entries the first and the last differ the most.
+    // In a sorted list, the first and the last entry share the shortest prefix.
     int shared = first.sharedWith(entries.getLast().path(), depth);
     return shared == depth ? branch(entries, depth) : extension(entries, depth, shared);
   }

@@ -9,6 +9,6 @@ public sealed interface Proven<T> {
   /** The key has no value under the root. */
   record Absent<T>() implements Proven<T> {}
 
-  /** The proof proves nothing. */
+  /** The proof is malformed or does not match the root. */
   record Invalid<T>(String reason) implements Proven<T> {}
 }

@@ -17,13 +17,11 @@ public final class StateProof {
 
   private StateProof() {}
 
-  /** What {@code nodes} prove of {@code address} under a block's state root. */
   public static Proven<AccountState> account(Hash32 stateRoot, Address address, List<Bytes> nodes) {
     return read(
         TriePath.follow(stateRoot, Keccak256.hash(address.bytes()), nodes), AccountState::decode);
   }
 
-  /** What {@code nodes} prove of a storage slot under an account's storage root. */
   public static Proven<Hash32> storage(Hash32 storageRoot, Hash32 slot, List<Bytes> nodes) {
     return read(
         TriePath.follow(storageRoot, Keccak256.hash(slot.bytes()), nodes), StateProof::word);

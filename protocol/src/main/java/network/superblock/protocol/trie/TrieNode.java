@@ -8,12 +8,12 @@ import network.superblock.protocol.rlp.RlpString;
 /** A node of a trie in memory. A branch holds no value, because no key is a prefix of another. */
 sealed interface TrieNode {
 
-  /** Encodings shorter than a hash stand in their parent as themselves. */
+  /** A parent embeds a child whose encoding is shorter than a hash. */
   int HASH_SIZE = 32;
 
   RlpList encoding();
 
-  /** How the parent names this node. */
+  /** Returns what the parent holds for this node: its hash, or its encoding if that is short. */
   default RlpItem reference() {
     var encoding = encoding();
     return encoding.encodedSize() < HASH_SIZE ? encoding : RlpString.of(encoding.hash());
@@ -23,10 +23,10 @@ sealed interface TrieNode {
 
   record Extension(RlpList encoding, Nibbles path, TrieNode child) implements TrieNode {}
 
-  /** The children by nibble; where there is none stands {@link Nothing}. */
+  /** A node with one child for each nibble. A missing child is {@link Nothing}. */
   record Branch(RlpList encoding, List<TrieNode> children) implements TrieNode {}
 
-  /** No node: the parent names it by the empty string. */
+  /** A missing child, which is encoded as the empty string. */
   record Nothing() implements TrieNode {
 
     @Override

@@ -43,7 +43,7 @@ final class TriePath {
     }
   }
 
-  // Nodes disagree on the proof of an empty trie: no node at all, or the empty one.
+  // Clients prove an empty trie either with no node or with the empty node.
   private static Proven<Bytes> followNothing(List<Bytes> nodes) {
     return nodes.isEmpty() || nodes.equals(List.of(EMPTY_NODE))
         ? new Absent<>()
@@ -85,7 +85,7 @@ final class TriePath {
     return item.asList();
   }
 
-  // Some nodes list an embedded node once more on its own.
+  // Some clients also list an embedded node separately.
   private RlpList embedded(RlpList node) throws MalformedRlpException {
     if (node.encodedSize() >= TrieNode.HASH_SIZE)
       throw new MalformedRlpException("an embedded node is as long as a hash");

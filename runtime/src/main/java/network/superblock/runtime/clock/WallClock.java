@@ -3,7 +3,7 @@ package network.superblock.runtime.clock;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** The machine's clock. Everything else is given its time. */
+/** The machine's clock. All other code gets its time from an injected clock. */
 public final class WallClock implements InstantSource {
 
   @Override

@@ -8,12 +8,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The machine's clock, wrong by as much as is said. For tests, which import it. */
+/** The machine's clock with a configured offset. Only tests import it. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(WrongClock.AHEAD)
 public class WrongClock {
 
-  /** The setting that says how far it is ahead; negative for behind. */
   public static final String AHEAD = "test.clock-ahead";
 
   @Bean

@@ -13,8 +13,8 @@ public sealed interface BuildResult {
   record OtherHead() implements BuildResult {}
 
   /**
-   * A transaction cannot stand where it was to stand, so there is no block. Without the sender's
-   * transactions there may be one.
+   * The client refused a transaction and built no block. A build without that sender's transactions
+   * may succeed.
    *
    * @param sender whose transaction it is, where the client says so
    * @param reason in the client's words
@@ -23,7 +23,7 @@ public sealed interface BuildResult {
 
   /** Why a transaction cannot be in a block. */
   enum Cause {
-    /** The sender cannot pay for it. For the coordinator somebody must send it funds. */
+    /** The sender cannot pay for it. If that is the coordinator, an operator must fund it. */
     UNFUNDED,
     /** The block has no gas left for it, which says nothing of the transaction itself. */
     BLOCK_FULL,

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
  */
 public interface ExecutionClient {
 
-  /** The newest adopted block. Also sees that this is the rollup's client and lets us in. */
+  /** Returns the newest adopted block, and checks the client's chain and our credentials. */
   BlockHeader head();
 
   /** The adopted block of this height; empty above the head. */
@@ -51,7 +51,6 @@ public interface ExecutionClient {
   BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted);
 
-  /** Executes a block. */
   PayloadStatus execute(Payload payload);
 
   /**
@@ -60,13 +59,13 @@ public interface ExecutionClient {
    */
   List<Bytes> receipts(Payload executed);
 
-  /** Proves an account and some of its storage slots in the state of such a block (EIP-1186). */
+  /** Proves an account and some storage slots in the state of an executed block (EIP-1186). */
   AccountProof prove(Payload executed, Address account, List<Hash32> slots);
 
-  /** Traces the calls of each transaction of such a block. */
+  /** Traces the calls of each transaction of an executed block. */
   List<CallFrame> trace(Payload executed);
 
-  /** Takes back what was built or executed last, where a client keeps it on its chain. */
+  /** Reverts the last built or executed block, if the client keeps such blocks on its chain. */
   default void endTrial() {}
 
   /**
@@ -75,10 +74,7 @@ public interface ExecutionClient {
    */
   PayloadStatus adopt(Payload payload);
 
-  /**
-   * Calls a method that changes nothing, for a user of the rollup. The answer knows adopted blocks
-   * alone.
-   */
+  /** Calls a read-only method for a user. The answer reflects only adopted blocks. */
   JsonNode read(String method, Object... parameters);
 
   /** Lists the nonces of a sender's transactions in the mempool, also those behind a gap. */

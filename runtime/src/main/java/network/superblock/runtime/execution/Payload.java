@@ -23,7 +23,6 @@ public record Payload(EthereumBlock block, List<Bytes> requests) {
     return block.header();
   }
 
-  /** The block's hash, computed by each call. */
   public Hash32 hash() {
     return header().hash();
   }

@@ -45,7 +45,7 @@ public record PoolPart(List<PoolTransaction> transactions) {
     return transactions.stream().map(PoolTransaction::raw).toList();
   }
 
-  /** Without the transactions of one sender. */
+  /** Removes the transactions of one sender. */
   public PoolPart without(Address sender) {
     return new PoolPart(
         transactions.stream().filter(each -> !each.sender().equals(sender)).toList());
@@ -57,7 +57,7 @@ public record PoolPart(List<PoolTransaction> transactions) {
         transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList());
   }
 
-  /** Without the last {@code count}. */
+  /** Removes the last {@code count} transactions. */
   public PoolPart withoutLast(int count) {
     return new PoolPart(transactions.subList(0, Math.max(0, transactions.size() - count)));
   }

@@ -19,7 +19,7 @@ public final class PoolTransaction {
     return raw;
   }
 
-  /** Finding it out takes about a millisecond, so ask for it only where nothing else will do. */
+  /** Recovers the sender, which takes about a millisecond. */
   public Address sender() {
     var known = sender;
     if (known == null) {

@@ -19,11 +19,7 @@ public final class WrongClientException extends UnavailableException {
     MISSING_METHOD
   }
 
-  /**
-   * A fault with its remedy.
-   *
-   * @param message for people: what is wrong and what to do
-   */
+  /** The message tells an operator what is wrong and what to do. */
   public WrongClientException(Fault fault, String message) {
     super(message);
     this.fault = fault;

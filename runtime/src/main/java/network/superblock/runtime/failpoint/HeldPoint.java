@@ -31,12 +31,12 @@ public final class HeldPoint implements AutoCloseable {
     return held;
   }
 
-  /** Whether somebody has come there within {@code limit}. */
+  /** Says whether a thread reaches the point within {@code limit}. */
   public boolean isReachedWithin(Duration limit) throws InterruptedException {
     return reached.await(limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Lets everybody go on. */
+  /** Releases all blocked threads. */
   public void release() {
     HELD.remove(point, this);
     released.countDown();

@@ -28,11 +28,7 @@ public record Cursor(String key) {
     return new Cursor(Long.toString(key));
   }
 
-  /**
-   * The key as the number that it was made of.
-   *
-   * @throws ProblemException if it was not made of a number
-   */
+  /** Reads the key as a number, or throws a {@link ProblemException}. */
   public long asLong() {
     try {
       return Long.parseLong(key);

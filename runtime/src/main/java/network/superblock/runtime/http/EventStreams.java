@@ -89,7 +89,7 @@ public final class EventStreams {
     return frames;
   }
 
-  /** The client comes back by itself and names the last event that it has seen. */
+  /** Ends the stream. The client reconnects by itself and names its last event. */
   private static <T> Flux<ServerSentEvent<T>> endAfter(Throwable failure) {
     log.warn("an event stream ended early: {}", Failures.describe(failure));
     return Flux.empty();

@@ -14,7 +14,7 @@ import org.springframework.web.cors.reactive.UrlBasedCorsConfigurationSource;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Mono;
 
-/** Problems, event streams, body limits, CORS and the protocol's values in JSON. */
+/** Sets up error responses, event streams, body limits, CORS and JSON formats. */
 @AutoConfiguration
 @Import({ProtocolJson.class, ProblemResponder.class, KeepAliveReads.class, EventStreams.class})
 @EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
@@ -42,7 +42,7 @@ public class HttpAutoConfiguration {
       others.registerCorsConfiguration("/api/**", allowing(List.of("*"), "GET", "HEAD"));
       // The console serves JSON-RPC here. A WebSocket begins with a GET.
       others.registerCorsConfiguration("/rpc/*", allowing(List.of("*"), "GET", "POST"));
-      // A sequencer's JSON-RPC stands at the root; no other service takes a POST there.
+      // A sequencer serves JSON-RPC at the root. No other service takes a POST there.
       others.registerCorsConfiguration("/", allowing(List.of("*"), "GET", "POST"));
     }
     return new CorsWebFilter(exchange -> {

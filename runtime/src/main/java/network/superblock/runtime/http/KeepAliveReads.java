@@ -10,10 +10,9 @@ import reactor.netty.NettyPipeline;
 import reactor.netty.http.server.HttpServer;
 
 /**
- * Reads a connection again after each answer. Reactor Netty 1.3.6 and 1.3.7 read on demand and
- * forget the demand when a request had to wait for the one before it and was then answered at once:
- * the connection's next request is never seen (reactor-netty issue 4361). One read too many costs
- * nothing: what it brings is queued as any pipelined request is.
+ * Requests a read after each response, to work around reactor-netty issue 4361. Versions 1.3.6 and
+ * 1.3.7 stop reading a connection when a queued request is answered at once, and so never see the
+ * next request. An extra read is harmless, because a request that it brings is queued.
  */
 @Sharable
 final class KeepAliveReads extends ChannelDuplexHandler implements NettyServerCustomizer {
@@ -27,7 +26,7 @@ final class KeepAliveReads extends ChannelDuplexHandler implements NettyServerCu
     });
   }
 
-  /** The promise tells how the write went; the future returned is the same. */
+  /** The returned future is the promise itself, so it can be ignored. */
   @Override
   @SuppressWarnings("FutureReturnValueIgnored")
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {

@@ -10,7 +10,7 @@ public final class NewEventSignal {
 
   /** Call it after the event is where {@link EventHistory#after} finds it. Never blocks. */
   public void tell() {
-    // Streams may handle another thread's tick before this event is there, so ours must follow.
+    // A concurrent tick may be handled before this event is visible, so ours must not be lost.
     while (sink.tryEmitNext(true) == Sinks.EmitResult.FAIL_NON_SERIALIZED) Thread.onSpinWait();
   }
 

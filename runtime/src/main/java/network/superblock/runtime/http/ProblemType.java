@@ -8,8 +8,8 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 
 /**
- * A kind of problem that the API answers with (RFC 9457). Its name is an API fact: clients branch
- * on it, so it never changes.
+ * A kind of problem that the API answers with (RFC 9457). Clients branch on its name, so the name
+ * must never change.
  *
  * @param name lower-case words with hyphens, one for each kind
  * @param title the same for every occurrence, for people
@@ -54,16 +54,11 @@ public record ProblemType(String name, HttpStatus status, String title) {
       new ProblemType(
           "internal", HttpStatus.INTERNAL_SERVER_ERROR, "The request could not be served");
 
-  /** The {@code type} member. */
   public URI uri() {
     return URI.create("urn:superblock:problem:" + name);
   }
 
-  /**
-   * One occurrence of the problem.
-   *
-   * @param detail what is wrong with this very request and what would be right, for people
-   */
+  /** Describes one occurrence. The detail says what is wrong and what would be right. */
   public ProblemDetail detail(String detail) {
     var problem = ProblemDetail.forStatusAndDetail(status, detail);
     problem.setType(uri());
@@ -71,7 +66,7 @@ public record ProblemType(String name, HttpStatus status, String title) {
     return problem;
   }
 
-  /** The answer with members of its own beside the standard ones. */
+  /** Builds a response with additional members. */
   public ResponseEntity<ProblemDetail> response(String detail, Map<String, ?> members) {
     var problem = detail(detail);
     members.forEach(problem::setProperty);

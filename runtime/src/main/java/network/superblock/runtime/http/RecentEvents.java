@@ -32,7 +32,7 @@ public final class RecentEvents<T> implements EventHistory<T> {
     events.addLast(event);
   }
 
-  /** The newest event's id, where a client begins that wants only what is to come; 0 for none. */
+  /** Returns the newest event's id, or 0. A client that wants only new events starts there. */
   public synchronized long lastId() {
     return events.isEmpty() ? forgotten : events.getLast().id();
   }
@@ -43,7 +43,7 @@ public final class RecentEvents<T> implements EventHistory<T> {
   }
 
   private synchronized List<StreamEvent<T>> read(long id, int limit) {
-    // 0 asks for the first that there are.
+    // The id 0 asks for the oldest events that remain.
     if (id != 0 && id < forgotten)
       throw ProblemType.EVENTS_GONE.exception(
           "Events up to " + forgotten + " are not kept; connect without Last-Event-ID");

@@ -4,7 +4,7 @@ package network.superblock.runtime.http;
  * One event of a stream.
  *
  * @param id positive, growing; what a client that comes back names as {@code Last-Event-ID}
- * @param type the SSE event name, an API fact
+ * @param type the SSE event name, which is part of the API
  */
 public record StreamEvent<T>(long id, String type, T data) {
 

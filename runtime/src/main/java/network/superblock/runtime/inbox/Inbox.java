@@ -95,7 +95,6 @@ public final class Inbox<E> implements AutoCloseable {
     notifyAll();
   }
 
-  /** Counts the waiting messages. */
   public synchronized int depth() {
     return messages.size();
   }

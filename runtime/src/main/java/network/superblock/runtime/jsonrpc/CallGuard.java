@@ -82,7 +82,7 @@ public final class CallGuard {
   }
 
   /**
-   * Guards a call that changes nothing, or nothing more when it is repeated.
+   * Guards an idempotent call.
    *
    * @return fails with an {@link UnavailableException} when the node does not answer
    */
@@ -97,7 +97,7 @@ public final class CallGuard {
     return limited(call).onErrorMap(CallGuard::isOutage, this::unavailable);
   }
 
-  /** Only limits the time of a call: a user's slow calls must not cut the service off its node. */
+  /** Applies only the timeout, so that a user's slow calls cannot open the circuit breaker. */
   <T> Mono<T> forUser(Mono<T> call) {
     return call.transformDeferred(TimeLimiterOperator.of(timeLimiter))
         .onErrorMap(CallGuard::isOutage, this::unavailable);

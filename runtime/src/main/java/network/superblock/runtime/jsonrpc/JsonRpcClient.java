@@ -43,11 +43,7 @@ public final class JsonRpcClient {
     }
   }
 
-  /**
-   * A client of the node at {@code url}.
-   *
-   * @param maxResponse a longer response is not read
-   */
+  /** Calls the node at {@code url}, and refuses a response above {@code maxResponse}. */
   public JsonRpcClient(
       WebClient.Builder http, JsonMapper json, URI url, DataSize maxResponse, CallGuard guard) {
     this.http =
@@ -61,7 +57,7 @@ public final class JsonRpcClient {
   }
 
   /**
-   * Calls a method that changes nothing, or nothing more when it is called again.
+   * Calls an idempotent method.
    *
    * @param params what becomes the JSON array of parameters
    * @return the result; JSON's null as a null node

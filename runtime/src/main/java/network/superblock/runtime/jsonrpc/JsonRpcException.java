@@ -12,10 +12,10 @@ public final class JsonRpcException extends RuntimeException {
   private final @Nullable String data;
 
   /**
-   * An error as the node gave it.
+   * Wraps a node's error.
    *
    * @param method the method that was called
-   * @param data the error's data as text, for one what a reverted call returned in 0x-hex
+   * @param data the error's data as text, such as what a reverted call returned in 0x-hex
    */
   public JsonRpcException(String method, int code, String nodeMessage, @Nullable String data) {
     super(method + ": " + nodeMessage + " (" + code + ")");
@@ -54,7 +54,6 @@ public final class JsonRpcException extends RuntimeException {
     return code;
   }
 
-  /** The node's own words. */
   public String nodeMessage() {
     return nodeMessage;
   }

@@ -28,7 +28,7 @@ public final class JsonRpcServer {
   private static final int INVALID_REQUEST = -32600;
   private static final int LARGEST_ANSWER = 25_000_000;
 
-  /** These use up what all callers share: the client's memory, or our rate at the publisher. */
+  /** These methods use shared resources: the client's memory, or our rate at the publisher. */
   private static final Pattern COSTLY =
       Pattern.compile("eth_(new\\w*Filter|subscribe|sendXTransaction)");
 

@@ -2,7 +2,7 @@ package network.superblock.runtime.jsonrpc;
 
 import network.superblock.runtime.lifecycle.UnavailableException;
 
-/** The node does not let us in. Asking again does not help before a person has acted. */
+/** The node refuses our credentials. Retrying does not help until an operator acts. */
 public final class UnauthorizedException extends UnavailableException {
 
   private static final long serialVersionUID = 1;

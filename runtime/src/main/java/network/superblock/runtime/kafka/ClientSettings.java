@@ -15,9 +15,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
-/**
- * Settings of Kafka's clients: the operator's for reaching the brokers, ours for everything else.
- */
+/** Combines the operator's connection settings with our own settings of Kafka's clients. */
 final class ClientSettings {
 
   private static final int LARGEST_RECORD = Topic.BLOCK.maxMessageBytes();
@@ -70,7 +68,7 @@ final class ClientSettings {
     settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-    // A record ends the wait at once. This one outlasts the pause between two blocks.
+    // A fetch returns at once when a record comes. This wait outlasts one block time.
     settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 1100);
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * LARGEST_RECORD);
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, LARGEST_RECORD);

@@ -18,7 +18,7 @@ public interface KeyRing {
   }
 
   /**
-   * Asks L1 for what became final since the last look. Blocks.
+   * Reads the keys that became final on L1 since the last call. Blocks.
    *
    * @throws network.superblock.runtime.lifecycle.UnavailableException if L1 does not answer, or not
    *     as it should

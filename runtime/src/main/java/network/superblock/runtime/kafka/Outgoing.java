@@ -5,7 +5,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.wire.Topic;
 
 /**
- * A message on its way into a topic; its key follows from it.
+ * A message on its way into a topic. The record's key is derived from the message.
  *
  * @param term the leader's own on the slot topic, the sequencer's own on the topics in which it
  *     speaks for its rollup, 0 elsewhere

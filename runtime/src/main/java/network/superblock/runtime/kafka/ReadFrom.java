@@ -9,7 +9,7 @@ public record ReadFrom(OffsetSpec start, InputOffsets next) {
 
   /** Starts at the first record that was written at this time or later. */
   public static ReadFrom since(Instant time) {
-    // Kafka takes a negative time for a command.
+    // Kafka gives negative times a special meaning.
     var millis = Math.max(0, time.toEpochMilli());
     return new ReadFrom(OffsetSpec.forTimestamp(millis), InputOffsets.NONE);
   }

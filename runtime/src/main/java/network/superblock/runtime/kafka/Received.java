@@ -7,7 +7,7 @@ import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
 
 /**
- * A record that its sender signed, for this place, and was allowed to write.
+ * A verified record: its sender signed it for this topic and may write it there.
  *
  * @param timestamp the record's time, the same for every reader
  * @param term the leader's term on the slot topic, 0 elsewhere

@@ -2,7 +2,7 @@ package network.superblock.runtime.kafka;
 
 import java.util.List;
 
-/** Takes what a reader reads. Called by one thread, one call at a time. */
+/** Receives a reader's records, on one thread. */
 public interface Receiver {
 
   /**

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices clocks that disagree. An old record may have been under way for long; one from the future
- * has a single reason: its sender's clock is ahead of ours. Safe for many threads.
+ * Detects clock skew. An old record may just be delayed, but a record from the future shows that
+ * its sender's clock is ahead of ours. Safe for many threads.
  */
 final class SenderClocks {
 

@@ -30,7 +30,7 @@ public final class SharedSlotPlace {
   }
 
   /**
-   * The place that was kept last; empty if there is none or Kafka does not tell. Blocks.
+   * Reads the stored place; empty if there is none or Kafka does not answer. Blocks.
    *
    * @throws UnavailableException if the topic has lost records that were read when it was kept
    */
@@ -56,9 +56,9 @@ public final class SharedSlotPlace {
   }
 
   /**
-   * Keeps the place, which must be after an accepted record. Does not wait for it.
+   * Stores the place, which must be after an accepted record. Does not wait for it.
    *
-   * @param read the offset after the last record that was read: by it a loss is noticed
+   * @param read the offset after the last record that was read, which reveals lost records
    */
   public void keep(SlotPlace place, long read) {
     var leader = place.leader().orElseThrow();

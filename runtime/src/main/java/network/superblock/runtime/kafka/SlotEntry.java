@@ -5,7 +5,7 @@ import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.message.SlotRecord;
 
 /**
- * A record of the slot topic that counts: its writer led when it was appended.
+ * A record of the slot topic that was written by the leader of its time.
  *
  * @param offset where it stands; the same for every reader
  * @param timestamp the record's time, from which its timers run

@@ -2,7 +2,7 @@ package network.superblock.runtime.kafka;
 
 import java.util.List;
 
-/** Takes the slot topic as it counts. Called by one thread, one call at a time. */
+/** Receives the slot topic's accepted records, on one thread. */
 public interface SlotReceiver {
 
   /**

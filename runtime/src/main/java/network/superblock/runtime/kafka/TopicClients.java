@@ -183,7 +183,7 @@ public final class TopicClients {
     return new TopicReader(name, range, consumers, decode, receiver, serviceStop).start();
   }
 
-  /** Kafka's ACLs follow the same table, so a mistake shows in tests without them. */
+  /** Kafka's ACLs follow the same table. This check finds a mistake in tests, which have none. */
   private void requireReadable(Set<Topic> topics) {
     if (topics.contains(Topic.SLOT))
       throw new IllegalArgumentException("the slot topic is read through its leader filter");

@@ -41,7 +41,7 @@ public final class TopicWriter implements AutoCloseable {
    * Opens a writer.
    *
    * @param stopsAtFailure whether nothing is appended any more after a record that was not
-   *     acknowledged, so that what stands in the topic is a prefix of what was appended
+   *     acknowledged, so that the topic holds a prefix of what was appended
    */
   TopicWriter(
       EnvelopeSigner signer,
@@ -65,22 +65,20 @@ public final class TopicWriter implements AutoCloseable {
     template.setProducerListener(new FailureListener());
   }
 
-  /** As {@link #append(List, Instant)}, now. */
   public CompletableFuture<Appended> append(Outgoing message) {
     return append(List.of(message)).thenApply(List::getFirst);
   }
 
-  /** As {@link #append(List, Instant)}, now. */
   public CompletableFuture<List<Appended>> append(List<Outgoing> messages) {
     return append(messages, clock.instant());
   }
 
   /**
-   * Appends the messages in this order. Completes when all of them are acknowledged, with where
-   * they stand; or with an {@link AppendFailedException}, when each of them may stand there or not.
+   * Appends the messages in order, and completes with their positions when Kafka has acknowledged
+   * all. After an {@link AppendFailedException} each of them may or may not be in the topic.
    *
    * @param at the records' time, to the millisecond
-   * @throws IllegalArgumentException if no reader would take one of them; nothing is appended
+   * @throws IllegalArgumentException if readers would refuse one of them; nothing is appended
    */
   public CompletableFuture<List<Appended>> append(List<Outgoing> messages, Instant at) {
     var signed =
@@ -96,7 +94,7 @@ public final class TopicWriter implements AutoCloseable {
       for (int i = 0; i < signed.size(); i++) {
         var one = send(signed.get(i), traced.get(i), at);
         sent.add(one);
-        // What follows must not stand where this one may be missing.
+        // Later records must not follow one that may be missing.
         if (stopsAtFailure && one.isCompletedExceptionally()) break;
       }
     }
@@ -107,7 +105,7 @@ public final class TopicWriter implements AutoCloseable {
         });
   }
 
-  /** Waits a few seconds for what is on its way, unless the writer stops at a failure. */
+  /** Waits a few seconds for pending records, unless the writer stops at a failure. */
   @Override
   public void close() {
     producers.destroy();
@@ -132,7 +130,7 @@ public final class TopicWriter implements AutoCloseable {
     if (!stopsAtFailure) return;
     if (failure == null) failure = cause;
     var open = producer;
-    // On the producer's own thread, before it sends anything else: the rest is dropped.
+    // This runs on the producer's thread, so it drops the rest before they are sent.
     if (open != null) open.close(Duration.ZERO);
   }
 

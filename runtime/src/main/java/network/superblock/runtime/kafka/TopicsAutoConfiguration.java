@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 
-/** The network's topics, where a service has an identity to write and read them with. */
+/** Sets up the Kafka clients of a service that has an identity. */
 @AutoConfiguration
 @Conditional(OnNetwork.class)
 @EnableConfigurationProperties(TopicProperties.class)

@@ -10,7 +10,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.web3j.protocol.Web3j;
 
-/** web3j, guarded, and the registry on L1. Stands in for web3j's own starter. */
 @AutoConfiguration
 @ConditionalOnProperty("superblock.l1.url")
 @EnableConfigurationProperties(L1Properties.class)

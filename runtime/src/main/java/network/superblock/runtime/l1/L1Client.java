@@ -61,7 +61,7 @@ public final class L1Client {
   public record PlacedLog(L1BlockRef block, Hash32 transaction, ContractLog log) {}
 
   /**
-   * Makes a call that changes nothing, or nothing more when it is repeated.
+   * Makes an idempotent call.
    *
    * @return the result; empty where the node answers with null
    */
@@ -98,7 +98,7 @@ public final class L1Client {
     return read(contract, function, DefaultBlockParameter.valueOf(BigInteger.valueOf(at.number())));
   }
 
-  /** The error for an answer that is older than what is known. */
+  /** Returns the error for a node whose head is below a block that is known. */
   public static JsonRpcException behind(String method, long head, long known) {
     return new JsonRpcException(
         method,
@@ -120,9 +120,7 @@ public final class L1Client {
         .map(found -> Stream.of(found).map(L1Client::placed).toList());
   }
 
-  /**
-   * A lagging node may cut the range short in silence. One batch asks the same node for its head.
-   */
+  /** A lagging node may silently omit logs, so the same batch also asks for its head. */
   private Optional<Log[]> logsUpTo(long to, EthFilter filter) throws IOException {
     var head = new Request<>("eth_blockNumber", List.of(), null, AnyResponse.class);
     var logs = new Request<>("eth_getLogs", List.of(filter), null, AnyResponse.class);

@@ -63,7 +63,6 @@ final class L1Endpoints implements Interceptor {
     }
   }
 
-  /** A web3j transport over the usable endpoints. */
   HttpService service() {
     return new HttpService(
         properties.url().getFirst().toString(), http.newBuilder().addInterceptor(this).build());

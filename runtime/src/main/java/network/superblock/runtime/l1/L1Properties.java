@@ -21,7 +21,7 @@ import org.springframework.validation.annotation.Validated;
  * @param registry the address of RollupRegistry
  * @param settlement the address of SuperblockSettlement; for the services that use it
  * @param deployedAt the L1 block from which the registry's events are read
- * @param poll how often is looked for what became final
+ * @param poll how often the service looks for new final blocks
  * @param timeout of one call
  * @param logRange how many blocks one query of events spans at most
  */

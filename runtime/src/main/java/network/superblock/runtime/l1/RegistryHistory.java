@@ -19,7 +19,6 @@ import network.superblock.wire.Sender;
  */
 record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> changes) {
 
-  /** The registry before its first event. */
   static RegistryHistory before(L1BlockRef first) {
     return new RegistryHistory(RegistryView.empty(first), new TreeMap<>());
   }

@@ -28,7 +28,7 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 public final class RegistryReader implements Dependency, KeyRing {
 
   private static final Logger log = LoggerFactory.getLogger(RegistryReader.class);
-  // Unknown keys come in floods or not at all.
+  // Limits the calls to L1 during a flood of records with unknown keys.
   private static final Duration BETWEEN_REFRESHES = Duration.ofMillis(250);
 
   private final L1Client l1;
@@ -115,7 +115,7 @@ public final class RegistryReader implements Dependency, KeyRing {
     };
   }
 
-  /** Asks at most a few times a second; other calls end at once, as the last one did. */
+  /** Asks L1 at most a few times a second. Calls in between repeat the last result. */
   @Override
   public synchronized void refresh() {
     if (!clock.instant().isBefore(refreshed.plus(BETWEEN_REFRESHES))) {

@@ -1,6 +1,6 @@
 package network.superblock.runtime.lifecycle;
 
-/** A service's own work: it starts when all that the service depends on is there. */
+/** A service's own work, which starts when all its dependencies are available. */
 public interface Activity {
 
   /**
@@ -9,6 +9,6 @@ public interface Activity {
    */
   void start() throws Exception;
 
-  /** Ends the work in good order. Also called when {@link #start} was not or did not succeed. */
+  /** Stops the work. It is also called if {@link #start} failed or never ran. */
   void stop();
 }

@@ -26,12 +26,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
   private volatile @Nullable String fault = "not tried yet";
   private volatile @Nullable Thread thread;
 
-  /**
-   * Watches over a dependency once it is started.
-   *
-   * @param backOff between attempts to open it
-   * @param interval between looks at it afterwards
-   */
+  /** Uses {@code backOff} to open the dependency, then probes it at each {@code interval}. */
   public DependencyWatch(Dependency dependency, BackOff backOff, Duration interval) {
     this.dependency = dependency;
     this.backOff = backOff;

@@ -30,7 +30,7 @@ public class LifecycleAutoConfiguration {
   ReactorResourceFactory reactorResourceFactory() {
     var resources = new ReactorResourceFactory();
     resources.setUseGlobalResources(false);
-    // HTTP has been shut down in good order before: there is nothing left to wait for.
+    // The HTTP server has already shut down gracefully, so there is nothing to wait for.
     resources.setShutdownQuietPeriod(Duration.ZERO);
     return resources;
   }

@@ -7,12 +7,12 @@ import java.util.concurrent.TimeoutException;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.TransientDataAccessException;
 
-/** Tells what may succeed later from what is wrong for good. */
+/** Tells temporary failures from permanent ones. */
 public final class Outage {
 
   private Outage() {}
 
-  /** Whether something that the service depends on did not answer: the same call may succeed. */
+  /** Says whether a dependency did not answer, so that the same call may succeed later. */
   public static boolean is(Throwable failure) {
     return switch (failure) {
       case UnavailableException _,

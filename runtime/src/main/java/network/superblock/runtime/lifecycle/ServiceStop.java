@@ -1,6 +1,6 @@
 package network.superblock.runtime.lifecycle;
 
-/** Stops a service that cannot know how to go on. */
+/** Stops a service after a failure from which it cannot recover. */
 @FunctionalInterface
 public interface ServiceStop {
 

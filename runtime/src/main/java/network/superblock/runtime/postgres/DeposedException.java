@@ -5,11 +5,6 @@ public final class DeposedException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /**
-   * The lead of this epoch is over.
-   *
-   * @param epoch as the store counts them
-   */
   public DeposedException(long epoch) {
     super("epoch " + epoch + " is over: another replica leads");
   }

@@ -37,7 +37,6 @@ public record JsonRows(Collection<?> rows) {
                   .addSerializer(bytea(ProtocolMessage.class, ProtocolConverters::encode)))
           .build();
 
-  /** Makes one row of each item. */
   public static <T> JsonRows of(Collection<T> items, Function<? super T, ?> toRow) {
     return new JsonRows(items.stream().map(toRow).toList());
   }

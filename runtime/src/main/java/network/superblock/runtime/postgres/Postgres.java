@@ -6,7 +6,7 @@ import network.superblock.runtime.lifecycle.Dependency;
 import org.flywaydb.core.Flyway;
 import org.springframework.r2dbc.core.DatabaseClient;
 
-/** The service's schema: migrated as soon as Postgres can be reached. */
+/** Migrates the service's schema as soon as Postgres answers, and probes it afterwards. */
 final class Postgres implements Dependency {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
@@ -20,7 +20,6 @@ final class Postgres implements Dependency {
   private final Flyway flyway;
   private final DatabaseClient database;
 
-  /** The state of one of the pool's sessions. */
   record Session(int id, boolean standby, boolean readOnly) {}
 
   Postgres(Flyway flyway, ConnectionFactory connections) {
@@ -57,15 +56,15 @@ final class Postgres implements Dependency {
   }
 
   /**
-   * A session keeps the setting that its database and role had when it began. The next one knows
-   * whether that was reset.
+   * Ends a read-only session. A session keeps the setting that it began with, so only a new one
+   * shows that the database is writable again.
    */
   private void end(Session session) {
     database
         .sql("SELECT pg_terminate_backend(:id)")
         .bind("id", session.id())
         .then()
-        // The pool may give us the very session, which then cannot answer.
+        // The pool may run this on the session that it ends, which then cannot answer.
         .onErrorComplete()
         .block(PROBE_TIMEOUT);
   }

@@ -13,7 +13,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 
-/** Watches over Postgres where a service has it, and migrates the schema once it is there. */
 @AutoConfiguration(
     before = LifecycleAutoConfiguration.class,
     beforeName = {

@@ -8,8 +8,8 @@ import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
 /**
- * Keeps Spring Boot's databases out of a service that has none, though their classes are there: in
- * one JVM all services share a class path. JDBC is Flyway's alone and never a data source.
+ * Turns Spring Boot's database setup off for a service without a database, since services in one
+ * JVM share a class path. Only Flyway uses JDBC, so no service gets a data source.
  */
 public final class PostgresFilter implements AutoConfigurationImportFilter, EnvironmentAware {
 

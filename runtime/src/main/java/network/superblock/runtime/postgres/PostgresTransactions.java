@@ -20,7 +20,7 @@ final class PostgresTransactions extends R2dbcTransactionManager {
     super(connections);
   }
 
-  /** An isolation level is a definition that says nothing else; Postgres' own is read committed. */
+  /** Passes only the isolation level, and no access mode. Postgres' default is read committed. */
   @Override
   protected io.r2dbc.spi.TransactionDefinition createTransactionDefinition(
       TransactionDefinition wanted) {

@@ -10,21 +10,15 @@ public enum ApiRole {
   PUBLISH,
   /** Pauses, drains and resumes. */
   OPERATE,
-  /** Everything. */
   ADMIN;
 
-  /**
-   * A role by its name, in lower case.
-   *
-   * @throws IllegalArgumentException if there is none
-   */
+  /** Finds a role by its lower-case name, or throws an {@link IllegalArgumentException}. */
   static ApiRole of(String name) {
     for (var role : values()) if (role.label().equals(name)) return role;
     throw new IllegalArgumentException(
         "there is no role " + name + "; the roles are submit, publish, operate and admin");
   }
 
-  /** Returns the name in the file of keys. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -56,7 +56,6 @@ public record IdentityProperties(
     return SigningKeyFile.open(requireNonNull(keyFile), reload);
   }
 
-  /** Leaves the key out. */
   @Override
   public String toString() {
     return "IdentityProperties[" + sender + "]";

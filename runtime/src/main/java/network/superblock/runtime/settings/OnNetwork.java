@@ -5,8 +5,8 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Holds for a service that names the network or itself in it. What is missing then is said when the
- * settings are checked.
+ * Matches if a service sets its network or its identity. The settings check then reports what is
+ * missing.
  */
 public final class OnNetwork implements Condition {
 

@@ -33,7 +33,7 @@ public final class UnknownSettings
   private static final Logger log = LoggerFactory.getLogger(UnknownSettings.class);
   private static final String OURS = "network.superblock.";
 
-  /** Read by other means than {@code @ConfigurationProperties}. */
+  /** These settings are read without {@code @ConfigurationProperties}. */
   private static final List<String> OTHERS =
       List.of(
           "superblock.logs",
@@ -48,7 +48,7 @@ public final class UnknownSettings
   private final Set<String> roots = ConcurrentHashMap.newKeySet();
   private final Set<ConfigurationPropertyName> maps = ConcurrentHashMap.newKeySet();
 
-  /** Names by their letters alone: SLOT_DURATION and slot-duration are one. */
+  /** The keys hold only letters, so that SLOT_DURATION and slot-duration are the same. */
   private final Map<String, ConfigurationPropertyName> known = new ConcurrentHashMap<>();
 
   UnknownSettings() {

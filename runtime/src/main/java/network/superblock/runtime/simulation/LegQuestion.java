@@ -13,7 +13,6 @@ import network.superblock.protocol.queue.RequestLimits;
  */
 public record LegQuestion(List<Bytes> transactions, List<MailboxMessage> inbox) {
 
-  /** The method's name. */
   public static final String METHOD = "superblock_simulateTransactions";
 
   /** A leg may get at most this many messages. */

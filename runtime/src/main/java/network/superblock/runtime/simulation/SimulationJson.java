@@ -10,7 +10,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Questions and answers in JSON. */
+/** Reads and writes simulation requests and results as JSON. */
 public final class SimulationJson {
 
   private static final JsonMapper JSON =
@@ -50,7 +50,7 @@ public final class SimulationJson {
   /**
    * Reads a question.
    *
-   * @throws IllegalArgumentException if it is none, or asks for too much
+   * @throws IllegalArgumentException if it is malformed, or asks for too much
    */
   public static LegQuestion question(JsonNode json) {
     return read(json, LegQuestion.class);
@@ -59,7 +59,7 @@ public final class SimulationJson {
   /**
    * Reads an answer.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if it is malformed
    */
   public static SimulationResult answer(JsonNode json) {
     return read(json, SimulationResult.class);

@@ -32,12 +32,12 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 
 /**
- * The xTs that a message speaks of. A verdict and a superblock's status name a hash alone; which
- * xTs stand behind it was in the block or the closed slot before. Safe for many threads.
+ * Finds the xTs that a message is about. Verdicts and superblock statuses name only a hash, so it
+ * remembers the xTs of recent blocks and superblocks. Safe for many threads.
  */
 final class MessageXts {
 
-  // A slot's blocks of a hundred rollups, and many superblocks on their way to L1.
+  // This covers a slot's blocks of a hundred rollups, and many pending superblocks.
   private static final int REMEMBERED = 1024;
 
   private final Map<Hash32, List<XtId>> behind =

@@ -14,7 +14,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Spans to a collector by OTLP over HTTP, where one is named; otherwise none are made. */
+/** Exports spans by OTLP over HTTP if a collector is configured. */
 @AutoConfiguration
 @EnableConfigurationProperties(TracingProperties.class)
 public class TracingAutoConfiguration {

@@ -68,7 +68,6 @@ public final class XtTracer implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Traces nothing. */
   public static XtTracer off() {
     return new XtTracer(null, () -> Instant.EPOCH);
   }

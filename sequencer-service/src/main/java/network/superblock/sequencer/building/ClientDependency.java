@@ -6,7 +6,7 @@ import network.superblock.runtime.lifecycle.Dependency;
 import network.superblock.runtime.metrics.AccountMeters;
 import org.web3j.utils.Numeric;
 
-/** The rollup's execution client, without which there is no block. */
+/** Checks the rollup's execution client, which the sequencer needs for every block. */
 public record ClientDependency(ExecutionClient client, Address coordinator, AccountMeters account)
     implements Dependency {
 

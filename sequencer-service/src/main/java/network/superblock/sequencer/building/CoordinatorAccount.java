@@ -50,9 +50,9 @@ public final class CoordinatorAccount {
     return chain;
   }
 
-  /** Whether it is one of a block that was replaced: the client has taken it for a user's. */
+  /** Recognises a coordinator transaction that a replaced block has left in the mempool. */
   boolean hasSigned(PoolTransaction transaction) {
-    // All of them name the mailbox, and few others do: to find a sender takes long.
+    // Recovering a sender is slow, so first check that the transaction names the mailbox.
     return transaction.raw().toHex().contains(mailbox.bytes().toHex())
         && transaction.sender().equals(address());
   }

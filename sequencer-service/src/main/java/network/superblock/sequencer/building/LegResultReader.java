@@ -18,7 +18,7 @@ import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.wire.transaction.TransactionDecoder;
 import network.superblock.wire.transaction.TransactionDecoding;
 
-/** Reads from a block's call traces and receipts what the xTs of its top came to. */
+/** Reads the results of a block's xTs from its call traces and receipts. */
 final class LegResultReader {
 
   private final MailboxView mailbox;
@@ -60,7 +60,7 @@ final class LegResultReader {
         .toList();
   }
 
-  /** What the legs wrote; one that failed has no logs. */
+  /** Returns the messages that the legs wrote. A failed leg has no logs. */
   private List<MailboxMessage> writes(List<Receipt> receipts) {
     var written = new ArrayList<MailboxMessage>();
     for (var access : accessesOf(receipts))

@@ -21,7 +21,7 @@ import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.runtime.simulation.LegQuestion;
 import org.springframework.stereotype.Component;
 
-/** Runs legs of xTs that nobody started, for people who ask, and keeps nothing of it. */
+/** Simulates legs for users, and keeps nothing of the result. */
 @Component
 public final class LegSimulator {
 
@@ -43,7 +43,7 @@ public final class LegSimulator {
     this.clock = clock;
   }
 
-  /** What the leg comes to on the head; empty when too many others are running. */
+  /** Executes the leg on the head; empty when too many simulations are running. */
   public Optional<SimulationResult> run(LegQuestion question) {
     if (!free.tryAcquire()) return Optional.empty();
     try {

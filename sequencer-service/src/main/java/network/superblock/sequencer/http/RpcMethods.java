@@ -77,7 +77,7 @@ final class RpcMethods {
     if (method.equals("eth_newFilter")
         && SETTLED_TAGS.contains(given.at("/0/toBlock").asString("")))
       throw JsonRpcException.invalidParams("a filter cannot end at this tag; use eth_getLogs");
-    // The client knows nothing of L1. Tags stand at many places, and no other value looks like one.
+    // The client knows nothing of L1, so replace the tags. No other value looks like a tag.
     var text = Mono.just(given.toString());
     for (var tag : SETTLED_TAGS) text = text.flatMap(json -> resolve(tag, json));
     return text.map(JsonMapper.shared()::readTree)

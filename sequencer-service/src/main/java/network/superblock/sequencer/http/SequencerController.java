@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 
-/** The sequencer for those who watch it. */
+/** Serves the sequencer's status and events. */
 @RestController
 @RequestMapping("/api/v1/sequencer")
 class SequencerController {

@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what concerns the rollup: first the history since the last StartSlot, then all that
- * follows. Kafka may come later; a thread of its own waits for it.
+ * Reads the rollup's records: first the history since the last StartSlot, then the new ones. It
+ * waits for Kafka on its own thread.
  */
 public final class RollupTopicReader implements AutoCloseable {
 
@@ -49,7 +49,7 @@ public final class RollupTopicReader implements AutoCloseable {
       EnumSet.of(
           Topic.VOTE, Topic.BLOCK, Topic.MAILBOX, Topic.BLOCK_VERDICT, Topic.PRECONF_COMMITMENT);
 
-  /** Clocks of brokers and writers may differ by so much. */
+  /** The clocks of brokers and writers may differ by this much. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
   private final TopicClients clients;
@@ -60,7 +60,6 @@ public final class RollupTopicReader implements AutoCloseable {
   private volatile Instant historyStart;
   private volatile Instant acceptedUpTo = Instant.EPOCH;
 
-  /** Begins to read, as soon as Kafka is there. */
   public RollupTopicReader(
       TopicClients clients,
       ChainId chain,
@@ -90,11 +89,10 @@ public final class RollupTopicReader implements AutoCloseable {
             return true;
           });
     } catch (InterruptedException | InboxStoppedException _) {
-      // Closed.
+      // The reader was closed.
     }
   }
 
-  /** Reads until it is interrupted. */
   private void read() throws InterruptedException, ExecutionException {
     var place = clients.sharedSlotPlace("slots");
     try (var slots = slots(place)) {
@@ -149,7 +147,7 @@ public final class RollupTopicReader implements AutoCloseable {
 
   private void receive(List<Received> records, Instant oldest) throws InterruptedException {
     for (var received : records) {
-      // A verdict may be repeated. An old block's promise was not read, so it would get a second.
+      // A verdict may be repeated. An old block must not get a second preconfirmation.
       var isOld =
           received.message() instanceof BlockVerdict.Accepted block
               && block.head().timestamp().isBefore(oldest);

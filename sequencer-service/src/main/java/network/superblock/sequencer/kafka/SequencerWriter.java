@@ -28,15 +28,12 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes the sequencer's messages in their order, and keeps trying until Kafka has them. The caller
- * never waits: a thread of its own does.
- */
+/** Writes the sequencer's messages in order on its own thread, and retries until it succeeds. */
 public final class SequencerWriter implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(SequencerWriter.class);
 
-  /** Longer than any outage that a rollup sits out. */
+  /** This is longer than any expected outage of Kafka. */
   private static final Duration PATIENCE = Duration.ofDays(7);
 
   private final TopicWriter writer;
@@ -48,7 +45,6 @@ public final class SequencerWriter implements AutoCloseable {
     this.writer = topics.writer("sequencer", PATIENCE);
   }
 
-  /** Adds a message to the next batch. */
   public void send(Term term, ProtocolMessage message) {
     pending.add(new Outgoing(topicOf(message), term, message));
   }
@@ -72,8 +68,8 @@ public final class SequencerWriter implements AutoCloseable {
   }
 
   /**
-   * Hands the batch to the producer, which keeps trying by itself. It can't be made while no
-   * broker's name is known, and nothing is signed while a remote signer is away.
+   * Hands the batch to the producer, which retries by itself. This fails while no broker's name
+   * resolves, or while a remote signer is away.
    */
   private void write(List<Outgoing> batch) throws InterruptedException {
     var messages = batch.stream().map(Outgoing::message).toList();
@@ -88,7 +84,7 @@ public final class SequencerWriter implements AutoCloseable {
               throw new UnavailableException("the producer refuses it", begun.exceptionNow());
             });
     if (written.isCompletedExceptionally() && batch.size() > 1) {
-      // One message that is too large must not cost the others.
+      // One oversized message must not make the others fail.
       for (var message : batch) write(List.of(message));
       return;
     }
@@ -107,7 +103,7 @@ public final class SequencerWriter implements AutoCloseable {
     }
   }
 
-  /** No reader would take it, however often it is written. */
+  /** Says whether readers would refuse the message, so that retrying is useless. */
   private static boolean isHopeless(Throwable failure) {
     return failure instanceof IllegalArgumentException
         || failure.getCause() instanceof RecordTooLargeException;

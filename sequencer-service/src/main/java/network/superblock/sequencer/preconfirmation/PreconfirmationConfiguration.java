@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Promises blocks where a slasher is configured. */
+/** Turns preconfirmations on if a slasher is configured. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(PreconfirmationProperties.class)
 class PreconfirmationConfiguration {

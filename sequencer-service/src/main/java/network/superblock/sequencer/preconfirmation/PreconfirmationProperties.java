@@ -7,9 +7,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Whether and how blocks are promised.
+ * The settings of preconfirmations.
  *
- * @param slasher the slashing contract that promises name; without one none is made
+ * @param slasher the slashing contract that preconfirmations name; without it none is made
  * @param domain what signatures cover before the commitment, 32 characters
  */
 @ConfigurationProperties("superblock.sequencer.preconfirmation")

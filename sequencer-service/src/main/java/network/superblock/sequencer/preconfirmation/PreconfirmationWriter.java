@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs a promise for each accepted block and writes it to the topics, which also hold the old
- * ones. Confined to the thread that reads.
+ * Signs a preconfirmation for each accepted block and writes it to Kafka, where it also finds the
+ * earlier ones. Confined to the reader's thread.
  */
 final class PreconfirmationWriter implements BlockPreconfirmer {
 
@@ -56,23 +56,22 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   private final Map<Hash32, L2Block> blocks = new Recent<>();
   private final Map<Hash32, Slot> listSlots = new Recent<>();
 
-  /** Accepted blocks without a promise so far. A verdict may be read before its block. */
+  /** These accepted blocks are not preconfirmed yet. A verdict may be read before its block. */
   private final Map<Hash32, BlockVerdict> accepted = new Recent<>();
 
-  /** The hash of the promise of each number: the next one names it. */
+  /** Holds the hash of each number's preconfirmation, which the next one names as its parent. */
   private final Map<UInt256, Hash32> made = new Recent<>();
 
-  /** Ends when all promises so far are written. */
+  /** Completes when all preconfirmations so far are written. */
   private CompletionStage<?> sent = CompletableFuture.completedStage(null);
 
   private volatile boolean isCaughtUp;
 
-  /** A gateway takes no promise without the one before it, so lost ones must be sent again. */
+  /** A gateway needs each preconfirmation's parent, so lost ones must be sent again. */
   private final Deque<Runnable> lastWrites = new ArrayDeque<>();
 
   private final AtomicBoolean mayHaveLost = new AtomicBoolean();
 
-  /** Forgets the oldest entry when it has too many. */
   private static final class Recent<K, V> extends LinkedHashMap<K, V> {
 
     private static final long serialVersionUID = 1;
@@ -105,7 +104,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       case CandidateBlock(_, _, var block) when block.chain().equals(chain) ->
           blocks.put(block.hash(), block);
       case BlockVerdict.Accepted verdict -> accepted.put(verdict.hash(), verdict);
-      // Readers have refused the rollup's key for a while (Q10), and so perhaps its promises too.
+      // Readers refused the rollup's key for a while (Q10), and so perhaps its preconfirmations.
       case BlockVerdict.Rejected verdict
           when verdict.chain().equals(chain)
               && verdict.reason().equals(BlockFault.WRONG_PARENT.label()) ->
@@ -114,7 +113,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
           note(commitment);
       default -> {}
     }
-    // Before, an old promise may not have been read yet.
+    // Until the reader has caught up, an old preconfirmation may still be unread.
     if (isCaughtUp) accepted.keySet().removeIf(this::promise);
   }
 
@@ -136,12 +135,12 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
               .preconfirmation();
       made.putIfAbsent(promise.blockNumber(), promise.hash());
     } catch (IllegalArgumentException _) {
-      // Somebody else wrote what is no promise.
+      // Another writer's record is not a valid preconfirmation.
     }
   }
 
   private void promise(L2Block block) {
-    // A second promise of the same number could be punished.
+    // A second preconfirmation of the same number could be slashed.
     if (made.containsKey(UInt256.of(block.number().value()))) return;
     var promised = PreconfirmedBlock.of(block);
     if (promised.txList().txList().size() > RawTxList.MAX_TXLIST) {
@@ -163,11 +162,11 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
     if (lastWrites.size() > SENT_AGAIN) lastWrites.removeFirst();
   }
 
-  /** The list first: whoever has the commitment looks for it. One block after the other. */
+  /** Writes blocks in order, each list before its commitment, since readers need the list. */
   private void send(BlockNumber number, Optional<RawTxList> list, SignedCommitment signed) {
     var commitment =
         new PreconfirmationRecord.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
-    // Not on the producer's own thread, which must not wait for its own work.
+    // The producer's own thread must not run this, because it would wait for itself.
     Executor thread = task -> Thread.ofVirtual().start(task);
     if (list.isPresent()) {
       var txList =

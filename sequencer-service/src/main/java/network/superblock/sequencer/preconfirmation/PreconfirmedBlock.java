@@ -16,13 +16,13 @@ import network.superblock.protocol.ethereum.EthereumBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.rlp.MalformedRlpException;
 
-/** What of a sealed block goes into its promise. */
+/** The parts of a block that go into its preconfirmation. */
 record PreconfirmedBlock(L2Block block, BlockHeader header, RawTxList txList) {
 
   /**
    * Reads a block that this sequencer built.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if it is malformed
    */
   static PreconfirmedBlock of(L2Block block) {
     try {
@@ -35,9 +35,8 @@ record PreconfirmedBlock(L2Block block, BlockHeader header, RawTxList txList) {
   }
 
   /**
-   * The promise as this package's description maps it.
+   * Builds the preconfirmation as the package's description says.
    *
-   * @param parent what it names as its parent
    * @param windowEnd the end of the block's slot
    */
   Preconfirmation preconfirmation(Hash32 parent, Instant windowEnd) {

@@ -28,7 +28,7 @@ import network.superblock.runtime.http.StreamEvent;
 import network.superblock.sequencer.status.SequencerReport.AlarmReport;
 import org.springframework.stereotype.Component;
 
-/** What people see of the sequencer. Written by the loop's thread, read by many. */
+/** Holds the sequencer's status and events. The loop's thread writes, and any thread reads. */
 @Component
 public final class SequencerMonitor {
 
@@ -51,7 +51,7 @@ public final class SequencerMonitor {
     this.chain = chain;
     this.blockTime = blocks.blockTime();
     this.meters = meters;
-    // Ids grow over restarts too, for a client may come back with one from before.
+    // Ids keep growing after a restart, because a client may reconnect with an old one.
     this.lastNews = new AtomicLong(clock.millis() * 1000);
     this.delay =
         Timer.builder("superblock.sequencer.block.delay")
@@ -66,7 +66,6 @@ public final class SequencerMonitor {
     gauge("superblock.sequencer.in.step", s -> s.outOfStep().isEmpty() ? 1 : 0);
   }
 
-  /** The sequencer does not work yet. */
   public void waiting(String reason) {
     waiting = reason;
   }
@@ -114,7 +113,6 @@ public final class SequencerMonitor {
     tell("alarm", List.of(), alarm.toString(), now);
   }
 
-  /** Where the sequencer stands. */
   public SequencerReport report() {
     List<AlarmReport> last;
     synchronized (alarms) {

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The registry's rollups, as this network uses them. */
+/** Serves the registered rollups. */
 @RestController
 @ConditionalOnProperty("superblock.l1.url")
 @RequestMapping("/api/v1/rollups")

@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 
-/** The slots, from the log; every replica serves the same. */
+/** Serves the slots from the log, so every replica gives the same answers. */
 @RestController
 @RequestMapping("/api/v1/slots")
 class SlotController {

@@ -18,9 +18,8 @@ import network.superblock.slot.SlotInput;
 import network.superblock.wire.Topic;
 
 /**
- * Reads the input topics for the leader, in a thread of its own for each leadership: opening a
- * reader waits for Kafka, and closing one waits for the inbox, for neither of which the driver may
- * wait.
+ * Reads the input topics for the leader, with one thread for each leadership. Opening and closing a
+ * reader can block, and the driver must not.
  */
 public final class KafkaPublisherInputs implements AutoCloseable {
 

@@ -44,7 +44,7 @@ public final class KafkaSlotJournal implements AutoCloseable {
   public CompletableFuture<?> append(Term term, List<SlotRecord> records) {
     var batch = records.stream().map(record -> new Outgoing(Topic.SLOT, term, record)).toList();
     var known = read.getAsLong();
-    // Asked once a term: a loss during one shows in the offset of the next record.
+    // This is checked once a term. A later loss shows in the offset of the next record.
     var appended =
         begins(term)
             ? CompletableFuture.runAsync(

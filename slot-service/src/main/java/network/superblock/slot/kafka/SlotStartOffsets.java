@@ -19,12 +19,11 @@ final class SlotStartOffsets {
     this.end = from;
   }
 
-  /** After the last entry. */
   SlotPlace end() {
     return end;
   }
 
-  /** Notes the entry; if it starts a slot, from where a replica may begin that starts now. */
+  /** Notes the entry. If it starts a slot, returns the place where a new replica may begin. */
   Optional<SlotPlace> read(SlotEntry entry) {
     var before = end;
     end = entry.after();

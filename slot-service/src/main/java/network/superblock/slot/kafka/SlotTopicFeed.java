@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the slot topic to the driver, from the last slots on: a leader's heartbeats alone are a
- * million records a week. Without a place to begin at it is read from its oldest record.
+ * Feeds the slot topic to the driver. It starts a few slots back, because heartbeats alone make a
+ * million records a week. Without a stored place it starts at the oldest record.
  */
 public final class SlotTopicFeed implements Activity {
 
@@ -34,11 +34,7 @@ public final class SlotTopicFeed implements Activity {
   private Optional<TopicReader> reader = Optional.empty();
   private volatile long read;
 
-  /**
-   * Reads nothing yet.
-   *
-   * @param slots how many of the last slots are read again at a start
-   */
+  /** A starting replica reads the last {@code slots} slots again. */
   public SlotTopicFeed(TopicClients clients, Inbox<SlotInput> inbox, int slots) {
     this.clients = clients;
     this.inbox = inbox;
@@ -66,7 +62,7 @@ public final class SlotTopicFeed implements Activity {
     }
   }
 
-  /** Also a log whose first record was refused, like the claim of a key that was not final yet. */
+  /** A log is whole even if its first record was refused, as when its key was not final yet. */
   private boolean isWhole(SlotPlace from) {
     if (!from.equals(SlotPlace.BEGINNING)) return false;
     var oldest = clients.starts(Set.of(Topic.SLOT)).next().values();

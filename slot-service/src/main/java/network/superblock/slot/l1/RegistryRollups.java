@@ -12,7 +12,7 @@ import network.superblock.runtime.lifecycle.UnavailableException;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/** Who takes part, by the registry as of the last finalized L1 block that was seen. */
+/** Finds the active rollups in the registry at the last finalized L1 block. */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
 final class RegistryRollups implements Rollups {
@@ -31,7 +31,7 @@ final class RegistryRollups implements Rollups {
       view.activeIn(slot).forEach((chain, rollup) -> anchors.put(chain, rollup.anchor()));
       return Optional.of(new ActiveRollups(view.at(), anchors));
     } catch (UnavailableException _) {
-      // Health says so; the first slot starts as soon as L1 has been read.
+      // The health check reports this. The first slot starts as soon as L1 has been read.
       return Optional.empty();
     }
   }

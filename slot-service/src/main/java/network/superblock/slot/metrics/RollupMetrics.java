@@ -61,7 +61,7 @@ final class RollupMetrics implements SlotObserver {
   @Override
   public void standing(LeadershipState standing) {
     votings.clear();
-    // A replica takes no part before it has read the log to its end. What stood there is old news.
+    // A replica gets a role only after it has caught up. Earlier records are not counted.
     caughtUp = true;
   }
 

@@ -15,8 +15,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.stereotype.Component;
 
 /**
- * Whether slots go on, and whose blocks come. It is no part of readiness: what is known is served,
- * and another replica would see the same.
+ * Reports whether slots start and rollups deliver blocks. Readiness does not depend on it, because
+ * the replica can still serve what it knows, and another replica would see the same.
  */
 @Component
 public final class SlotHealth implements SlotObserver {
@@ -40,7 +40,7 @@ public final class SlotHealth implements SlotObserver {
     if (entry.record() instanceof Opens opens) last = Optional.of(opens.opening());
   }
 
-  /** Down from when the second slot should have started that did not. */
+  /** Is down once two slots in a row have not started. */
   public Health slots() {
     var now = clock.instant();
     if (now.isBefore(schedule.genesis()))
@@ -50,7 +50,7 @@ public final class SlotHealth implements SlotObserver {
     var details = new LinkedHashMap<String, Object>();
     details.put("slot", due.value());
     started.ifPresent(slot -> details.put("started", slot.value()));
-    // Before a replica has read any slot it cannot know since when none starts.
+    // A replica that has read no slot yet counts from its own start.
     var since = started.orElseGet(() -> schedule.openAt(began)).value();
     if (due.value() - since <= TOLERATED)
       return (started.isPresent() ? Health.up() : Health.unknown()).withDetails(details).build();
@@ -59,7 +59,7 @@ public final class SlotHealth implements SlotObserver {
     return Health.down().withDetails(details).build();
   }
 
-  /** Down while a rollup had no accepted block in the last slots. */
+  /** Is down while a rollup has had no accepted block in the last slots. */
   public Health rollups() {
     var opening = last();
     if (opening.isEmpty() || opening.get().heads().isEmpty()) return Health.unknown().build();

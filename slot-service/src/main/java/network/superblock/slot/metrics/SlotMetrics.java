@@ -30,9 +30,8 @@ import network.superblock.slot.SlotObserver;
 import org.springframework.stereotype.Component;
 
 /**
- * Slots, decisions and leadership as meters, from the log. What stood there when the replica
- * started is not counted: it would look as if all of it happened now. Confined to the driver's
- * thread.
+ * Measures slots, decisions and leadership from the log. It does not count records from before the
+ * replica's start, which would all seem to happen now. Confined to the driver's thread.
  */
 @Component
 final class SlotMetrics implements SlotObserver {
@@ -69,7 +68,7 @@ final class SlotMetrics implements SlotObserver {
     enter(state.getClass().getSimpleName(), read);
   }
 
-  /** What is so now, whenever it became so. */
+  /** Updates the gauges, also for records from before the replica's start. */
   private void stand(SlotEntry read) {
     if (read.record() instanceof LeaderClaim claim) term.set(claim.term().value());
     if (read.record() instanceof Opens opens) {
@@ -110,7 +109,7 @@ final class SlotMetrics implements SlotObserver {
 
   @Override
   public void standing(LeadershipState standing) {
-    // A replica takes no part before it has read the log to its end.
+    // A replica gets a role only after it has read the log to its end.
     caughtUp = true;
     leading.set(standing instanceof LeadershipState.Leading ? 1 : 0);
   }

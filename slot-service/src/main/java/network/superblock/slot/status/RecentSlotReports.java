@@ -29,10 +29,7 @@ import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
 import org.springframework.stereotype.Component;
 
-/**
- * The last slots, as the log tells them; older ones are forgotten here and stand in the log.
- * Written by the driver's thread, read by many.
- */
+/** Keeps reports of the last slots. The driver's thread writes, and any thread reads. */
 @Component
 public final class RecentSlotReports implements SlotObserver {
 
@@ -52,7 +49,7 @@ public final class RecentSlotReports implements SlotObserver {
     this.schedule = schedule;
   }
 
-  /** Everything of one slot; changes as the log is read. */
+  /** Collects one slot's data while the log is read. */
   private static final class Sheet {
     final SlotOpening opening;
     final Instant startedAt;
@@ -86,7 +83,7 @@ public final class RecentSlotReports implements SlotObserver {
     return leader;
   }
 
-  /** This replica's own part: CATCHING_UP, FOLLOWING, CLAIMING or LEADING. */
+  /** Returns this replica's role: CATCHING_UP, FOLLOWING, CLAIMING or LEADING. */
   public synchronized String standing() {
     return standing;
   }

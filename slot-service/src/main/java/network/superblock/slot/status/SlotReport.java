@@ -36,7 +36,7 @@ public record SlotReport(
     Optional<Closing> closing) {
 
   /**
-   * What a slot came to.
+   * The outcome of a closed slot.
    *
    * @param superblock absent if nothing had to settle
    * @param leftOut rollups whose blocks settle later, because a block with a committed xT is

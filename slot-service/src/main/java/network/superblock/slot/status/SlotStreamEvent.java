@@ -23,8 +23,8 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.runtime.kafka.SlotEntry;
 
 /**
- * One record of the log for those who watch; the bodies of xTs are left out, as they are not public
- * before the decision.
+ * One record of the log as an event. It omits the bodies of xTs, which are not public before the
+ * decision.
  *
  * @param state the publisher's state after the record
  * @param xts the xTs that the record is about

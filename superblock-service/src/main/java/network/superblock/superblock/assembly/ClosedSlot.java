@@ -6,12 +6,11 @@ import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;
 
-/** A slot's end, as this service understands it. */
+/** A closed slot and the result of checking its superblock. */
 public sealed interface ClosedSlot {
 
   SlotClosed closed();
 
-  /** The record's own time. */
   Instant at();
 
   /** It has a superblock. */
@@ -20,7 +19,7 @@ public sealed interface ClosedSlot {
     /** Returns the superblock as the record describes it. */
     Superblock superblock();
 
-    /** Where settlement stands after it. */
+    /** Returns the state of settlement after the superblock. */
     SettledState settled();
 
     /** How many settlement rollbacks the publisher had applied before it. */
@@ -37,11 +36,7 @@ public sealed interface ClosedSlot {
       SlotClosed closed, Superblock superblock, SettledState settled, long rollBacks, Instant at)
       implements Built {}
 
-  /**
-   * The superblock is not what its content makes it: nothing is published from here on.
-   *
-   * @param reason for people
-   */
+  /** The superblock does not match its content, so publishing stops here. */
   record Unsound(
       SlotClosed closed,
       Superblock superblock,

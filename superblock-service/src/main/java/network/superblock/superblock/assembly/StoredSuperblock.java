@@ -13,7 +13,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.SuperblockHeader;
 
 /**
- * A superblock as it is kept, with all that it is made of.
+ * A stored superblock with its blocks and xTs.
  *
  * @param header what was published
  * @param hash under which it was published

@@ -16,7 +16,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How publishing to L1 goes. */
 @RestController
 @RequestMapping("/api/v1/settlement")
 class SettlementController {

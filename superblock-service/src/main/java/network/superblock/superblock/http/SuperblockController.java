@@ -34,7 +34,6 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The superblocks. */
 @RestController
 @RequestMapping("/api/v1/superblocks")
 class SuperblockController {

@@ -5,7 +5,7 @@ import network.superblock.contracts.Revert;
 /** The gas estimate for a publication. */
 public sealed interface GasAnswer {
 
-  /** It would succeed now, for this much gas. */
+  /** The publication would succeed now and use this much gas. */
   record Takes(long gas) implements GasAnswer {}
 
   /** The contract refuses it now. */

@@ -10,7 +10,6 @@ import java.math.BigInteger;
  */
 public record L1Receipt(boolean succeeded, long gasUsed, long gasPrice) {
 
-  /** In wei. */
   public BigInteger cost() {
     return BigInteger.valueOf(gasUsed).multiply(BigInteger.valueOf(gasPrice));
   }

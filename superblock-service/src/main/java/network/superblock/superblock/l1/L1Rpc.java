@@ -12,7 +12,7 @@ import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
 import reactor.core.publisher.Mono;
 
-/** Asks L1's node and waits for what it says. */
+/** Calls L1's node and blocks until it answers. */
 record L1Rpc(L1Client client) {
 
   boolean knows(Hash32 transaction) {
@@ -41,7 +41,7 @@ record L1Rpc(L1Client client) {
         .orElseThrow(() -> new UnavailableException("L1's node has no result"));
   }
 
-  /** The request with other parameters than web3j can express. */
+  /** Replaces a request's parameters with ones that web3j cannot express. */
   @SuppressWarnings("unchecked")
   static <R extends Response<?>> Request<?, R> with(Request<?, R> request, Object... parameters) {
     var open = (Request<Object, R>) request;

@@ -6,6 +6,6 @@ public sealed interface SendAnswer {
   /** The node has it. */
   record Taken() implements SendAnswer {}
 
-  /** The node does not want it, in its own words. */
+  /** The node refuses the transaction with this message. */
   record Refused(String reason) implements SendAnswer {}
 }

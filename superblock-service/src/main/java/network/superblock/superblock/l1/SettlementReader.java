@@ -59,7 +59,7 @@ public final class SettlementReader {
    *     meanwhile
    */
   public L1View look(long followed, long seen) {
-    // In this order: L1 goes on, and must not be final beyond the block that is looked at.
+    // Ask for the final block first, so that it is not newer than the latest one.
     var finalized = ref(block(FINALIZED));
     var latest = latest(seen);
     var at = ref(latest);
@@ -81,7 +81,6 @@ public final class SettlementReader {
     return rpc.knows(transaction);
   }
 
-  /** The publisher's balance in wei. */
   public BigInteger balance(L1BlockRef at) {
     var account = publisher.toString();
     return Numeric.decodeQuantity(
@@ -167,7 +166,7 @@ public final class SettlementReader {
     }
   }
 
-  /** EIP-1898: the very block, not whichever stands at its height by now. */
+  /** Names a block by its hash (EIP-1898), since a reorg may put another at its height. */
   private static Map<String, String> byHash(L1BlockRef block) {
     return Map.of("blockHash", block.hash().toString());
   }
@@ -179,7 +178,7 @@ public final class SettlementReader {
     blocks.put(finalized.number(), finalized.hash());
     for (var event : said) {
       var block = event.where().block();
-      // Only what is final is acted upon for good.
+      // Only final events lead to permanent changes.
       if (block.number() > finalized.number()) continue;
       var other = blocks.put(block.number(), block.hash());
       if (other != null && !other.equals(block.hash()))

@@ -93,7 +93,7 @@ public final class SettlementWriter {
       var _ = rpc.client().callOnce(web3 -> web3.ethSendRawTransaction(raw)).block();
       return new SendAnswer.Taken();
     } catch (JsonRpcException e) {
-      // Every node has its own words for one that it knows already.
+      // Each client words the error for a known transaction differently, so ask for it.
       return rpc.knows(transaction.hash())
           ? new SendAnswer.Taken()
           : new SendAnswer.Refused(e.nodeMessage());

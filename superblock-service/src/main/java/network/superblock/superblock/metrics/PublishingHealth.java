@@ -13,8 +13,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * How publishing to L1 goes, as a part of the service's health. It is no part of readiness: what is
- * kept is served however L1 does.
+ * Reports the health of publishing. Readiness does not depend on it, because the service can serve
+ * stored superblocks without L1.
  */
 @Component("l1SubmissionHealthIndicator")
 public final class PublishingHealth implements HealthIndicator {

@@ -43,7 +43,7 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
   }
 
   private long bumped(long fee) {
-    // At least one wei more, also of nothing.
+    // The fee rises by at least one wei, even from zero.
     return fee + Math.max(1, Math.ceilDiv(Math.multiplyExact(fee, (long) bumpPercent), 100));
   }
 }

@@ -7,10 +7,10 @@ import network.superblock.protocol.message.L1BlockRef;
 /** A difference between L1 and the stored state. */
 public sealed interface L1Change {
 
-  /** A rollback that is not final yet: nothing is published until it is settled. */
+  /** A rollback is not final yet, and publishing waits for it. */
   record RollBackSeen(long ordinal) implements L1Change {}
 
-  /** The rollback seen before is gone with its L1 block. */
+  /** An L1 reorg has removed the rollback. */
   record RollBackReorgedOut(long ordinal) implements L1Change {}
 
   /** A rollback is final: what lies above {@code lastValid} is void. */

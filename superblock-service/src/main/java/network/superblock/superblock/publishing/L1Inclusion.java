@@ -3,5 +3,5 @@ package network.superblock.superblock.publishing;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.L1BlockRef;
 
-/** Where on L1 a superblock stands. */
+/** The L1 transaction and block that hold a superblock. */
 public record L1Inclusion(Hash32 transaction, L1BlockRef block) {}

@@ -29,7 +29,7 @@ public record L1View(
     events = List.copyOf(events);
   }
 
-  /** Whether the contract has come further than the events tell, so that they are an old answer. */
+  /** Says whether the contract's state is ahead of its events, as a lagging node may show it. */
   public boolean lacksEventsAfter(StoredSettlement standing) {
     var number = standing.base().number();
     var counted = standing.rollBacks();

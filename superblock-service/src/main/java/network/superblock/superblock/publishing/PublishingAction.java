@@ -19,6 +19,6 @@ public sealed interface PublishingAction {
   /** Send a stored transaction again as it is: a node that knows it says so. */
   record Resend(PublishAttempt attempt) implements PublishingAction {}
 
-  /** L1 costs more than may be paid: wait, and say so. */
+  /** The fees on L1 are above the cap. Wait and report it. */
   record WaitForFees(SuperblockNumber superblock, GasMarket market) implements PublishingAction {}
 }

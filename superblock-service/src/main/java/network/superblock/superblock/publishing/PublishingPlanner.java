@@ -43,7 +43,7 @@ public final class PublishingPlanner {
     var pooled = attempt.delivery() == Delivery.POOLED;
     if (isOverdue(attempt, view) || (!pooled && isOvertaken(attempt, view))) {
 
-      // One that may not be raised any more is at least kept alive.
+      // If the fee cannot be raised any more, at least send the transaction again.
       if (pooled || replacement instanceof Publish) return Optional.of(replacement);
     }
     return pooled ? Optional.empty() : Optional.of(new Resend(attempt));
@@ -53,7 +53,7 @@ public final class PublishingPlanner {
     return view.latest().number() - attempt.preparedAt() >= rules.replaceAfter();
   }
 
-  /** No node has to take what could not be mined now. */
+  /** A node may refuse a transaction whose fee is below the current base fee. */
   private static boolean isOvertaken(PublishAttempt attempt, L1View view) {
     return attempt.fee().max() < view.market().baseFee();
   }

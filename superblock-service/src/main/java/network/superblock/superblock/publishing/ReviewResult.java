@@ -6,7 +6,7 @@ import network.superblock.protocol.SuperblockNumber;
 /** The result of comparing L1 with the stored state. */
 public sealed interface ReviewResult {
 
-  /** L1 and this service can be brought together by these changes, in order. */
+  /** These changes, in order, bring the stored state up to date with L1. */
   record Agreed(List<L1Change> changes) implements ReviewResult {
     public Agreed {
       changes = List.copyOf(changes);

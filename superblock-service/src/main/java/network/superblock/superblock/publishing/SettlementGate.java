@@ -1,6 +1,6 @@
 package network.superblock.superblock.publishing;
 
-/** Whether a settlement rollback keeps superblocks from being published. */
+/** Says whether a settlement rollback holds publishing up. */
 public sealed interface SettlementGate {
 
   record Open() implements SettlementGate {}

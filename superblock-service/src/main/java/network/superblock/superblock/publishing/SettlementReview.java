@@ -17,7 +17,7 @@ import network.superblock.superblock.publishing.ReviewResult.Agreed;
 import network.superblock.superblock.publishing.ReviewResult.Ahead;
 import network.superblock.superblock.publishing.ReviewResult.Disagreed;
 
-/** Compares what L1 says with where the superblocks stand. */
+/** Compares L1 with the stored state of the superblocks. */
 public final class SettlementReview {
 
   private SettlementReview() {}
@@ -30,7 +30,7 @@ public final class SettlementReview {
           "L1 counts %d rollbacks, of which %d were final"
               .formatted(view.rollBacks(), standing.rollBacks()));
     var chain = SettlementChain.of(view, standing.rollBacks());
-    // They change everything else: the next look starts from what they leave.
+    // Final rollbacks change everything else, so the next review starts from their result.
     if (!chain.finalRollBacks().isEmpty()) return new Agreed(List.copyOf(chain.finalRollBacks()));
 
     var disagreement = disagreement(standing, view, chain.published());
@@ -63,11 +63,11 @@ public final class SettlementReview {
       case SettlementGate.Open _ ->
           unsettled ? List.of(new RollBackSeen(counted)) : List.<L1Change>of();
       case SettlementGate.Held(var ordinal) when !unsettled ->
-          // One that became final was reported as such.
+          // A rollback that became final was reported already.
           ordinal > standing.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
       case SettlementGate.Held(var ordinal) when counted > ordinal ->
           List.of(new RollBackSeen(counted));
-      // The remaining one first: whoever holds for it does not open in between.
+      // Report the remaining rollback first, so that publishing does not resume in between.
       case SettlementGate.Held(var ordinal) when counted < ordinal ->
           List.of(new RollBackSeen(counted), new RollBackReorgedOut(ordinal));
       case SettlementGate.Held _ -> List.of();
@@ -113,7 +113,7 @@ public final class SettlementReview {
         return Optional.of(
             new Disagreed(header.number(), "L1 holds another header under the same hash"));
     }
-    // While a rollback is unsettled the head is the one that it leaves.
+    // During an unsettled rollback the contract's head differs from ours, which is no fault.
     return view.rollBacks() > standing.rollBacks() ? Optional.empty() : wrongHead(standing, view);
   }
 

@@ -8,7 +8,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * Where the superblocks stand, as this service has stored it.
+ * The stored state of settlement.
  *
  * @param base the last final superblock, or genesis
  * @param candidates those after it that are not rolled back, without a gap
@@ -23,7 +23,6 @@ public record StoredSettlement(
     SettlementGate gate,
     long followed) {
 
-  /** A superblock by number and hash. */
   public record SuperblockRef(SuperblockNumber number, Hash32 hash) {}
 
   public StoredSettlement {

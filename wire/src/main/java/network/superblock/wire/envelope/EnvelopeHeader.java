@@ -23,7 +23,6 @@ public enum EnvelopeHeader {
     this.key = key;
   }
 
-  /** The header's key in Kafka. */
   public String key() {
     return key;
   }

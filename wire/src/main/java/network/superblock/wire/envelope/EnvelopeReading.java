@@ -8,7 +8,7 @@ import network.superblock.wire.MessageType;
 import network.superblock.wire.Sender;
 import network.superblock.wire.signature.Signature;
 
-/** The headers as a record's writer set them, each present once and in its one form. */
+/** The parsed headers of an envelope. Each must be present once and be canonical. */
 record EnvelopeReading(
     MessageType type, Sender sender, Address keyId, Signature signature, Term term) {
 

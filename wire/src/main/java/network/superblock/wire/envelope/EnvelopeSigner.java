@@ -20,7 +20,7 @@ import network.superblock.wire.signature.Signer;
 /** Signs what one sender writes. Safe for any number of threads. */
 public final class EnvelopeSigner {
 
-  /** Where nobody claims a term. */
+  /** Topics without terms use this one. */
   static final Term NO_TERM = new Term(0);
 
   private final NetworkId network;
@@ -37,7 +37,7 @@ public final class EnvelopeSigner {
     return sender;
   }
 
-  /** Without a term. As {@link #sign(Topic, Term, ProtocolMessage)}. */
+  /** Signs a message for a topic without terms. */
   public SignedRecord sign(Topic topic, ProtocolMessage message) {
     return sign(topic, NO_TERM, message);
   }

@@ -12,8 +12,8 @@ import network.superblock.wire.envelope.Verification.Refused;
 import network.superblock.wire.envelope.Verification.Verified;
 
 /**
- * Decides whether a record is believed. Nothing of a value is read before its signature holds. Safe
- * for any number of threads if the keys are.
+ * Verifies a record. It checks the signature before it parses the value. It is safe for many
+ * threads if the keys are.
  */
 public final class EnvelopeVerifier {
 

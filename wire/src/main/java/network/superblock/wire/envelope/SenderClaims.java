@@ -26,12 +26,12 @@ import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.Verification.Fault;
 import network.superblock.wire.envelope.Verification.Refused;
 
-/** What a sender may say: nobody speaks for another role, chain, replica or term. */
+/** Checks that a sender does not speak for another role, chain, replica or term. */
 final class SenderClaims {
 
   private SenderClaims() {}
 
-  /** Whether such a sender may write such a message there at all. */
+  /** Refuses a message type that this sender may not write to the topic. */
   static Optional<Refused> againstPlace(Topic topic, Term term, Sender sender, MessageType type) {
     if (!topic.admits(sender.role(), type)) {
       var detail = sender + " may not write " + type.wireName() + " to " + topic.topicName();
@@ -44,7 +44,7 @@ final class SenderClaims {
     return Optional.empty();
   }
 
-  /** Whether the message speaks for its sender. */
+  /** Refuses a message that speaks for somebody other than its sender. */
   static Optional<Refused> againstContent(Term term, Sender sender, ProtocolMessage message) {
     return switch (sender) {
       case Sender.Sequencer(var own) ->

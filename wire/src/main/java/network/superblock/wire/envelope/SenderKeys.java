@@ -7,6 +7,6 @@ import network.superblock.wire.Sender;
 /** Which keys may sign as a sender, as the registry says at the slot's named L1 block. */
 public interface SenderKeys {
 
-  /** Several while a key is rotated or a service has replicas; none of an unknown sender. */
+  /** Returns the sender's keys. It has several during a rotation or with replicas. */
   Set<Address> keysOf(Sender sender);
 }

@@ -37,7 +37,7 @@ record SignedContent(
     return Hash32.of(sha256.digest());
   }
 
-  /** The length first: no byte can move from one field to its neighbour. */
+  /** Adds the length first, so that no byte can move from one field to the next. */
   private static void add(MessageDigest digest, byte[] field) {
     digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(field.length).array());
     digest.update(field);

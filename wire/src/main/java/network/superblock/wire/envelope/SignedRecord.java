@@ -9,7 +9,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.wire.Topic;
 
 /**
- * A Kafka record as it is written, or as it was read and not yet believed.
+ * A Kafka record that is about to be written, or was read and is not verified yet.
  *
  * @param key empty stands for Kafka's null
  * @param headers in the record's order; a reader passes on all of them, a repeated one too
@@ -32,7 +32,7 @@ public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes v
     }
   }
 
-  /** The text of a header that stands here exactly once. */
+  /** Returns a header's text if the record has that header exactly once. */
   public Optional<String> header(EnvelopeHeader name) {
     var values = headers.stream().filter(header -> header.key().equals(name.key())).toList();
     return values.size() == 1
@@ -49,18 +49,13 @@ public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes v
     return BATCH_OVERHEAD + key.size() + value.size() + headerBytes;
   }
 
-  /**
-   * The same record within a trace, or as it is where its topic has no room for the header: a trace
-   * must not keep a record out.
-   *
-   * @param traceParent in the form of W3C Trace Context
-   */
+  /** Adds a W3C trace header, unless the record would then be too large for its topic. */
   public SignedRecord tracedBy(String traceParent) {
     var traced = with(EnvelopeHeader.TRACE_PARENT, traceParent);
     return traced.size() <= topic.maxMessageBytes() ? traced : this;
   }
 
-  /** The same record with a header in the place of any of that name. */
+  /** Sets a header, and removes others of the same name. */
   public SignedRecord with(EnvelopeHeader name, String text) {
     var others = headers.stream().filter(header -> !header.key().equals(name.key()));
     var all = Stream.concat(others, Stream.of(Header.of(name, text))).toList();

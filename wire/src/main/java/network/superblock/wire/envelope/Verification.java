@@ -4,28 +4,24 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.wire.Sender;
 
-/** Whether a record is what it says, from whom it says. */
+/** The result of verifying a record. */
 public sealed interface Verification {
 
   /**
-   * The sender wrote the message, for this place, and may.
+   * The sender signed the message for this topic and may write it there.
    *
    * @param term the writer's term where one is claimed, 0 elsewhere
    */
   record Verified(ProtocolMessage message, Sender sender, Term term) implements Verification {}
 
-  /**
-   * The record goes to the dead-letter topic, is counted, and changes nothing.
-   *
-   * @param detail for people
-   */
+  /** The record is counted and goes to the dead-letter topic. */
   record Refused(Fault reason, String detail) implements Verification {}
 
   /** The kinds of refusal; their names are metric labels. */
   enum Fault {
     /** Larger than the topic allows. */
     TOO_LARGE,
-    /** A header of the envelope is missing, repeated or not in its one form. */
+    /** A header of the envelope is missing, repeated or not canonical. */
     BAD_HEADER,
     /** The sender's role may not write such a message to this topic. */
     NOT_ALLOWED_HERE,
@@ -39,7 +35,7 @@ public sealed interface Verification {
     HEADER_MISMATCH,
     /** The message speaks for another chain, replica or term than its sender's. */
     IMPERSONATION,
-    /** The record key is not the message's own, so it may stand in a wrong partition. */
+    /** The record has the wrong key for its message, so it may be in the wrong partition. */
     WRONG_RECORD_KEY
   }
 }

@@ -13,12 +13,11 @@ import network.superblock.protocol.Hash32;
  */
 public record Signature(Bytes bytes) {
 
-  /** Bytes of a signature. */
   public static final int SIZE = 64;
 
   private static final int S = 32;
 
-  // Half the group's order. A larger s is the second signature that anyone can make of the first.
+  // This is half the group's order. Anyone can derive a second signature with a larger s.
   private static final Bytes MAX_S =
       Bytes.fromHex("7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0");
 
@@ -45,10 +44,8 @@ public record Signature(Bytes bytes) {
   }
 
   /**
-   * Whose signature of {@code digest} this is; empty if it is nobody's.
-   *
-   * <p>Every digest and almost every 64 bytes have some signer: only a comparison with the address
-   * that was expected says anything.
+   * Recovers the signer of {@code digest}; empty if the signature is invalid. Almost any 64 bytes
+   * yield some address, so the caller must compare it with the expected one.
    */
   public Optional<Address> signerOf(Hash32 digest) {
     var rs = bytes.toArray();
@@ -63,7 +60,7 @@ public record Signature(Bytes bytes) {
       return Optional.of(
           SigningKey.addressOf(Secp256k1.get().ecdsaRecover(rs, digest.toArray(), parity)));
     } catch (Secp256k1Exception e) {
-      // r is no point's x, or s is zero.
+      // No curve point has r as its x, or s is zero.
       return Optional.empty();
     }
   }

@@ -5,10 +5,8 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 
 /**
- * Signs what a service writes: a key in this process, or somebody outside who holds one.
- *
- * <p>A signer outside hashes what it is given before it signs, as Ethereum's do. So its signature
- * is one of {@code keccak256(digest)}; an envelope is good with either.
+ * Signs a service's records, with a local key or through a remote signer. A remote signer hashes
+ * its input first, so it signs {@code keccak256(digest)}. Envelopes accept both forms.
  */
 public interface Signer {
 
@@ -18,10 +16,10 @@ public interface Signer {
   /** A signature of the digest, or of its keccak256. */
   Signature sign(Hash32 digest);
 
-  /** A signature of the content's keccak256, for readers that know no other. */
+  /** Signs the content's keccak256, for readers that accept only this form. */
   Signature signHashOf(Bytes content);
 
-  /** Itself, or the key that is in force now; what it says of itself holds for one message. */
+  /** Returns the signer with the current key. Use one result for all parts of a message. */
   default Signer current() {
     return this;
   }

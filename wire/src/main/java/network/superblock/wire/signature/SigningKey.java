@@ -12,11 +12,11 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
 
-/** A secp256k1 private key. It never shows itself: its text and its errors hold no part of it. */
+/** A secp256k1 private key. Neither {@code toString} nor an error message reveals it. */
 public final class SigningKey implements Signer {
 
   private static final int SIZE = 32;
-  // 32 bytes of hex, a prefix and a line's end; a larger file is something else.
+  // A key file holds only 64 hex digits, a prefix and a line break.
   private static final int MAX_FILE_SIZE = 128;
 
   private final byte[] secret;
@@ -54,7 +54,6 @@ public final class SigningKey implements Signer {
     return fromHex(Files.readString(file).strip());
   }
 
-  /** A new key. */
   public static SigningKey generate(SecureRandom random) {
     var secret = new byte[SIZE];
     do random.nextBytes(secret);
@@ -82,7 +81,7 @@ public final class SigningKey implements Signer {
     return sign(Hash32.of(Keccak256.hash(content.toArray())));
   }
 
-  /** The secret in hex, for a key file that is being made and for nothing else. */
+  /** Exports the secret in hex. Use it only to write a key file. */
   public String exportHex() {
     return HexFormat.of().formatHex(secret);
   }

@@ -9,7 +9,7 @@ import network.superblock.protocol.hash.Keccak256;
 import network.superblock.wire.signature.Signer;
 
 /**
- * A transaction with who signed it. Valid for one chain, the decoder's.
+ * A transaction for the decoder's chain, with its recovered sender.
  *
  * @param raw the EIP-2718 encoding
  * @param hash Keccak-256 of it

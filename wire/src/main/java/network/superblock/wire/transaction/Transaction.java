@@ -56,10 +56,7 @@ public record Transaction(
     return feeCap.times(gasLimit).plus(value);
   }
 
-  /**
-   * The most that one gas may pay above any base fee; before EIP-1559 the whole gas price, since
-   * nothing less was signed.
-   */
+  /** Returns the highest tip for one gas. Before EIP-1559 that is the whole gas price. */
   public Wei highestTip() {
     return tipCap.min(feeCap);
   }

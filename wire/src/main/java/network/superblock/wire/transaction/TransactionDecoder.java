@@ -92,7 +92,7 @@ public final class TransactionDecoder {
         .orElseGet(() -> invalidSignature());
   }
 
-  /** Packed as EIP-2098 does; a larger s is high and refused anyway (EIP-2). */
+  /** Packs the signature as in EIP-2098. EIP-2 forbids an s that would not fit. */
   private static Optional<Signature> signature(BigInteger r, BigInteger s, int parity) {
     if (s.bitLength() > 255) return Optional.empty();
     var packed = parity == 1 ? s.setBit(255) : s;

@@ -3,7 +3,7 @@ package network.superblock.wire.transaction;
 import java.math.BigInteger;
 import network.superblock.protocol.ChainId;
 
-/** What bytes turned out to be. */
+/** The result of decoding a signed transaction. */
 public sealed interface TransactionDecoding {
 
   /** A transaction that its sender meant for the decoder's chain. */
@@ -12,7 +12,7 @@ public sealed interface TransactionDecoding {
   /** No transaction of the decoder's chain. */
   sealed interface Refused extends TransactionDecoding {
 
-    /** Why, in go-ethereum's words where it has any: wallets and libraries recognise them. */
+    /** Gives the reason in go-ethereum's words, which wallets and libraries recognise. */
     String message();
   }
 

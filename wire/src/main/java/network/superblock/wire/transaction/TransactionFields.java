@@ -14,7 +14,7 @@ import network.superblock.protocol.rlp.RlpList;
 import network.superblock.protocol.rlp.RlpString;
 import network.superblock.wire.signature.Signature;
 
-/** Where each field of a transaction stands in its RLP list. See EIP-155, EIP-2930, EIP-1559. */
+/** Reads and writes a transaction's RLP fields. See EIP-155, EIP-2930 and EIP-1559. */
 final class TransactionFields {
 
   static final int ACCESS_LIST = 1;

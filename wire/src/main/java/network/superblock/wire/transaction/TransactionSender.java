@@ -17,8 +17,8 @@ import network.superblock.protocol.rlp.RlpString;
 import network.superblock.wire.signature.Signature;
 
 /**
- * Finds who signed a transaction that a client has taken, whatever its type: in every type
- * (EIP-2718) the signature is the last three fields, and signs the others.
+ * Recovers the sender of a transaction of any type. In every type (EIP-2718) the last three fields
+ * are the signature over the others.
  */
 public final class TransactionSender {
 

@@ -211,7 +211,7 @@ public final class XtEventApplier {
     var status = lifecycle.on(before.status(), event, before.terms(), at);
     if (status.equals(before.status())) return;
     entries.put(id, before.with(status));
-    // One more block is no transition, unless the xT gets a new status by it.
+    // Another block counts as a transition only if it changes the xT's status.
     if (!(event instanceof XtEvent.IncludedIn) || status.getClass() != before.status().getClass())
       transitions.add(new XtTransition(entry(id), event, at));
   }

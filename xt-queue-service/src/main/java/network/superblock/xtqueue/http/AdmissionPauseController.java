@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
-/** The operator's switch: while it is paused no new xT enters; those inside go on. */
+/** Lets an operator pause the admission. Queued xTs go on. */
 @RestController
 @RequestMapping("/api/v1/admission")
 class AdmissionPauseController {

@@ -67,7 +67,6 @@ class ProblemDocumentation implements OpenApiCustomizer {
         .content(new Content().addMediaType(MediaType.APPLICATION_PROBLEM_JSON_VALUE, media));
   }
 
-  /** See RFC 9457. */
   private static Schema<?> schema(List<ProblemType> problems) {
     var type = new StringSchema();
     problems.forEach(problem -> type.addEnumItem(problem.uri().toString()));

@@ -9,7 +9,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/** Answers that the service is not there yet until its tables are. */
+/** Answers 503 until the service's tables exist. */
 @Component
 class UntilMigratedFilter implements WebFilter {
 

@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
-/** Cross-chain transactions: submit, withdraw, look. Every replica serves the same. */
+/** Submits, withdraws and reports xTs. Every replica gives the same answers. */
 @RestController
 @RequestMapping("/api/v1/xts")
 class XtController {

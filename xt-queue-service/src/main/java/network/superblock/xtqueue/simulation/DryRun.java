@@ -24,10 +24,9 @@ import network.superblock.protocol.scp.ScpParticipant;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
- * A run of an xT that nobody started: all its participants in one place, over a network that loses
- * nothing. It goes in rounds: the caller has each participant's sequencer execute its leg, and
- * comes back with the answers. So the outcome does not depend on who answers first. Confined to one
- * thread.
+ * Simulates an xT with all its participants in memory. In each round the caller has every sequencer
+ * execute its leg and passes in all answers, so the outcome does not depend on who answers first.
+ * Confined to one thread.
  */
 final class DryRun {
 

@@ -28,7 +28,7 @@ public record XtReason(
 
   private static final JsonMapper JSON = JsonMapper.builder().addModule(new ProtocolJson()).build();
 
-  /** The kinds of reason; their names are API facts. */
+  /** The names are part of the API. */
   public enum Kind {
     VOTED_DOWN,
     MAILBOX_MISMATCH,
@@ -68,9 +68,9 @@ public record XtReason(
   }
 
   /**
-   * The final abort that it was made of.
+   * Converts the reason back to an abort.
    *
-   * @throws IllegalStateException if it was made of anything else
+   * @throws IllegalStateException if it did not come from a final abort
    */
   public AbortReason toAbortReason() {
     return switch (kind) {

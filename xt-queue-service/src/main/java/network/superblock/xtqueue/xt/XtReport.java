@@ -41,10 +41,8 @@ public record XtReport(
   /** An instance and the other xTs of its bundle. */
   public record SharedRun(Slot slot, SequenceNumber sequence, List<XtId> ranWith) {}
 
-  /** A block of one of the rollups. */
   public record XtBlock(ChainId chainId, BlockNumber number, Hash32 hash) {}
 
-  /** One event of an xT. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record EventReport(
       long id,

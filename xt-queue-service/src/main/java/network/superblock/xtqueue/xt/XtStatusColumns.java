@@ -65,7 +65,7 @@ public record XtStatusColumns(
   }
 
   /**
-   * The status that these facts came from.
+   * Converts the columns back to a status.
    *
    * @param reason of an abort
    * @param blocks the accepted blocks that are known to hold the xT

@@ -97,10 +97,10 @@ public final class AnvilClient implements ExecutionClient {
     var newest = rpc.head();
     if (trial.isEmpty()) return newest;
     var parent = trial.get().parent();
-    // An anvil that was started again meanwhile has gone back by itself.
+    // A restarted anvil has already lost the trial block.
     var isOnTrial = newest.parentHash().equals(parent.hash());
     if (isOnTrial) rpc.callOnce("anvil_rollback", 1);
-    // A leg that the anvil has left out still waits there, where users could read it.
+    // A leg that anvil left out is still in its mempool, where users could read it.
     rpc.call("anvil_dropAllTransactions");
     trial = Optional.empty();
     refill();
@@ -175,7 +175,7 @@ public final class AnvilClient implements ExecutionClient {
     return new Built(payload);
   }
 
-  /** Anvil leaves out what cannot stand in a block, and does not say why. */
+  /** Anvil silently leaves out an invalid transaction, so this works out the reason. */
   private Refused refusal(Bytes transaction, BlockHeader without, Map<Bytes, String> refusals) {
     if (!(decoder.decode(transaction) instanceof Decoded(var signed)))
       return new Refused(Cause.INVALID, Optional.empty(), "no transaction of this chain");
@@ -316,12 +316,12 @@ public final class AnvilClient implements ExecutionClient {
         : new Invalid("the anvil executed the block to %s".formatted(mined));
   }
 
-  /** Mines {@code top} in order, then {@code pool}; what it refuses at once, with the reasons. */
+  /** Mines {@code top}, then {@code pool}. Returns the refused transactions with the reasons. */
   private Map<Bytes, String> mine(Environment block, List<Bytes> top, List<Bytes> pool) {
     try {
       prepare(block);
     } catch (JsonRpcException _) {
-      // A restarted anvil's clock runs on real time, and refuses what is before.
+      // A restarted anvil uses the real time, and would refuse an earlier timestamp.
       rpc.call("evm_setTime", block.timestamp().getEpochSecond());
       prepare(block);
     }
@@ -346,7 +346,7 @@ public final class AnvilClient implements ExecutionClient {
             Call.of("evm_setNextBlockTimestamp", block.timestamp().getEpochSecond()),
             Call.of("anvil_setCoinbase", block.feeRecipient().toString()),
             Call.of("evm_setBlockGasLimit", Hex.of(block.gasLimit())),
-            // After a rollback it would go on with the fee that followed the block taken back.
+            // After a rollback anvil would keep the base fee that followed the reverted block.
             Call.of("anvil_setNextBlockBaseFeePerGas", Hex.of(block.baseFee()))));
   }
 
@@ -360,7 +360,7 @@ public final class AnvilClient implements ExecutionClient {
     filters.submitted(Keccak256.hash(transaction));
   }
 
-  /** Shows anvil what waits, so that wallets get the right next nonce from it. */
+  /** Copies the mempool to anvil, so that it gives wallets the right next nonce. */
   private void refill() {
     sendAll(mempool.transactions());
   }
@@ -373,7 +373,7 @@ public final class AnvilClient implements ExecutionClient {
               .map(each -> Call.of("eth_sendRawTransaction", each.toString()))
               .toList());
     } catch (JsonRpcException _) {
-      // It refuses some and has taken the others.
+      // Anvil has refused some transactions and taken the others.
     }
   }
 }

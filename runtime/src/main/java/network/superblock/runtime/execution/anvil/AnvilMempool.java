@@ -11,7 +11,7 @@ import network.superblock.wire.transaction.TransactionDecoding.Decoded;
 /** Transactions that wait for a block, in the order in which they came. */
 final class AnvilMempool {
 
-  /** Some may wait for ever, for a nonce or for funds: the oldest make room. */
+  /** A transaction may wait for a nonce or for funds for ever, so the oldest are dropped. */
   private static final int CAPACITY = 2_000;
 
   private final TransactionDecoder decoder;

@@ -31,7 +31,6 @@ public final class EngineToken implements ExchangeFilterFunction {
   private final SecretKeySpec secret;
   private final InstantSource clock;
 
-  /** Signs with a secret that the client knows too. */
   public EngineToken(Hash32 secret, InstantSource clock) {
     this.secret = new SecretKeySpec(secret.toArray(), ALGORITHM);
     this.clock = clock;
@@ -48,7 +47,7 @@ public final class EngineToken implements ExchangeFilterFunction {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the execution client's secret " + file, e);
     } catch (IllegalArgumentException _) {
-      // The words of the first failure would show the secret.
+      // The original exception's message would show the secret.
       throw new IllegalArgumentException(file + " does not hold 32 bytes in hex");
     }
   }

@@ -15,7 +15,6 @@ final class BlockReader {
 
   private BlockReader() {}
 
-  /** The header, proven by its hash. */
   static BlockHeader header(JsonNode block) {
     var header =
         new BlockHeader(

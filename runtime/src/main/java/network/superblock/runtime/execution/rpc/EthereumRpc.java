@@ -40,9 +40,9 @@ public final class EthereumRpc {
   private final String start;
 
   /**
-   * Calls of a client that must run {@code chain}.
+   * Calls a client that must run {@code chain}.
    *
-   * @param start what to do when it lacks a method: how to start one that has it
+   * @param start tells an operator how to start a client that has a missing method
    */
   public EthereumRpc(JsonRpcClient client, ChainId chain, String start) {
     this.client = client;
@@ -50,7 +50,7 @@ public final class EthereumRpc {
     this.start = start;
   }
 
-  /** Calls a method that changes nothing more when it is called again. */
+  /** Calls an idempotent method. */
   public JsonNode call(String method, Object... params) {
     return answer(client.call(method, params));
   }
@@ -70,7 +70,7 @@ public final class EthereumRpc {
     return answer(client.callAll(calls));
   }
 
-  /** The newest adopted block of what must be the right chain. */
+  /** Returns the newest adopted block, and checks the client's chain id. */
   public BlockHeader head() {
     var calls = List.of(Call.of("eth_chainId"), Call.of("eth_getBlockByNumber", LATEST, false));
     var answers = callAll(calls);
@@ -78,7 +78,6 @@ public final class EthereumRpc {
     return BlockReader.header(answers.get(1));
   }
 
-  /** Sees that the client runs the right chain. */
   public void requireChain() {
     requireChain(call("eth_chainId"));
   }
@@ -96,7 +95,6 @@ public final class EthereumRpc {
     return block.isNull() ? Optional.empty() : Optional.of(BlockReader.header(block));
   }
 
-  /** The adopted block with its transactions. */
   public Payload payload(BlockHeader adopted) {
     var hash = adopted.hash().toString();
     var size = Hex.quantity(call("eth_getBlockTransactionCountByHash", hash));
