@@ -37,7 +37,7 @@ contract Bridge {
         token = new DemoToken(holders, amount);
     }
 
-    /// @notice Burns the caller's tokens and waits for the other chain's word that it minted them.
+    /// @notice Burns the caller's tokens and waits for the other chain's acknowledgement of the mint.
     function send(uint256 destinationChain, address to, uint256 amount, uint256 sessionId) external {
         token.burn(msg.sender, amount);
         bytes memory transfer = abi.encode(msg.sender, to, amount);
@@ -51,7 +51,7 @@ contract Bridge {
     }
 
     /// @notice Mints what the other chain burnt, and says so. Anyone may call it.
-    /// @dev A message can be read again, its acknowledgement not be written again: that refuses a
+    /// @dev A message can be read twice, but its acknowledgement can be written only once. That prevents a
     /// second mint of one transfer.
     function receiveTokens(uint256 sourceChain, uint256 sessionId)
         external

@@ -14,7 +14,7 @@ contract DemoToken is ERC20 {
         _;
     }
 
-    /// @param holders each starts with {amount}; the bridge is whoever deploys the token
+    /// @param holders each starts with {amount}; the deployer becomes the bridge
     constructor(address[] memory holders, uint256 amount) ERC20("Superblock Demo", "SBD") {
         bridge = msg.sender;
         for (uint256 i = 0; i < holders.length; i++) {

@@ -7,7 +7,7 @@ import {IMailbox} from "./IMailbox.sol";
 /// @notice Sits at the same address on every rollup. The xTs of a block stand at its top: for each of them
 /// begin() by the coordinator, then its legs; after the last leg one end(). Applications can read and write
 /// there and nowhere else, so that no other transaction touches the roots.
-/// @dev The order of the state variables is a promise: EIP-1186 proofs address the slots by number.
+/// @dev The order of the state variables must not change: EIP-1186 proofs address the slots by number.
 /// Append, never reorder. README.md documents the layout, XtMailbox.json carries it, a test proves it.
 contract Mailbox is IMailbox {
     /// @notice A message from another chain, as the coordinator delivers it.
@@ -25,13 +25,13 @@ contract Mailbox is IMailbox {
         bytes data;
     }
 
-    /// @notice An xT begins in the block that it was built for, or not at all.
+    /// @notice begin() was called in another block than the one that it was built for.
     error WrongBlock(uint256 named, uint256 current);
 
     /// @notice The transactions that follow are the legs of this xT.
     event XtBegun(bytes32 indexed xtId);
 
-    /// @notice The block's last leg is behind.
+    /// @notice The block's last leg has run.
     event XtsEnded();
 
     /// @notice The key that opens and closes the mailbox. Storage slot 0, low 20 bytes.
@@ -129,7 +129,7 @@ contract Mailbox is IMailbox {
             )
         );
         data = _inbox[i].data;
-        // The sender's chain folded this message once. Folding again here would part the roots for ever.
+        // The sender's chain folded this message once. Folding again here would make the roots differ for ever.
         if (_isFirstUse(key)) {
             inboxRoot[chainMessageSender] = _fold(inboxRoot[chainMessageSender], key, data);
             emit MessageConsumed(key, chainMessageSender, msg.sender, sender, sessionId, label, data);

@@ -5,7 +5,7 @@ import {Strings} from "@openzeppelin/contracts/utils/Strings.sol";
 import {IMailbox} from "./IMailbox.sol";
 
 /// @title Sends a message back and forth between two chains as often as asked.
-/// @notice send and receiveAll make single halves, also such that no honest xT would hold: a write that
+/// @notice send and receiveAll only write or only read, so tests can build faulty xTs: a write that
 /// nobody reads, a read that nobody wrote, reads in another order than the writes.
 contract Relay {
     event Relayed(uint256 indexed peerChain, uint256 indexed sessionId, bytes carried);

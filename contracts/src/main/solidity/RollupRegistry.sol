@@ -4,7 +4,7 @@ pragma solidity ^0.8.37;
 import {Ownable, Ownable2Step} from "@openzeppelin/contracts/access/Ownable2Step.sol";
 import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet.sol";
 
-/// @title Who takes part: the rollups, and the keys that the publisher's services sign with.
+/// @title Lists the rollups, and the keys that the publisher's services sign with.
 /// @notice Read at a finalized block; a change takes effect at the first slot after its finality.
 /// See docs/protocol.md, "L1" and "Envelopes".
 contract RollupRegistry is Ownable2Step {

@@ -25,7 +25,7 @@ function peers(state, action) {
   return action.type === 'peers' ? { ...state, [action.gateway]: action.peers } : state;
 }
 
-/** Holds the state and tells whoever draws it. */
+/** Holds the state and notifies the views. */
 export function storeOf(draw) {
   let state = nothing;
   return {

@@ -42,7 +42,7 @@ final class SequencerProcess implements SmartLifecycle {
   private final BlockClock blockClock;
   private final BlockBuilder builder;
   private final TopicClients topics;
-  private final BlockPreconfirmer promises;
+  private final BlockPreconfirmer preconfirmer;
   private final InstantSource clock;
   private final ServiceStop serviceStop;
   private final SequencerMonitor monitor;
@@ -54,7 +54,7 @@ final class SequencerProcess implements SmartLifecycle {
       BlockClock blockClock,
       BlockBuilder builder,
       TopicClients topics,
-      BlockPreconfirmer promises,
+      BlockPreconfirmer preconfirmer,
       InstantSource clock,
       ServiceStop serviceStop,
       SequencerMonitor monitor) {
@@ -62,7 +62,7 @@ final class SequencerProcess implements SmartLifecycle {
     this.blockClock = blockClock;
     this.builder = builder;
     this.topics = topics;
-    this.promises = promises;
+    this.preconfirmer = preconfirmer;
     this.clock = clock;
     this.serviceStop = serviceStop;
     this.monitor = monitor;
@@ -124,7 +124,7 @@ final class SequencerProcess implements SmartLifecycle {
               sequencer, blockClock, inbox, client::give, outbox, clock, monitor, serviceStop);
       loop.complete(made);
       made.plan(head.head(), head.timestamp(), clock.instant());
-      opened(new RollupTopicReader(topics, rules.chain(), inbox, promises, clock));
+      opened(new RollupTopicReader(topics, rules.chain(), inbox, preconfirmer, clock));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {

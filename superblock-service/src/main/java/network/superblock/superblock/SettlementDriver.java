@@ -142,7 +142,7 @@ final class SettlementDriver {
     for (var rollBack : rollBacks) {
       var lastValid = new SuperblockRef(rollBack.lastValid(), rollBack.lastValidHash());
       if (!await(store.knows(lastValid))) {
-        var reason = "L1 rolled back to %s, which is none that is kept".formatted(lastValid);
+        var reason = "L1 rolled back to %s, which is not stored".formatted(lastValid);
         report(halted(standing, view, rollBack.lastValid(), reason));
         return;
       }

@@ -35,7 +35,7 @@ import network.superblock.wire.v1.RollupV1;
 /** Converts the ledger. */
 final class LedgerCodec {
 
-  /** A rollup's ledger holds one accepted block for each slot that is not closed. */
+  /** A rollup's ledger holds about one accepted block for each slot that is not closed. */
   private static final int MAX_ACCEPTED = 64;
 
   private LedgerCodec() {}

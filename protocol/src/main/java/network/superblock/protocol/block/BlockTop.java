@@ -89,7 +89,7 @@ final class BlockTop {
       require(
           !legs.contains(other.signed()),
           BlockFault.STRAY_XT_TRANSACTION,
-          "a transaction of an xT stands outside its place");
+          "a transaction of an xT is in the wrong place");
       for (var event : other.events()) {
         if (!(event instanceof MailboxAccess)) throw strayCall(event);
         throw new InvalidBlockException(

@@ -239,8 +239,8 @@ public record LedgerState(
   }
 
   /**
-   * Makes everything after the last valid superblock unsettled again. A rollup that L1 no longer
-   * lists is retired, because its blocks may have caused the rollback. Its unsettled xTs are
+   * Makes everything after the last valid superblock unsettled again. An affected rollup that has
+   * left is retired, because its blocks may have caused the rollback. Its unsettled xTs are
    * forgotten, so that its partners can settle. See docs/protocol.md, P10.
    */
   LedgerState afterRollBack(RollBackFinalized by) {

@@ -77,7 +77,7 @@ public final class Failures {
       case java.util.concurrent.TimeoutException _ ->
           "it is slower than the settings allow: look at its load and its log";
       case CallNotPermittedException _ ->
-          "it failed again and again and is soon asked anew: check that it runs, and its address in"
+          "it keeps failing, so calls to it are paused: check that it runs, and its address in"
               + " the service's settings";
       case IllegalArgumentException _ when message.contains("KafkaClient") -> NO_LOGIN;
       case KafkaException _ when message.contains("JAAS") -> NO_LOGIN;

@@ -74,7 +74,7 @@ public class SecurityAutoConfiguration {
     var limits = new RateLimits(properties.limit(), keys);
     plain(http).addFilterBefore(limits, SecurityWebFiltersOrder.AUTHENTICATION);
     if (file.isEmpty()) {
-      log.warn("This is a devnet: whoever reaches the service may do everything");
+      log.warn("This is a devnet: anybody who reaches the service may do everything");
       return http.authorizeExchange(exchanges -> exchanges.anyExchange().permitAll()).build();
     }
     // The converter checks the key, so the manager has nothing left to do.

@@ -19,6 +19,6 @@ class ReasonTest {
                 + " service's settings");
     var open =
         CallNotPermittedException.createCallNotPermittedException(CircuitBreaker.ofDefaults("l1"));
-    assertThat(Failures.describe(open)).contains("is soon asked anew: check that it runs");
+    assertThat(Failures.describe(open)).contains("calls to it are paused: check that it runs");
   }
 }

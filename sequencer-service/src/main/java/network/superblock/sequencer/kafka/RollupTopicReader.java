@@ -55,7 +55,7 @@ public final class RollupTopicReader implements AutoCloseable {
   private final TopicClients clients;
   private final ChainId chain;
   private final Inbox<SequencerInput> inbox;
-  private final BlockPreconfirmer promises;
+  private final BlockPreconfirmer preconfirmer;
   private final Thread thread;
   private volatile Instant historyStart;
   private volatile Instant acceptedUpTo = Instant.EPOCH;
@@ -64,12 +64,12 @@ public final class RollupTopicReader implements AutoCloseable {
       TopicClients clients,
       ChainId chain,
       Inbox<SequencerInput> inbox,
-      BlockPreconfirmer promises,
+      BlockPreconfirmer preconfirmer,
       InstantSource clock) {
     this.clients = clients;
     this.chain = chain;
     this.inbox = inbox;
-    this.promises = promises;
+    this.preconfirmer = preconfirmer;
     this.historyStart = clock.instant();
     this.thread = Thread.ofVirtual().name("rollup-topics").start(this::run);
   }
@@ -101,7 +101,7 @@ public final class RollupTopicReader implements AutoCloseable {
       var oldest = acceptedUpTo.minus(MARGIN);
       try (var others = clients.readOf(chain, "messages", OTHERS, since, r -> receive(r, oldest))) {
         others.caughtUp().toCompletableFuture().get();
-        promises.caughtUp();
+        preconfirmer.caughtUp();
         inbox.put(new SequencerInput.HistoryRead());
         Thread.currentThread().join();
       }
@@ -151,7 +151,7 @@ public final class RollupTopicReader implements AutoCloseable {
       var isOld =
           received.message() instanceof BlockVerdict.Accepted block
               && block.head().timestamp().isBefore(oldest);
-      if (!isOld) promises.read(received.message());
+      if (!isOld) preconfirmer.read(received.message());
       var input = inputOf(received);
       if (input.isPresent()) inbox.put(input.get());
     }

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Configuration;
 class PreconfirmationConfiguration {
 
   @Bean
-  BlockPreconfirmer blockPromises(
+  BlockPreconfirmer blockPreconfirmer(
       PreconfirmationProperties properties,
       ChainId chain,
       SlotSchedule schedule,

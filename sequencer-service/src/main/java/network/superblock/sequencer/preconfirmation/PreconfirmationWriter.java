@@ -114,7 +114,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       default -> {}
     }
     // Until the reader has caught up, an old preconfirmation may still be unread.
-    if (isCaughtUp) accepted.keySet().removeIf(this::promise);
+    if (isCaughtUp) accepted.keySet().removeIf(this::preconfirm);
   }
 
   @Override
@@ -122,39 +122,40 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
     isCaughtUp = true;
   }
 
-  private boolean promise(Hash32 hash) {
+  private boolean preconfirm(Hash32 hash) {
     var block = blocks.remove(hash);
-    if (block != null) promise(block);
+    if (block != null) preconfirm(block);
     return block != null;
   }
 
   private void note(PreconfirmationRecord.Commitment commitment) {
     try {
-      var promise =
+      var earlier =
           SignedCommitment.decode(ByteString.copyFrom(commitment.signed().toArray()))
               .preconfirmation();
-      made.putIfAbsent(promise.blockNumber(), promise.hash());
+      made.putIfAbsent(earlier.blockNumber(), earlier.hash());
     } catch (IllegalArgumentException _) {
       // Another writer's record is not a valid preconfirmation.
     }
   }
 
-  private void promise(L2Block block) {
+  private void preconfirm(L2Block block) {
     // A second preconfirmation of the same number could be slashed.
     if (made.containsKey(UInt256.of(block.number().value()))) return;
-    var promised = PreconfirmedBlock.of(block);
-    if (promised.txList().txList().size() > RawTxList.MAX_TXLIST) {
-      log.warn("block {} is not promised: its list is too large", block.number());
+    var preconfirmed = PreconfirmedBlock.of(block);
+    if (preconfirmed.txList().txList().size() > RawTxList.MAX_TXLIST) {
+      log.warn("block {} is not preconfirmed: its list is too large", block.number());
       return;
     }
     var parent = made.getOrDefault(UInt256.of(block.number().value() - 1), block.parentHash());
     var windowEnd = schedule.endOf(block.slot());
-    var commitment = new PreconfCommitment(promised.preconfirmation(parent, windowEnd), slasher);
+    var commitment =
+        new PreconfCommitment(preconfirmed.preconfirmation(parent, windowEnd), slasher);
     var signed = signatures.sign(commitment, signer);
     made.put(signed.preconfirmation().blockNumber(), signed.preconfirmation().hash());
     if (mayHaveLost.getAndSet(false)) lastWrites.forEach(Runnable::run);
     var number = block.number();
-    var list = promised.txList();
+    var list = preconfirmed.txList();
     // All empty blocks have the same list, so it is written once in a slot.
     var isRepeated = block.slot().equals(listSlots.put(list.hash(), block.slot()));
     send(number, Optional.of(list).filter(_ -> !isRepeated), signed);
@@ -182,7 +183,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
             .handle((_, failure) -> {
               if (failure != null && !mayHaveLost.getAndSet(true))
                 log.warn(
-                    "will send the promise of block {} again: {}",
+                    "will send the preconfirmation of block {} again: {}",
                     number,
                     Failures.describe(failure));
               return null;

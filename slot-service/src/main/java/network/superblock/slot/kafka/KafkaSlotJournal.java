@@ -67,7 +67,7 @@ public final class KafkaSlotJournal implements AutoCloseable {
   private static void requireAfter(long known, long offset) {
     if (offset < known)
       throw new IllegalStateException(
-          "sbcp.slot has lost records: it was read up to %d, and a new one stands at %d"
+          "sbcp.slot has lost records: it was read up to %d, and a new record has offset %d"
               .formatted(known, offset));
   }
 
