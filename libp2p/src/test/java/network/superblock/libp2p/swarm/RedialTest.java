@@ -28,7 +28,7 @@ class RedialTest {
 
   @Test
   void dialsAtOnceAndOneAtATime() throws IOException {
-    try (var silent = new ServerSocket(0, 4, InetAddress.getByName("127.0.0.1"));
+    try (var silent = new ServerSocket(0, 4, InetAddress.ofLiteral("127.0.0.1"));
         var swarm = new Swarm(FAST, Identity.generate(), waits)) {
       var address = Multiaddr.parse("/ip4/127.0.0.1/tcp/" + silent.getLocalPort());
       swarm.keepConnected(address);
