@@ -29,8 +29,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /**
- * The sequencer at work. It begins as soon as the execution client answers, and makes blocks
- * whether Kafka is there or not.
+ * Runs the sequencer. It starts as soon as the execution client answers, and builds blocks even
+ * while Kafka is away.
  */
 @Component
 final class SequencerProcess implements SmartLifecycle {
@@ -42,7 +42,7 @@ final class SequencerProcess implements SmartLifecycle {
   private final BlockClock blockClock;
   private final BlockBuilder builder;
   private final TopicClients topics;
-  private final BlockPreconfirmer promises;
+  private final BlockPreconfirmer preconfirmer;
   private final InstantSource clock;
   private final ServiceStop serviceStop;
   private final SequencerMonitor monitor;
@@ -54,7 +54,7 @@ final class SequencerProcess implements SmartLifecycle {
       BlockClock blockClock,
       BlockBuilder builder,
       TopicClients topics,
-      BlockPreconfirmer promises,
+      BlockPreconfirmer preconfirmer,
       InstantSource clock,
       ServiceStop serviceStop,
       SequencerMonitor monitor) {
@@ -62,7 +62,7 @@ final class SequencerProcess implements SmartLifecycle {
     this.blockClock = blockClock;
     this.builder = builder;
     this.topics = topics;
-    this.promises = promises;
+    this.preconfirmer = preconfirmer;
     this.clock = clock;
     this.serviceStop = serviceStop;
     this.monitor = monitor;
@@ -116,7 +116,7 @@ final class SequencerProcess implements SmartLifecycle {
                   (number, answer) ->
                       inbox.at(
                           clock.instant(), new SequencerInput.ClientAnswered(number, answer))));
-      // Closed before the two others, which its last step still uses.
+      // The inbox closes before the other two, because its last step still uses them.
       opened(inbox);
       var sequencer = new Sequencer(rules, head.head(), head.timestamp());
       var made =
@@ -124,7 +124,7 @@ final class SequencerProcess implements SmartLifecycle {
               sequencer, blockClock, inbox, client::give, outbox, clock, monitor, serviceStop);
       loop.complete(made);
       made.plan(head.head(), head.timestamp(), clock.instant());
-      opened(new RollupTopicReader(topics, rules.chain(), inbox, promises, clock));
+      opened(new RollupTopicReader(topics, rules.chain(), inbox, preconfirmer, clock));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
@@ -145,7 +145,7 @@ final class SequencerProcess implements SmartLifecycle {
         });
   }
 
-  /** What is opened last is closed first. */
+  /** Registers a resource. Resources close in reverse order. */
   private <T extends AutoCloseable> T opened(T resource) {
     open.push(resource);
     return resource;

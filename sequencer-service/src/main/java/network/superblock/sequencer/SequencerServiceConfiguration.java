@@ -28,11 +28,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
 import org.springframework.util.unit.DataSize;
 
-/** Puts the sequencer together. */
 @Configuration(proxyBeanMethods = false)
 class SequencerServiceConfiguration {
 
-  /** A full block with its call traces. */
+  /** This fits a full block with its call traces. */
   private static final DataSize LARGEST_ANSWER = DataSize.ofMegabytes(64);
 
   @Bean

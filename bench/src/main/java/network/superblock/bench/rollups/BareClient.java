@@ -23,7 +23,7 @@ import network.superblock.runtime.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
 import org.springframework.util.unit.DataSize;
 
-/** A rollup's geth with nothing around it but somebody who asks it for a block each second. */
+/** Runs a geth without a network, and asks it for a block each second. */
 final class BareClient implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);

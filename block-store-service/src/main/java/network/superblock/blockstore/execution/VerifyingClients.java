@@ -29,7 +29,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 
-/** The second execution clients that some rollups have, to check what their sequencers built. */
+/** Holds the verifying clients, which execute what the rollups' sequencers built. */
 @Component
 public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
@@ -94,7 +94,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     Objects.requireNonNull(clients.get(block.chain())).adopt(block);
   }
 
-  /** Up in any case: without clients the store works, though its verdicts are worth less. */
+  /** Is always up, because the store also works without verifying clients. */
   @Override
   public Health health() {
     var health = Health.up();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import network.superblock.libp2p.multistream.Negotiation;
 import network.superblock.libp2p.multistream.NoCommonProtocol;
@@ -30,7 +31,6 @@ public final class Connection {
   private final Map<String, StreamHandler> protocols;
   private final YamuxSession session;
 
-  /** Which side opened a connection. */
   public enum Direction {
     INBOUND,
     OUTBOUND
@@ -41,19 +41,20 @@ public final class Connection {
       PublicKey remoteKey,
       Direction direction,
       Multiaddr remoteAddress,
-      SwarmContext swarm) {
+      Map<String, StreamHandler> protocols,
+      Semaphore windows) {
     this.channel = channel;
     this.remoteKey = remoteKey;
     this.peer = remoteKey.peerId();
     this.direction = direction;
     this.remoteAddress = remoteAddress;
-    this.protocols = swarm.protocols();
+    this.protocols = protocols;
     this.session =
         new YamuxSession(
             channel,
             direction == Direction.OUTBOUND,
             YamuxLimits.DEFAULT,
-            swarm.windows(),
+            windows,
             System::nanoTime,
             this::accept);
   }
@@ -86,7 +87,7 @@ public final class Connection {
     }
   }
 
-  /** Says goodbye and closes the connection. */
+  /** Sends yamux's go-away frame and closes the connection. */
   public void close() {
     var _ = session.execute(session::close);
   }

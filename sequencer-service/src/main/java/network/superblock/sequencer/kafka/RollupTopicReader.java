@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what concerns the rollup: first the history since the last StartSlot, then all that
- * follows. Kafka may come later; a thread of its own waits for it.
+ * Reads the rollup's records: first the history since the last StartSlot, then the new ones. It
+ * waits for Kafka on its own thread.
  */
 public final class RollupTopicReader implements AutoCloseable {
 
@@ -49,28 +49,27 @@ public final class RollupTopicReader implements AutoCloseable {
       EnumSet.of(
           Topic.VOTE, Topic.BLOCK, Topic.MAILBOX, Topic.BLOCK_VERDICT, Topic.PRECONF_COMMITMENT);
 
-  /** Clocks of brokers and writers may differ by so much. */
+  /** The clocks of brokers and writers may differ by this much. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
   private final TopicClients clients;
   private final ChainId chain;
   private final Inbox<SequencerInput> inbox;
-  private final BlockPreconfirmer promises;
+  private final BlockPreconfirmer preconfirmer;
   private final Thread thread;
   private volatile Instant historyStart;
   private volatile Instant acceptedUpTo = Instant.EPOCH;
 
-  /** Begins to read, as soon as Kafka is there. */
   public RollupTopicReader(
       TopicClients clients,
       ChainId chain,
       Inbox<SequencerInput> inbox,
-      BlockPreconfirmer promises,
+      BlockPreconfirmer preconfirmer,
       InstantSource clock) {
     this.clients = clients;
     this.chain = chain;
     this.inbox = inbox;
-    this.promises = promises;
+    this.preconfirmer = preconfirmer;
     this.historyStart = clock.instant();
     this.thread = Thread.ofVirtual().name("rollup-topics").start(this::run);
   }
@@ -90,11 +89,10 @@ public final class RollupTopicReader implements AutoCloseable {
             return true;
           });
     } catch (InterruptedException | InboxStoppedException _) {
-      // Closed.
+      // The reader was closed.
     }
   }
 
-  /** Reads until it is interrupted. */
   private void read() throws InterruptedException, ExecutionException {
     var place = clients.sharedSlotPlace("slots");
     try (var slots = slots(place)) {
@@ -103,7 +101,7 @@ public final class RollupTopicReader implements AutoCloseable {
       var oldest = acceptedUpTo.minus(MARGIN);
       try (var others = clients.readOf(chain, "messages", OTHERS, since, r -> receive(r, oldest))) {
         others.caughtUp().toCompletableFuture().get();
-        promises.caughtUp();
+        preconfirmer.caughtUp();
         inbox.put(new SequencerInput.HistoryRead());
         Thread.currentThread().join();
       }
@@ -149,11 +147,11 @@ public final class RollupTopicReader implements AutoCloseable {
 
   private void receive(List<Received> records, Instant oldest) throws InterruptedException {
     for (var received : records) {
-      // A verdict may be repeated. An old block's promise was not read, so it would get a second.
+      // A verdict may be repeated. An old block must not get a second preconfirmation.
       var isOld =
           received.message() instanceof BlockVerdict.Accepted block
               && block.head().timestamp().isBefore(oldest);
-      if (!isOld) promises.read(received.message());
+      if (!isOld) preconfirmer.read(received.message());
       var input = inputOf(received);
       if (input.isPresent()) inbox.put(input.get());
     }

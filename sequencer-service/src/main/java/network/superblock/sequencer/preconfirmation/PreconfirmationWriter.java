@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs a promise for each accepted block and writes it to the topics, which also hold the old
- * ones. Confined to the thread that reads.
+ * Signs a preconfirmation for each accepted block and writes it to Kafka, where it also finds the
+ * earlier ones. Confined to the reader's thread.
  */
 final class PreconfirmationWriter implements BlockPreconfirmer {
 
@@ -56,23 +56,22 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   private final Map<Hash32, L2Block> blocks = new Recent<>();
   private final Map<Hash32, Slot> listSlots = new Recent<>();
 
-  /** Accepted blocks without a promise so far. A verdict may be read before its block. */
+  /** These accepted blocks are not preconfirmed yet. A verdict may be read before its block. */
   private final Map<Hash32, BlockVerdict> accepted = new Recent<>();
 
-  /** The hash of the promise of each number: the next one names it. */
+  /** Holds the hash of each number's preconfirmation, which the next one names as its parent. */
   private final Map<UInt256, Hash32> made = new Recent<>();
 
-  /** Ends when all promises so far are written. */
+  /** Completes when all preconfirmations so far are written. */
   private CompletionStage<?> sent = CompletableFuture.completedStage(null);
 
   private volatile boolean isCaughtUp;
 
-  /** A gateway takes no promise without the one before it, so lost ones must be sent again. */
+  /** A gateway needs each preconfirmation's parent, so lost ones must be sent again. */
   private final Deque<Runnable> lastWrites = new ArrayDeque<>();
 
   private final AtomicBoolean mayHaveLost = new AtomicBoolean();
 
-  /** Forgets the oldest entry when it has too many. */
   private static final class Recent<K, V> extends LinkedHashMap<K, V> {
 
     private static final long serialVersionUID = 1;
@@ -105,7 +104,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       case CandidateBlock(_, _, var block) when block.chain().equals(chain) ->
           blocks.put(block.hash(), block);
       case BlockVerdict.Accepted verdict -> accepted.put(verdict.hash(), verdict);
-      // Readers have refused the rollup's key for a while (Q10), and so perhaps its promises too.
+      // Readers refused the rollup's key for a while (Q10), and so perhaps its preconfirmations.
       case BlockVerdict.Rejected verdict
           when verdict.chain().equals(chain)
               && verdict.reason().equals(BlockFault.WRONG_PARENT.label()) ->
@@ -114,8 +113,8 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
           note(commitment);
       default -> {}
     }
-    // Before, an old promise may not have been read yet.
-    if (isCaughtUp) accepted.keySet().removeIf(this::promise);
+    // Until the reader has caught up, an old preconfirmation may still be unread.
+    if (isCaughtUp) accepted.keySet().removeIf(this::preconfirm);
   }
 
   @Override
@@ -123,39 +122,40 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
     isCaughtUp = true;
   }
 
-  private boolean promise(Hash32 hash) {
+  private boolean preconfirm(Hash32 hash) {
     var block = blocks.remove(hash);
-    if (block != null) promise(block);
+    if (block != null) preconfirm(block);
     return block != null;
   }
 
   private void note(PreconfirmationRecord.Commitment commitment) {
     try {
-      var promise =
+      var earlier =
           SignedCommitment.decode(ByteString.copyFrom(commitment.signed().toArray()))
               .preconfirmation();
-      made.putIfAbsent(promise.blockNumber(), promise.hash());
+      made.putIfAbsent(earlier.blockNumber(), earlier.hash());
     } catch (IllegalArgumentException _) {
-      // Somebody else wrote what is no promise.
+      // Another writer's record is not a valid preconfirmation.
     }
   }
 
-  private void promise(L2Block block) {
-    // A second promise of the same number could be punished.
+  private void preconfirm(L2Block block) {
+    // A second preconfirmation of the same number could be slashed.
     if (made.containsKey(UInt256.of(block.number().value()))) return;
-    var promised = PreconfirmedBlock.of(block);
-    if (promised.txList().txList().size() > RawTxList.MAX_TXLIST) {
-      log.warn("block {} is not promised: its list is too large", block.number());
+    var preconfirmed = PreconfirmedBlock.of(block);
+    if (preconfirmed.txList().txList().size() > RawTxList.MAX_TXLIST) {
+      log.warn("block {} is not preconfirmed: its list is too large", block.number());
       return;
     }
     var parent = made.getOrDefault(UInt256.of(block.number().value() - 1), block.parentHash());
     var windowEnd = schedule.endOf(block.slot());
-    var commitment = new PreconfCommitment(promised.preconfirmation(parent, windowEnd), slasher);
+    var commitment =
+        new PreconfCommitment(preconfirmed.preconfirmation(parent, windowEnd), slasher);
     var signed = signatures.sign(commitment, signer);
     made.put(signed.preconfirmation().blockNumber(), signed.preconfirmation().hash());
     if (mayHaveLost.getAndSet(false)) lastWrites.forEach(Runnable::run);
     var number = block.number();
-    var list = promised.txList();
+    var list = preconfirmed.txList();
     // All empty blocks have the same list, so it is written once in a slot.
     var isRepeated = block.slot().equals(listSlots.put(list.hash(), block.slot()));
     send(number, Optional.of(list).filter(_ -> !isRepeated), signed);
@@ -163,11 +163,11 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
     if (lastWrites.size() > SENT_AGAIN) lastWrites.removeFirst();
   }
 
-  /** The list first: whoever has the commitment looks for it. One block after the other. */
+  /** Writes blocks in order, each list before its commitment, since readers need the list. */
   private void send(BlockNumber number, Optional<RawTxList> list, SignedCommitment signed) {
     var commitment =
         new PreconfirmationRecord.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
-    // Not on the producer's own thread, which must not wait for its own work.
+    // The producer's own thread must not run this, because it would wait for itself.
     Executor thread = task -> Thread.ofVirtual().start(task);
     if (list.isPresent()) {
       var txList =
@@ -183,7 +183,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
             .handle((_, failure) -> {
               if (failure != null && !mayHaveLost.getAndSet(true))
                 log.warn(
-                    "will send the promise of block {} again: {}",
+                    "will send the preconfirmation of block {} again: {}",
                     number,
                     Failures.describe(failure));
               return null;

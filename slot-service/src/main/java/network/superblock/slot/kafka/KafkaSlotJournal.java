@@ -44,7 +44,7 @@ public final class KafkaSlotJournal implements AutoCloseable {
   public CompletableFuture<?> append(Term term, List<SlotRecord> records) {
     var batch = records.stream().map(record -> new Outgoing(Topic.SLOT, term, record)).toList();
     var known = read.getAsLong();
-    // Asked once a term: a loss during one shows in the offset of the next record.
+    // This is checked once a term. A later loss shows in the offset of the next record.
     var appended =
         begins(term)
             ? CompletableFuture.runAsync(
@@ -67,7 +67,7 @@ public final class KafkaSlotJournal implements AutoCloseable {
   private static void requireAfter(long known, long offset) {
     if (offset < known)
       throw new IllegalStateException(
-          "sbcp.slot has lost records: it was read up to %d, and a new one stands at %d"
+          "sbcp.slot has lost records: it was read up to %d, and a new record has offset %d"
               .formatted(known, offset));
   }
 

@@ -28,7 +28,6 @@ public final class EngineToken implements Interceptor {
   private final SecretKeySpec secret;
   private final InstantSource clock;
 
-  /** Signs with a secret that the client knows too. */
   public EngineToken(Hash32 secret, InstantSource clock) {
     this.secret = new SecretKeySpec(secret.toArray(), ALGORITHM);
     this.clock = clock;
@@ -45,7 +44,7 @@ public final class EngineToken implements Interceptor {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the execution client's secret " + file, e);
     } catch (IllegalArgumentException _) {
-      // The words of the first failure would show the secret.
+      // The original exception's message would show the secret.
       throw new IllegalArgumentException(file + " does not hold 32 bytes in hex");
     }
   }
