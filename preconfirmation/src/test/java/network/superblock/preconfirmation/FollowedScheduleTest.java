@@ -6,6 +6,10 @@ import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** A schedule that is read and followed over HTTP, from a server that may do anything. */
 @Timeout(120)
@@ -92,6 +97,26 @@ class FollowedScheduleTest {
       assertThat(lookahead.end()).isZero();
       server.publish(schedule("1", turn(10, 20, FIRST)));
       eventually("the schedule", () -> lookahead.end() == 20);
+    }
+  }
+
+  @Test
+  void anOutageIsOneWarningAndOneAllClear() {
+    var logger = (Logger) LoggerFactory.getLogger(FollowedLookahead.class);
+    var log = new ListAppender<ILoggingEvent>();
+    log.start();
+    logger.setLevel(Level.INFO);
+    logger.addAppender(log);
+    try (var server = new ScheduleServer(0, "");
+        var lookahead = follow(server)) {
+      eventually("three tries", () -> server.readings() > 3);
+      server.publish(schedule("1"));
+      server.send(event(turn(10, 20, FIRST)));
+      eventually("the event", () -> lookahead.end() == 20);
+      assertThat(log.list).map(ILoggingEvent::getLevel).containsExactly(Level.WARN, Level.INFO);
+    } finally {
+      logger.detachAppender(log);
+      logger.setLevel(null);
     }
   }
 

@@ -40,6 +40,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
           .build();
   private final CountDownLatch asked = new CountDownLatch(1);
   private final Thread thread;
+  private volatile boolean hasWarned;
 
   private FollowedLookahead(ScheduleSource source) {
     this.source = source;
@@ -98,7 +99,9 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
       return follow() ? source.firstPause() : source.longestPause();
     } catch (IOException | RuntimeException e) {
       if (thread.isInterrupted()) throw new InterruptedException();
-      log.warn("the schedule at {} is not followed: {}", source.address(), e.getMessage());
+      if (!hasWarned)
+        log.warn("the schedule at {} is not followed: {}", source.address(), e.getMessage());
+      hasWarned = true;
       var doubled = lastPause.multipliedBy(2);
       return doubled.compareTo(source.longestPause()) < 0 ? doubled : source.longestPause();
     }
@@ -109,9 +112,14 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     var whole = ScheduleDocument.parse(read());
     whole.tell(known);
     asked.countDown();
-    if (whole.lastEventId().isEmpty()) return false;
-    listen(whole.lastEventId().get());
-    return true;
+    if (whole.lastEventId().isPresent()) listen(whole.lastEventId().get());
+    else followed();
+    return whole.lastEventId().isPresent();
+  }
+
+  private void followed() {
+    if (hasWarned) log.info("the schedule at {} is followed again", source.address());
+    hasWarned = false;
   }
 
   private String read() throws IOException, InterruptedException {
@@ -127,7 +135,11 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     var reader = new EventReader(news -> ScheduleDocument.parse(news).tell(known), MOST_BYTES);
     var request = request(EVENTS).header("Last-Event-ID", lastEventId).build();
     BodyHandler<Boolean> body =
-        head -> hasEvents(head) ? reader : BodySubscribers.replacing(Boolean.FALSE);
+        head -> {
+          if (!hasEvents(head)) return BodySubscribers.replacing(Boolean.FALSE);
+          followed();
+          return reader;
+        };
     var answer = http.sendAsync(request, body);
     if (!await(answer, () -> source.silence().minus(reader.silence())).body())
       throw new IOException("it has no events");

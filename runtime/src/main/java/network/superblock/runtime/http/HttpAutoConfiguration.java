@@ -8,8 +8,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.cors.CorsConfiguration;
+import org.springframework.web.cors.reactive.CorsConfigurationSource;
 import org.springframework.web.cors.reactive.CorsWebFilter;
+import org.springframework.web.cors.reactive.DefaultCorsProcessor;
 import org.springframework.web.cors.reactive.UrlBasedCorsConfigurationSource;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Mono;
@@ -45,14 +48,25 @@ public class HttpAutoConfiguration {
       // A sequencer's JSON-RPC stands at the root; no other service takes a POST there.
       others.registerCorsConfiguration("/", allowing(List.of("*"), "GET", "POST"));
     }
-    return new CorsWebFilter(exchange -> {
-      // Behind a proxy that ends TLS, only the browser knows that the page is our own.
-      if ("same-origin".equals(exchange.getRequest().getHeaders().getFirst("Sec-Fetch-Site")))
-        return null;
-      var origin = exchange.getRequest().getHeaders().getOrigin();
-      var open = others.getCorsConfiguration(exchange);
-      return open == null || named.checkOrigin(origin) != null ? named : open;
-    });
+    CorsConfigurationSource source =
+        exchange -> {
+          // Behind a proxy that ends TLS, only the browser knows that the page is our own.
+          if ("same-origin".equals(exchange.getRequest().getHeaders().getFirst("Sec-Fetch-Site")))
+            return null;
+          var origin = exchange.getRequest().getHeaders().getOrigin();
+          var open = others.getCorsConfiguration(exchange);
+          return open == null || named.checkOrigin(origin) != null ? named : open;
+        };
+    return new CorsWebFilter(source, new ExplainingCorsProcessor());
+  }
+
+  /** Spring's own refusal has no body. */
+  private static final class ExplainingCorsProcessor extends DefaultCorsProcessor {
+    @Override
+    protected void rejectRequest(ServerHttpResponse response) {
+      throw ProblemType.ORIGIN_NOT_ALLOWED.exception(
+          "Ask the operator to add the page's origin to superblock.cors.allowed-origins");
+    }
   }
 
   private static CorsConfiguration allowing(List<String> origins, String... methods) {

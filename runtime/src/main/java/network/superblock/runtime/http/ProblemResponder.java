@@ -1,9 +1,11 @@
 package network.superblock.runtime.http;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.UUID;
 import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
+import network.superblock.runtime.lifecycle.OutageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.Order;
@@ -15,6 +17,8 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.server.MethodNotAllowedException;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebExceptionHandler;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,8 +32,8 @@ final class ProblemResponder implements WebExceptionHandler {
   private static final Logger log = LoggerFactory.getLogger(ProblemResponder.class);
 
   private final JsonMapper json;
-  private String lastOutage = "";
-  private int repeats;
+  private final OutageLog outage = new OutageLog(log, "no request has failed for a minute");
+  private final Disposable.Swap allClear = Disposables.swap();
 
   ProblemResponder(JsonMapper json) {
     this.json = json;
@@ -54,13 +58,10 @@ final class ProblemResponder implements WebExceptionHandler {
     return response.writeWith(Mono.just(body));
   }
 
-  /** Health checks miss some outages, such as a full disk. Logs one in a hundred repeats. */
-  private synchronized void logOutage(Throwable failure) {
-    var reason = Failures.describe(failure);
-    var kind = reason.replaceAll("\\d+", "#");
-    if (!kind.equals(lastOutage)) repeats = 0;
-    lastOutage = kind;
-    if (repeats++ % 100 == 0) log.warn("a request cannot be served: {}", reason);
+  /** Health checks miss some outages, such as a full disk. Some requests succeed during one. */
+  private void logOutage(Throwable failure) {
+    allClear.update(Mono.delay(Duration.ofMinutes(1)).subscribe(_ -> outage.worked()));
+    outage.failed("a request cannot be served: " + Failures.describe(failure));
   }
 
   private static boolean mayPass(ProblemDetail problem) {

@@ -26,6 +26,8 @@ public record ProblemType(String name, HttpStatus status, String title) {
       new ProblemType("unauthorized", HttpStatus.UNAUTHORIZED, "This needs an API key");
   public static final ProblemType FORBIDDEN =
       new ProblemType("forbidden", HttpStatus.FORBIDDEN, "The API key may not do this");
+  public static final ProblemType ORIGIN_NOT_ALLOWED =
+      new ProblemType("origin-not-allowed", HttpStatus.FORBIDDEN, "The page may not do this");
   public static final ProblemType NOT_FOUND =
       new ProblemType("not-found", HttpStatus.NOT_FOUND, "The resource does not exist");
   public static final ProblemType METHOD_NOT_ALLOWED =

@@ -66,6 +66,10 @@ class CorsTest {
       var stranger = get(client, base.resolve("/hello"), "https://elsewhere.example");
       assertThat(stranger.statusCode()).isEqualTo(403);
       assertThat(stranger.headers().firstValue(ALLOWED)).isEmpty();
+      assertThat(stranger.headers().firstValue("Content-Type"))
+          .contains("application/problem+json");
+      assertThat(stranger.body())
+          .contains("problem:origin-not-allowed", "superblock.cors.allowed-origins");
     }
   }
 
