@@ -58,11 +58,11 @@ tests:
               summary: No slot has started for more than a minute.
               action: Look at slot-service's log and health (L1, Kafka), and at the clocks.
               runbook: docs/operators/alerts.md#slotsstandstill
-  - name: slots close without a rollup
+  - name: one slot closes without a rollup
     interval: 5s
     input_series:
-      - { series: 'superblock_slot_left_out_total{chain="1",pod="a"}', values: '0x24 1x2 2x2 3x2 4x100' }
-      - { series: 'superblock_slot_left_out_total{chain="1",pod="b"}', values: '0x24 1x2 2x2 3x2 4x100' }
+      - { series: 'superblock_slot_left_out_total{chain="1",pod="a"}', values: '0x24 1x100' }
+      - { series: 'superblock_slot_left_out_total{chain="1",pod="b"}', values: '0x24 1x100' }
       - { series: 'superblock_slot_left_out_total{chain="2",pod="a"}', values: '1x130' }
     alert_rule_test:
       - { eval_time: 115s, alertname: RollupHoldsUpSettlement, exp_alerts: [] }
@@ -167,6 +167,21 @@ tests:
               summary: A rollup has made no block for a minute.
               action: Look at its execution client, then at its sequencer; nothing else can stop its blocks.
               runbook: docs/operators/alerts.md#rollupstandsstill
+  - name: one rollup misses two slots, another one all
+    interval: 5s
+    input_series:
+      - { series: 'superblock_rollup_head_age_seconds{chain="1"}', values: '1x5 13x1 25x1 1x40' }
+      - { series: 'superblock_rollup_head_age_seconds{chain="2"}', values: '1x5 6+5x44' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: RollupSilent, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: RollupSilent
+        exp_alerts:
+          - exp_labels: { severity: page, chain: "2" }
+            exp_annotations:
+              summary: The network has accepted no block of a rollup for more than a minute.
+              action: Look at the rollup's sequencer or tell its team. If all rollups are silent, look at block-store-service.
+              runbook: docs/operators/alerts.md#rollupsilent
   - name: one rollup is late once, another one always
     interval: 5s
     input_series:
@@ -382,6 +397,36 @@ tests:
               summary: A service cannot use L1.
               action: Look at the L1 node; /actuator/health/dependencies of the service has the reason.
               runbook: docs/operators/alerts.md#l1away
+  - name: Kafka is away for a moment, Postgres for good
+    interval: 5s
+    input_series:
+      - { series: 'superblock_dependency_available{dependency="kafka",service="xt-queue-service"}', values: '1x5 0x3 1x30' }
+      - { series: 'superblock_dependency_available{dependency="postgres",service="xt-queue-service"}', values: '1x5 0x34' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: DependencyAway, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: DependencyAway
+        exp_alerts:
+          - exp_labels: { severity: page, service: xt-queue-service, dependency: postgres }
+            exp_annotations:
+              summary: A service cannot use Kafka, Postgres or its execution client.
+              action: Look at the dependency in the label; /actuator/health/dependencies of the service has the reason.
+              runbook: docs/operators/alerts.md#dependencyaway
+  - name: one gateway of two dies
+    interval: 5s
+    input_series:
+      - { series: 'p2p_peers{replica="p2p-gateway/a"}', values: '1x5 stale' }
+      - { series: 'p2p_peers{replica="p2p-gateway/b"}', values: '1x40' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: GatewayDown, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: GatewayDown
+        exp_alerts:
+          - exp_labels: { severity: page, replica: p2p-gateway/a }
+            exp_annotations:
+              summary: A p2p-gateway no longer answers Prometheus.
+              action: Look at its pod and its log.
+              runbook: docs/operators/alerts.md#gatewaydown
   - name: a gateway has peers and stays behind, another has none
     interval: 30s
     input_series:

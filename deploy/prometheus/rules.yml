@@ -23,6 +23,14 @@ groups:
           summary: No replica of a service answers Prometheus.
           action: Look at the pods and the log of the service.
           runbook: docs/operators/alerts.md#servicedown
+      - alert: DependencyAway
+        expr: min by (service, dependency) (superblock_dependency_available{dependency!="l1"}) == 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: A service cannot use Kafka, Postgres or its execution client.
+          action: Look at the dependency in the label; /actuator/health/dependencies of the service has the reason.
+          runbook: docs/operators/alerts.md#dependencyaway
       - alert: TwoLeaders
         expr: sum(superblock_leader_leading) > 1
         for: 30s
@@ -74,6 +82,15 @@ groups:
           summary: A rollup has made no block for a minute.
           action: Look at its execution client, then at its sequencer; nothing else can stop its blocks.
           runbook: docs/operators/alerts.md#rollupstandsstill
+      - alert: RollupSilent
+        # slot-service measures this, so it also covers a sequencer that this Prometheus does not scrape.
+        expr: max by (chain) (superblock_rollup_head_age_seconds) > 15
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: The network has accepted no block of a rollup for more than a minute.
+          action: Look at the rollup's sequencer or tell its team. If all rollups are silent, look at block-store-service.
+          runbook: docs/operators/alerts.md#rollupsilent
       - alert: BlocksLate
         expr: max by (replica) (superblock_sequencer_block_delay_seconds_max) > 0.25
         for: 5m
@@ -237,6 +254,15 @@ groups:
           runbook: docs/operators/alerts.md#l1reorged
   - name: superblock-p2p
     rules:
+      - alert: GatewayDown
+        # A network needs no gateway, so the rule looks at all that were there in the last day.
+        expr: count by (replica) (last_over_time(p2p_peers[1d])) unless count by (replica) (p2p_peers)
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: A p2p-gateway no longer answers Prometheus.
+          action: Look at its pod and its log.
+          runbook: docs/operators/alerts.md#gatewaydown
       - alert: GatewayBehind
         expr: min by (chain) (p2p_sync_status and on (instance) (p2p_peers > 0)) < 3
         for: 5m

@@ -40,11 +40,13 @@ public final class RecordedMetrics {
   }
 
   /** Works like {@link #expect}, for the alerts that match PromQL label matchers. */
-  void expectAmong(String matchers, String... firing) {
+  public void expectAmong(String matchers, String... firing) {
     expectations.add(
         Map.of(
             "expr",
-            "group by (alertname, replica) (ALERTS{alertstate='firing'," + matchers + "})",
+            "group by (alertname, replica, chain, dependency) (ALERTS{alertstate='firing',"
+                + matchers
+                + "})",
             "eval_time",
             5 * (scrapes.size() - 1) + "s",
             "exp_samples",
@@ -100,7 +102,9 @@ public final class RecordedMetrics {
       return http.send(request, BodyHandlers.ofString())
           .body()
           .lines()
-          .filter(line -> line.startsWith("superblock_") && !line.contains("_bucket{"))
+          .filter(line ->
+              (line.startsWith("superblock_") || line.startsWith("p2p_peers{"))
+                  && !line.contains("_bucket{"))
           .toList();
     } catch (IOException _) {
       return List.of();

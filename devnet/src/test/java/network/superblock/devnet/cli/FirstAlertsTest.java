@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import network.superblock.devnet.Devnet;
 import network.superblock.devnet.RecordedMetrics;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.demo.Demo;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class FirstAlertsTest {
   private static final String ALERTS =
-      "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown";
+      "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown|RollupStandsStill|GatewayDown|NoLeader";
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   @Test
@@ -40,12 +41,15 @@ class FirstAlertsTest {
       var at = network.devnet().endpoints();
       var chain = at.sequencers().firstKey();
       var sequencer = requireNonNull(at.sequencers().get(chain));
+      var gateway = requireNonNull(at.gateways().get(chain));
       var publisher = Accounts.l1Publisher().address();
       var metrics =
           new RecordedMetrics(
               List.of(
                   at.console(),
                   sequencer,
+                  gateway,
+                  at.slotService(),
                   at.xtQueueService(),
                   at.blockStoreService(),
                   at.superblockService()),
@@ -53,14 +57,18 @@ class FirstAlertsTest {
       network.finalizePingPong();
 
       var nonce = l1.nonceOf(publisher);
-      var slots = sum(at.superblockService(), "superblock_assembly_slots_total");
+      var slots = sum(at.superblockService(), "superblock_assembly_slots_total", "");
       metrics.scrape(14);
       awaitAbove(at.superblockService(), "superblock_assembly_slots_total", slots + 2);
       assertThat(l1.nonceOf(publisher)).as("after three idle slots").isEqualTo(nonce);
-      metrics.expect(ALERTS);
+      metrics.expect(ALERTS + "|RollupSilent|L1Away|DependencyAway");
       assertThat(new RunningService(sequencer).get("/actuator/prometheus").body())
           .as("counters exist from the start")
           .contains("superblock_sequencer_alarms_total{", "superblock_dead_letters_total{");
+      assertThat(new RunningService(gateway).get("/actuator/health/readiness").body())
+          .as("a gateway serves its peers without Kafka")
+          .contains("\"postgres\"")
+          .doesNotContain("\"kafka\"");
 
       reorgASuperblock(network, l1);
       awaitAbove(at.superblockService(), "superblock_l1_reorged_total", 0);
@@ -77,18 +85,46 @@ class FirstAlertsTest {
         signal("CONT", node);
       }
       metrics.scrape(1);
-      network.devnet().stop("xt-queue-service");
-      metrics.scrape(26);
-
+      for (var service : List.of("xt-queue-service", "sequencer-" + chain, "p2p-gateway-" + chain))
+        network.devnet().stop(service);
+      metrics.scrape(12);
+      awaitAbove(at.slotService(), "superblock_rollup_head_age_seconds", "\"" + chain + "\"", 15);
+      metrics.scrape(14);
       metrics.expect(
           ALERTS,
           "{alertname='SequencerAlarm',replica='sequencer/" + chain + "'}",
           "{alertname='DeadLetters'}",
           "{alertname='L1Reorged'}",
           "{alertname='BalanceLow',replica='superblock-service/devnet'}",
-          "{alertname='ServiceDown'}");
+          "{alertname='ServiceDown'}",
+          "{alertname='RollupStandsStill',replica='sequencer/" + chain + "'}",
+          "{alertname='GatewayDown',replica='p2p-gateway/" + chain + "'}");
+      metrics.expectAmong(
+          "alertname='RollupSilent',chain='" + chain + "'",
+          "{alertname='RollupSilent',chain='" + chain + "'}");
+
+      stopTheRest(network.devnet(), metrics);
+      metrics.expect(
+          "NoLeader|L1Away|DependencyAway",
+          "{alertname='NoLeader'}",
+          "{alertname='L1Away'}",
+          "{alertname='DependencyAway',dependency='kafka'}",
+          "{alertname='DependencyAway',dependency='postgres'}");
       metrics.verify(data);
     }
+  }
+
+  private static void stopTheRest(Devnet devnet, RecordedMetrics metrics) {
+    devnet.stop("slot-service");
+    devnet.chains().l1().stop();
+    Runnable record =
+        () -> {
+          new RunningService(devnet.endpoints().blockStoreService())
+              .awaitAway("l1", "kafka", "postgres");
+          metrics.scrape(14);
+        };
+    var infrastructure = devnet.infrastructure();
+    infrastructure.withoutPostgres(() -> infrastructure.withoutKafka(record));
   }
 
   /** L1 stops making blocks by itself, so that the superblock cannot become final first. */
@@ -121,18 +157,22 @@ class FirstAlertsTest {
   }
 
   private static void awaitAbove(URI service, String metric, double value) {
+    awaitAbove(service, metric, "", value);
+  }
+
+  private static void awaitAbove(URI service, String metric, String label, double value) {
     await(metric)
         .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(500))
-        .until(() -> sum(service, metric) > value);
+        .until(() -> sum(service, metric, label) > value);
   }
 
-  private static double sum(URI service, String metric) {
+  private static double sum(URI service, String metric, String label) {
     return new RunningService(service)
         .get("/actuator/prometheus")
         .body()
         .lines()
-        .filter(line -> line.startsWith(metric + "{"))
+        .filter(line -> line.startsWith(metric + "{") && line.contains(label))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .sum();
   }

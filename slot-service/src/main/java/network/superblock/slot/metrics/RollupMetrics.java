@@ -14,10 +14,12 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -44,6 +46,7 @@ final class RollupMetrics implements SlotObserver {
   private final InstantSource clock;
   private final Map<InstanceId, Voting> votings = new HashMap<>();
   private final MultiGauge outstanding;
+  private final MultiGauge headAges;
   private boolean caughtUp;
 
   /** An instance that is being voted on, and when the last vote so far came. */
@@ -56,6 +59,7 @@ final class RollupMetrics implements SlotObserver {
         MultiGauge.builder("superblock.xts.outstanding")
             .description("Committed xTs of sealed slots that no accepted block of the rollup holds")
             .register(meters);
+    this.headAges = MultiGauge.builder("superblock.rollup.head.age.seconds").register(meters);
   }
 
   @Override
@@ -78,16 +82,27 @@ final class RollupMetrics implements SlotObserver {
       case StartSc start ->
           votings.put(start.instance(), new Voting(clock.instant(), Optional.empty()));
       case Decided decided -> decided(decided.instance());
-      case Opens opens -> owed(opens.opening().ledger());
+      case Opens opens -> opened(opens.opening(), entry.timestamp());
       case SlotClosed closed when caughtUp ->
-          closed
-              .leftOut()
-              .forEach(chain ->
-                  meters
-                      .counter("superblock.slot.left.out", "chain", chain.toString())
-                      .increment());
+          closed.leftOut().forEach(chain -> countLeftOut(chain, 1));
       case SlotClosed _, LeaderClaim _, VoteReleased _, AdoptCandidate _, RequestSeal _ -> {}
     }
+  }
+
+  private void countLeftOut(ChainId chain, int slots) {
+    meters.counter("superblock.slot.left.out", "chain", chain.toString()).increment(slots);
+  }
+
+  private void opened(SlotOpening opening, Instant now) {
+    var rows = new ArrayList<MultiGauge.Row<?>>();
+    for (var chain : opening.heads().keySet()) {
+      // Prometheus sees no increase in a counter that starts at 1.
+      countLeftOut(chain, 0);
+      var age = between(opening.acceptedUpTo(chain).orElse(now), now);
+      rows.add(MultiGauge.Row.of(Tags.of("chain", chain.toString()), age.toSeconds()));
+    }
+    headAges.register(rows, true);
+    owed(opening.ledger());
   }
 
   private void owed(Ledger ledger) {

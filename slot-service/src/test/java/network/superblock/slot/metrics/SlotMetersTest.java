@@ -95,9 +95,21 @@ class SlotMetersTest {
     var owed = meters.get("superblock.xts.outstanding").tag("chain", "77777").gauge();
     assertThat(owed.value()).isEqualTo(2);
     read(rollups, closed(1, A));
+    assertThat(count("superblock.slot.left.out", "chain", "77777"))
+        .as("a counter that starts at 1 shows no increase")
+        .isZero();
     rollups.standing(new LeadershipState.Following(new Term(1), clock.instant()));
     read(rollups, closed(2, A));
     assertThat(count("superblock.slot.left.out", "chain", "77777")).isEqualTo(1);
+  }
+
+  @Test
+  void saysHowOldEachRollupsLastAcceptedBlockIs() {
+    read(rollups, open(2, clock.instant(), clock.instant().minusSeconds(40)));
+
+    var ages = "superblock.rollup.head.age.seconds";
+    assertThat(meters.get(ages).tag("chain", "77777").gauge().value()).isZero();
+    assertThat(meters.get(ages).tag("chain", "88888").gauge().value()).isEqualTo(40);
   }
 
   private void vote(InstanceId instance, ChainId from, Vote.Ballot ballot) {
