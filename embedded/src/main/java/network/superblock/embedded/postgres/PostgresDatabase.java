@@ -54,8 +54,4 @@ public record PostgresDatabase(Port port, String name) {
   public String jdbcUrl() {
     return "jdbc:" + url();
   }
-
-  public String r2dbcUrl() {
-    return "r2dbc:" + url();
-  }
 }

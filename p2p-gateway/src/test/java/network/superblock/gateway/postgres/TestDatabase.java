@@ -35,7 +35,7 @@ public final class TestDatabase implements AutoCloseable {
         .locations("classpath:migration/p2p-gateway")
         .load()
         .migrate();
-    var url = database.r2dbcUrl().replace("//", "//" + database.user() + ":postgres@");
+    var url = "r2dbc:" + database.url().replace("//", "//" + database.user() + ":postgres@");
     return new TestDatabase(
         new ConnectionPool(
             ConnectionPoolConfiguration.builder(ConnectionFactories.get(url)).maxSize(4).build()));
