@@ -9,4 +9,4 @@ management:
     health:
       group:
         readiness:
-          include: readinessState,activities,kafka,postgres,preconfirmation
+          include: readinessState,activities,postgres,preconfirmation

@@ -87,12 +87,13 @@ class OutageTest {
       var block = rollup.moveOn("without Kafka");
       network.stopBroker();
       service.awaitAway("kafka");
+      assertThat(service.isReady()).as("ready without Kafka").isTrue();
       assertThat(service.get(BLOCKS + block.hash()).statusCode()).isEqualTo(404);
       var submitted = CompletableFuture.runAsync(() -> sequencer.write(Topic.BLOCK, block));
       network.startBroker();
       submitted.join();
       isAccepted(block);
-      service.awaitReady();
+      service.awaitThere("kafka");
     }
 
     void withoutPostgres(CutLine toPostgres) {

@@ -118,13 +118,15 @@ final class TestNetwork implements AutoCloseable {
   }
 
   /** Starts a replica of the publisher that asks an L1, to which a line leads. */
-  ConfigurableApplicationContext publisherOn(TestL1 l1, CutLine line, String name) {
+  ConfigurableApplicationContext publisherOn(TestL1 l1, CutLine line, String name, long chainId) {
     return start(
         SlotServiceApplication.class,
         slots(name),
         Map.of(
             "superblock.l1.url",
             "http://127.0.0.1:" + line.port(),
+            "superblock.l1.chain-id",
+            chainId,
             "superblock.l1.registry",
             l1.registry(),
             "superblock.l1.timeout",

@@ -70,7 +70,17 @@ class L1FaultsTest {
           request -> !request.contains("eth_sendRaw") && turn.incrementAndGet() % 2 == 0);
       network.mineUntil(network.build().number(), "FINALIZED");
       assertThat(reorgs()).as("with both nodes in turn").isEqualTo(reorgs);
+
+      staysReadyOverQuota(balancer);
     }
+  }
+
+  private void staysReadyOverQuota(LaggingBalancer balancer) {
+    await().atMost(SOON).until(() -> l1Available() == 1);
+    balancer.exceedQuota();
+    await().atMost(SOON).until(() -> l1Available() == 0);
+    assertThat(network.get("/actuator/health/readiness").statusCode()).isEqualTo(200);
+    assertThat(network.get("/api/v1/superblocks/latest").statusCode()).isEqualTo(200);
   }
 
   @Test
@@ -185,8 +195,10 @@ class L1FaultsTest {
           .atMost(SOON)
           .during(Duration.ofSeconds(10))
           .until(this::settlement, status -> status.contains("AWAY"));
+      assertThat(network.metric("superblock_publishing_stuck", "")).isEqualTo(1);
       line.mend();
       network.mineUntil(network.build().number(), "FINALIZED");
+      await().atMost(SOON).until(() -> network.metric("superblock_publishing_stuck", "") == 0);
       await().atMost(SOON).until(() -> log.getOut().substring(before).contains("l1 is back"));
 
       var lines =
@@ -248,6 +260,10 @@ class L1FaultsTest {
     hasOtherSettings = true;
     network.stopService();
     network.startService(settings);
+  }
+
+  private double l1Available() {
+    return network.metric("superblock_dependency_available", "\"l1\"");
   }
 
   private String settlement() {

@@ -146,9 +146,10 @@ class OutageTest {
       awaitStatus(1, "SENT");
       broker.stop();
       service.awaitAway("kafka");
+      assertThat(service.isReady()).as("ready without Kafka").isTrue();
       mineUntilFinal(1);
       broker.start();
-      service.awaitReady();
+      service.awaitThere("kafka");
     }
 
     void withoutPostgres(CutLine toPostgres) {

@@ -48,12 +48,16 @@ class LeavingTest {
   }
 
   @Test
-  void oneThatComesBackTooLateExpires() {
+  void oneThatComesBackTooLateExpiresAndMayBeSentAgain() {
     var xt = new Wallet(8).xt(A, B);
     scene.submit(xt, "PT2S");
     publisher.awaitStart(xt.id());
     publisher.timeOut();
     scene.awaitStatus(xt.id(), "EXPIRED");
+
+    scene.submit(xt, "PT5M");
+    scene.settle(xt.id());
+    assertThat(client.timeline(xt.id())).contains("EXPIRED QUEUED STARTED COMMITTED");
   }
 
   /** Long after any rollback could take it back. */

@@ -87,10 +87,11 @@ class OutageTest {
   private static XtId withoutKafka(QueueClient client, TestNetwork network) {
     network.stopBroker();
     client.service().awaitAway("kafka");
+    assertThat(client.service().isReady()).as("ready without Kafka").isTrue();
     var kept = taken(client, 62);
     assertThat(client.status(kept)).isEqualTo("QUEUED");
     network.startBroker();
-    client.service().awaitReady();
+    client.service().awaitThere("kafka");
     return kept;
   }
 

@@ -114,7 +114,7 @@ class QueueLifecycleTest {
   }
 
   @Test
-  void aVoteAgainstItIsItsEnd() {
+  void aVoteAgainstItIsItsEnd() throws SQLException {
     var xt = scene.submitted(3);
     publisher.awaitStart(xt);
     publisher.votesAgainst(xt, B);
@@ -124,6 +124,7 @@ class QueueLifecycleTest {
     assertThat(report.at("/reason/chains/0").asLong()).isEqualTo(B.value());
     assertThat(report.at("/reason/detail").asString()).isEqualTo("no funds");
     assertThat(report.has("transactions")).isFalse();
+    assertThat(penaltiesOf(3)).isOne();
   }
 
   @Test
@@ -142,7 +143,7 @@ class QueueLifecycleTest {
 
   @ParameterizedTest
   @CsvSource({"191,BLOCK_FULL", "192,NODE_UNAVAILABLE", "193,RECOVERING", "194,MESSAGE_MISSING"})
-  void aRollupsOwnTroubleDoesNotEndAnXt(int wallet, VoteRefusal.Cause cause) {
+  void aRollupsOwnTroubleDoesNotEndAnXt(int wallet, VoteRefusal.Cause cause) throws SQLException {
     var xt = scene.submitted(wallet);
     publisher.awaitStart(xt);
     publisher.votesAgainst(xt, B, cause);
@@ -150,6 +151,7 @@ class QueueLifecycleTest {
     scene.settle(xt);
 
     assertThat(client.timeline(xt)).startsWith("QUEUED STARTED REQUEUED STARTED");
+    assertThat(penaltiesOf(wallet)).isZero();
   }
 
   @Test
@@ -212,7 +214,7 @@ class QueueLifecycleTest {
 
   /** From the second abort on it runs once a slot: a rollup may be away for some seconds. */
   @Test
-  void attemptsRunOutButNotInAMoment() {
+  void attemptsRunOutButNotInAMoment() throws SQLException {
     var xt = scene.submitted(5);
     publisher.awaitStart(xt);
     publisher.timeOut();
@@ -229,6 +231,12 @@ class QueueLifecycleTest {
     assertThat(client.xt(xt).get("attempts").asInt()).isEqualTo(3);
     assertThat(scene.metric("superblock_queue_events_total", "event=\"exhausted\"")).isPositive();
     assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
+    assertThat(penaltiesOf(5)).isZero();
+
+    assertThat(scene.submitted(5)).isEqualTo(xt);
+    publisher.nextSlot();
+    scene.settle(xt);
+    assertThat(client.timeline(xt)).contains("EXHAUSTED QUEUED STARTED COMMITTED");
   }
 
   @Test
@@ -240,6 +248,21 @@ class QueueLifecycleTest {
       var spoiled = SpoiledTopics.spoil(raw, client.service(), READ);
       scene.settle(scene.submitted(507));
       spoiled.awaitPutAside();
+    }
+  }
+
+  /** Counts the aborts that move the wallet's next xTs back in the queue. */
+  private int penaltiesOf(int wallet) throws SQLException {
+    var database = scene.database;
+    var sql = "SELECT count(*) FROM xt_queue_service.signer_abort WHERE signer = ?";
+    try (var connection =
+            DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+        var query = connection.prepareStatement(sql)) {
+      query.setBytes(1, new Wallet(wallet).address().bytes().toArray());
+      try (var rows = query.executeQuery()) {
+        assertThat(rows.next()).isTrue();
+        return rows.getInt(1);
+      }
     }
   }
 

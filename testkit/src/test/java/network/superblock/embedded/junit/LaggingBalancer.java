@@ -28,6 +28,7 @@ public final class LaggingBalancer implements AutoCloseable {
   private final HttpServer server;
   private volatile Predicate<String> toLagging = _ -> false;
   private volatile Predicate<String> refused = _ -> false;
+  private volatile boolean isOverQuota;
 
   /** The second node stays at the block that {@code current} has now. It gets no requests yet. */
   public LaggingBalancer(URI current, long chainId) throws IOException {
@@ -61,6 +62,11 @@ public final class LaggingBalancer implements AutoCloseable {
     refused = requests;
   }
 
+  /** From now on every request gets HTTP status 429. */
+  public void exceedQuota() {
+    isOverQuota = true;
+  }
+
   /** Counts the lagging node's answers since {@link #lagFor}. */
   public int staleAnswers() {
     return staleAnswers.get();
@@ -76,6 +82,10 @@ public final class LaggingBalancer implements AutoCloseable {
   private void forward(HttpExchange exchange) throws IOException {
     try (exchange) {
       var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      if (isOverQuota) {
+        exchange.sendResponseHeaders(429, -1);
+        return;
+      }
       if (refused.test(request)) request = request.replace("eth_", "unknown_");
       var isStale = toLagging.test(request);
       // Anvil refuses a range of logs beyond its head. Other clients cut the range short.

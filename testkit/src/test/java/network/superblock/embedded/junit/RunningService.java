@@ -43,7 +43,11 @@ public record RunningService(URI base) {
 
   /** Waits until the service can serve its users. */
   public void awaitReady() {
-    await("ready", () -> readiness().statusCode() == 200);
+    await("ready", this::isReady);
+  }
+
+  public boolean isReady() {
+    return readiness().statusCode() == 200;
   }
 
   /** Waits until the service says of one dependency that it is there. */
@@ -53,7 +57,7 @@ public record RunningService(URI base) {
 
   /**
    * Waits until the service, which must be alive, says of each of these that it is away, and why.
-   * It must not be ready then, unless only L1 is away.
+   * It must not be ready without Postgres.
    */
   public void awaitAway(String... dependencies) {
     for (var dependency : dependencies)
@@ -64,8 +68,7 @@ public record RunningService(URI base) {
       check(!reason.isBlank() && !reason.contains("\tat "), answer);
     }
     var readiness = readiness();
-    if (!List.of(dependencies).equals(List.of("l1")))
-      check(readiness.statusCode() == 503, readiness);
+    if (List.of(dependencies).contains("postgres")) check(readiness.statusCode() == 503, readiness);
     var liveness = get("/actuator/health/liveness");
     check(liveness.statusCode() == 200, liveness);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.embedded.junit.LaggingBalancer;
 import network.superblock.embedded.junit.TestL1;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
@@ -48,6 +50,7 @@ class RegistryTest {
   private static final ChainId LATE = new ChainId(12);
   private static final ChainId UNKNOWN = new ChainId(13);
   private static final Slot LATER = new Slot(100);
+  private static final Duration LONG = Duration.ofSeconds(60);
 
   private final TestL1 l1 =
       TestL1.start(
@@ -98,6 +101,20 @@ class RegistryTest {
   }
 
   @Test
+  void aLaggingNodeDoesNotLiftAHalt() throws IOException {
+    try (var balancer = new LaggingBalancer(l1.url(), 1)) {
+      l1.own(RegistryContract.haltXts(true));
+      try (var watcher = new L1HaltWatcher(client(balancer.url()), properties())) {
+        await().atMost(LONG).until(watcher::traffic, RollupDirectory.Traffic.HALTED::equals);
+        balancer.lagFor(_ -> true);
+        // One look at the switch takes two calls.
+        await().atMost(LONG).until(() -> balancer.staleAnswers() > 4);
+        assertThat(watcher.traffic()).isEqualTo(RollupDirectory.Traffic.HALTED);
+      }
+    }
+  }
+
+  @Test
   void anEndpointIsWhatIsRegisteredIfThatIsAnHttpAddress() {
     var endpoints = new RegisteredRollups(registry, SCHEDULE, clock, halt);
     assertThatThrownBy(() -> endpoints.endpointOf(EARLY)).isInstanceOf(UnavailableException.class);
@@ -144,8 +161,12 @@ class RegistryTest {
   }
 
   private L1Client client() {
+    return client(l1.url());
+  }
+
+  private static L1Client client(URI url) {
     var guard = new CallGuard("l1", Duration.ofSeconds(5), CallGuard.Registries.defaults());
-    return new L1Client(Web3j.build(new HttpService(l1.url().toString())), guard);
+    return new L1Client(Web3j.build(new HttpService(url.toString())), guard);
   }
 
   private L1Properties properties() {
@@ -155,7 +176,7 @@ class RegistryTest {
         l1.registry().toString(),
         null,
         0,
-        Duration.ofSeconds(1),
+        Duration.ofMillis(200),
         Duration.ofSeconds(5),
         1000);
   }
