@@ -71,7 +71,6 @@ final class BlockProduction {
     this.timestamp = timestamp;
   }
 
-  /** The execution client's head. */
   BlockRef head() {
     return head;
   }
@@ -120,7 +119,7 @@ final class BlockProduction {
     return buildAt().filter(at -> !now.isBefore(at)).isPresent();
   }
 
-  /** The lead is twice the last block's build time, within the time in which nobody votes. */
+  /** Building starts early by twice the last build time, but not while votes may still be cast. */
   private Optional<Instant> buildAt() {
     if (!(next instanceof Planned(var attributes)) || !buildTime.isPositive())
       return Optional.empty();
@@ -179,7 +178,7 @@ final class BlockProduction {
     return next instanceof Planned(var attributes) && attributes.timestamp().isAfter(time);
   }
 
-  /** The block to vote on: the next one with the bundle behind the draft, unless it is due. */
+  /** Returns the trial for a bundle: the next block with the bundle behind the draft. */
   Optional<Build> candidateWith(List<TopXt> bundle) {
     if (!(next instanceof Planned(var attributes)) || isFull) return Optional.empty();
     var top = new ArrayList<>(draft);
@@ -232,8 +231,7 @@ final class BlockProduction {
   }
 
   /**
-   * Builds the due block without the mempool. If it must hold xTs that is their candidate block,
-   * which is adopted as it is once the draft no longer promises them.
+   * Builds the block without the mempool. It also clears the draft, so that the sequencer adopts the candidate block of any xTs that it owes.
    */
   void dropPool() {
     if (!(next instanceof Building(var build, var since))) return;

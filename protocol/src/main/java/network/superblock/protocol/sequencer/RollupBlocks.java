@@ -21,8 +21,7 @@ import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
 import network.superblock.protocol.sequencer.OutstandingXts.Outstanding;
 
 /**
- * The rollup's chain of blocks: the next one, those that the execution client must be brought to,
- * and those that are to be sent.
+ * Keeps the rollup's chain: it makes the next block, restores lost ones and sends adopted ones.
  */
 final class RollupBlocks {
 
@@ -53,7 +52,7 @@ final class RollupBlocks {
     return isJoined;
   }
 
-  /** Whether a vote can stand on the head: others know it, and the draft is whole. */
+  /** A vote needs a head that was sent, and a draft with all committed xTs. */
   boolean canVote(OutstandingXts outstanding) {
     return restoration.isIdle() && outbox.sent().equals(head()) && missing(outstanding).isEmpty();
   }
@@ -73,7 +72,7 @@ final class RollupBlocks {
     outbox.inherit(block);
   }
 
-  /** Begins to send blocks: those behind what was sent already, or behind the accepted one. */
+  /** Begins to send the blocks after the last sent or accepted one. */
   void join(BlockRef accepted) {
     isJoined = true;
     outbox.join(accepted);
@@ -97,8 +96,7 @@ final class RollupBlocks {
   }
 
   /**
-   * Makes way for a sibling of a rejected block. It is the candidate block of the xTs that it must
-   * hold, else a block without the mempool. If that was rejected as well only a person can help.
+   * Replaces a rejected block by the candidate block of the xTs that it must hold, or else by a block without the mempool. If that one is rejected too, an operator must act.
    */
   void reject(BlockRef block, OutstandingXts outstanding) {
     if (!isJoined) {
@@ -117,8 +115,7 @@ final class RollupBlocks {
   }
 
   /**
-   * Sees to it that the next block holds the xTs that it owes. If their legs are not in the draft,
-   * or other blocks stand in its place, that is their candidate block, once it is due.
+   * Adopts the candidate block of the owed xTs when it is due, if neither the draft nor an adopted block holds them.
    */
   void include(OutstandingXts outstanding) {
     if (isJoined && restoration.isIdle())
@@ -127,7 +124,7 @@ final class RollupBlocks {
           .ifPresent(owed -> restoration.adopt(owed.candidate()));
   }
 
-  /** The last xT that the next block owes, if nothing holds it yet. */
+  /** Returns the last xT that the next block owes, unless the draft or a block holds it. */
   private Optional<Outstanding> missing(OutstandingXts outstanding) {
     return outstanding
         .owedAfter(outbox.sent().number())
@@ -162,7 +159,7 @@ final class RollupBlocks {
     return restoration.request(now);
   }
 
-  /** What the client must do for the chain, the most urgent first. */
+  /** Returns the client's most urgent order. */
   Optional<ClientOrder> order(boolean mayAdopt, boolean maySend) {
     return restoration
         .order()
@@ -180,7 +177,7 @@ final class RollupBlocks {
   /**
    * Goes on with the client's answer to an order for the chain.
    *
-   * @return why nothing came of it; empty if something did
+   * @return why the order failed; empty if it succeeded
    */
   Optional<String> answered(ClientOrder order, ClientAnswer answer, Instant now) {
     return switch (answer) {
@@ -232,7 +229,7 @@ final class RollupBlocks {
     return Optional.empty();
   }
 
-  /** The client has lost blocks: what was sent of them must come back. */
+  /** The client has lost blocks, so those that were sent must be restored. */
   private void moveTo(BlockRef head, Instant timestamp) {
     production.moveTo(head, timestamp);
     outbox.forgetUnsent();

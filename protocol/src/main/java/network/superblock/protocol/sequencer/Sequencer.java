@@ -71,7 +71,7 @@ import network.superblock.protocol.sequencer.XtRun.Withdrawn;
 
 /**
  * One rollup's sequencer. It takes one input after the other and says what must be done; it has no
- * clock and reaches nothing by itself. Confined to one thread. See docs/protocol.md, Q1 to Q10.
+ * clock and does no I/O. Confined to one thread. See docs/protocol.md, Q1 to Q10.
  */
 public final class Sequencer {
 
@@ -96,10 +96,7 @@ public final class Sequencer {
   private Optional<Instant> wakeAt = Optional.empty();
 
   /**
-   * A sequencer whose execution client has this head. Blocks are made at once; they are sent when
-   * the topics were read.
-   *
-   * @param timestamp the head's
+   * Starts from the execution client's head and that block's timestamp. It makes blocks at once, and sends them after it has read the topics.
    */
   public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp) {
     this.rules = rules;
@@ -109,7 +106,7 @@ public final class Sequencer {
     this.blocks = new RollupBlocks(rules, head, timestamp);
   }
 
-  /** What {@code input} leads to. */
+  /** Takes an input and returns the effects, in the order in which to carry them out. */
   public List<SequencerEffect> on(SequencerInput input, Instant now) {
     if (tenure.isLost()) return List.of();
     var before = blocks.head();
@@ -124,12 +121,11 @@ public final class Sequencer {
     return todo;
   }
 
-  /** When the next {@link SequencerInput.Ticked} is needed; empty when none is. */
+  /** Returns when it needs the next {@link SequencerInput.Ticked}, if it needs one. */
   public Optional<Instant> wakeAt() {
     return wakeAt;
   }
 
-  /** Where this sequencer stands at {@code now}. */
   public SequencerStatus status(Instant now) {
     return new SequencerStatus(
         state,
@@ -257,7 +253,7 @@ public final class Sequencer {
         yield state;
       }
 
-      // What comes too late or twice, or is no business of ours, changes nothing.
+      // Late, repeated and foreign inputs change nothing.
       case When(_, SlotRecordRead(LeaderClaim _)),
           When(_, SlotRecordRead(Opens _)),
           When(_, SlotRecordRead(StartSc _)),
@@ -336,7 +332,7 @@ public final class Sequencer {
     return state;
   }
 
-  /** The rollup is this process's: takes up what those before it have left. */
+  /** This process has won the claim, so it continues the work of earlier processes. */
   private SequencerState join() {
     opening.flatMap(slot -> slot.headOf(rules.chain())).ifPresent(blocks::join);
     var running = opening.flatMap(slot -> history.running(slot.slot()));
@@ -417,7 +413,7 @@ public final class Sequencer {
     state = new BuildingLocked(voting.refuse(run, why, overdue));
   }
 
-  /** What was executed or voted on the old head counts no more. */
+  /** Trials and votes on the old head no longer count. */
   private SequencerState headMoved(Instant now) {
     effects.add(new HeadMoved(blocks.head(), blocks.next().timestamp()));
     return switch (state) {
@@ -440,7 +436,7 @@ public final class Sequencer {
     return state;
   }
 
-  /** Does what the state asks for, whatever has led to it. */
+  /** Runs after every input, and adds the effects that the current state needs. */
   private void pursue(Instant now) {
     if (state instanceof BuildingLocked(Unvoted run)) blameOverdue(run, now);
     // Q6: an open vote may still add to the draft.

@@ -207,6 +207,59 @@ class SequencerTest {
   }
 
   @Test
+  void buildsABlockAheadAndAdoptsItWhenItIsDue() {
+    var rollup = afterABlockThatTook(Duration.ofMillis(50));
+    rollup.client.offer("a");
+    rollup.advance(Duration.ofMillis(849));
+    rollup.client.offer("b");
+    rollup.advance(Duration.ofMillis(1));
+    rollup.client.offer("too late");
+    rollup.advance(Duration.ofMillis(99));
+    assertThat(rollup.client.head().ref().number().value()).isEqualTo(1);
+
+    rollup.blockDue();
+
+    assertThat(rollup.client.contentOf(2)).isEqualTo("a b");
+    rollup.assertSentUpTo(2);
+  }
+
+  @Test
+  void buildsAheadOnlyOnceItsVoteIsAnswered() {
+    var rollup = afterABlockThatTook(Duration.ofMillis(100));
+    rollup.start("x");
+    rollup.advance(Duration.ofMillis(800));
+    rollup.client.offer("a");
+    rollup.commit("x");
+    rollup.client.offer("too late");
+
+    rollup.blockDue();
+
+    assertThat(rollup.client.contentOf(2)).isEqualTo("x a");
+    assertThat(rollup.sent).noneMatch(VoteWithdrawn.class::isInstance);
+  }
+
+  @Test
+  void runsAnXtThatStartsWhileItBuildsAheadOnTheNewHead() {
+    var rollup = afterABlockThatTook(Duration.ofMillis(400));
+    rollup.advance(Duration.ofMillis(400));
+    rollup.start("x");
+
+    rollup.blockDue();
+
+    assertThat(rollup.client.contentOf(2)).isEmpty();
+    assertThat(rollup.lastSent(CandidateBlock.class).block().number().value()).isEqualTo(3);
+  }
+
+  private static TestRollup afterABlockThatTook(Duration time) {
+    var rollup = TestRollup.inStep();
+    rollup.holdClient();
+    rollup.blockDue();
+    rollup.advance(time);
+    rollup.releaseClient();
+    return rollup;
+  }
+
+  @Test
   void putsADueBlockBeforeARun() {
     var rollup = TestRollup.inStep();
     rollup.holdClient();

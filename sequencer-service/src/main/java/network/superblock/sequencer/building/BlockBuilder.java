@@ -70,7 +70,7 @@ public final class BlockBuilder {
     this.results = new LegResultReader(new MailboxView(coordinator.chain(), coordinator.mailbox()));
   }
 
-  /** Does what is ordered. Whatever goes wrong is an answer too: the next block must come. */
+  /** Carries out an order. A failure becomes an answer, because the next block must still come. */
   public ClientAnswer carryOut(ClientOrder order) {
     try {
       return switch (order) {
@@ -87,8 +87,8 @@ public final class BlockBuilder {
     }
   }
 
-  /** Does, behind an order that was answered, what nobody waits for. */
-  void leave(ClientOrder order) {
+  /** Cleans up and prefetches after an order, so that its answer need not wait for that. */
+  void followUp(ClientOrder order) {
     try {
       switch (order) {
         case ClientOrder.Build(_, var top, Pool.Empty _) when !top.isEmpty() -> client.endTrial();
@@ -98,7 +98,7 @@ public final class BlockBuilder {
         case ClientOrder.Build _, ClientOrder.GoBack _, ClientOrder.ReadBlock _ -> {}
       }
     } catch (UnavailableException | JsonRpcException _) {
-      // The next order tells of it.
+      // The next order fails too, and reports it.
     }
   }
 
@@ -258,7 +258,7 @@ public final class BlockBuilder {
     }
   }
 
-  /** It is the same for all that is built on one head, and asked for once. */
+  /** Asks the client only once for each head. */
   private Parent parent(BlockRef block) {
     var known = lastParent;
     if (known != null && known.block().equals(block)) return known;

@@ -32,7 +32,7 @@ public final class ClientThread implements AutoCloseable {
   public void give(long number, ClientOrder order) {
     thread.execute(() -> {
       answered.accept(number, builder.carryOut(order));
-      builder.leave(order);
+      builder.followUp(order);
     });
   }
 

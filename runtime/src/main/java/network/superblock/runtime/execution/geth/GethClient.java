@@ -41,8 +41,7 @@ import tools.jackson.databind.node.NullNode;
 public final class GethClient implements ExecutionClient {
 
   /**
-   * How many blocks geth goes back at once ({@code EngineMaxReorgDepth}), to a block that is
-   * adopted already.
+   * Geth goes back at most this many blocks in one call ({@code EngineMaxReorgDepth}).
    */
   private static final int BLOCKS_BACK = 32;
 
@@ -63,14 +62,13 @@ public final class GethClient implements ExecutionClient {
   private final EthereumRpc engine;
   private final EthereumRpc rpc;
 
-  /** The last block that the client found valid, which need not be executed again to be adopted. */
+  /** The client found this block valid last, so it can adopt it without executing it again. */
   private volatile Hash32 executed = Hash32.ZERO;
 
   /**
-   * A client by its two endpoints.
+   * Makes a client from its two endpoints.
    *
-   * @param engine the Engine API, with an {@link EngineToken}. A verifying client needs no other:
-   *     it serves what {@link #execute} and {@link #adopt} call
+   * @param engine the Engine API, with an {@link EngineToken}. A verifying client needs only this one
    * @param rpc the endpoint with {@code --http.api eth,debug,txpool,testing}
    */
   public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
@@ -99,7 +97,7 @@ public final class GethClient implements ExecutionClient {
     return buildOf(attributes, transactions);
   }
 
-  /** Geth takes a list or its mempool, not both: the mempool's block comes first. */
+  /** Geth builds from a list or from its mempool, so a first build finds the pool part. */
   @Override
   public BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
@@ -130,7 +128,7 @@ public final class GethClient implements ExecutionClient {
         .orElse(pool);
   }
 
-  /** A block of these transactions, or of the mempool's if there is no list. */
+  /** Builds a block of these transactions, or from the mempool if there is no list. */
   private BuildResult buildOf(BlockAttributes attributes, @Nullable List<Bytes> transactions) {
     Object list = transactions == null ? NONE : transactions.stream().map(Bytes::toString).toList();
     try {
