@@ -4,11 +4,13 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import network.superblock.protocol.sequencer.Alarm;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.protocol.sequencer.SequencerRules;
+import network.superblock.runtime.execution.WrongClientException;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.inbox.InboxOptions;
 import network.superblock.runtime.kafka.TopicClients;
@@ -139,7 +141,11 @@ final class SequencerProcess implements SmartLifecycle {
           try {
             return builder.head();
           } catch (UnavailableException e) {
-            monitor.waiting(String.valueOf(e.getMessage()));
+            var reason = String.valueOf(e.getMessage());
+            monitor.waiting(reason);
+            // Each attempt raises the alarm, so the alert lasts until a person has acted.
+            if (e instanceof WrongClientException)
+              monitor.alarmed(new Alarm.ClientFailed(reason), clock.instant());
             throw e;
           }
         });

@@ -3,12 +3,16 @@ package network.superblock.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.superblock.embedded.junit.RunningService;
+import network.superblock.protocol.ChainId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
@@ -19,8 +23,10 @@ import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.execution.PayloadStatus;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
+import network.superblock.wire.Sender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A fault of the rollup's own geth gives a clear message, and the rollup goes on afterwards. */
 @Timeout(300)
@@ -70,6 +76,50 @@ class ClientFaultsTest {
     }
   }
 
+  @Test
+  void raisesAnAlarmWhenTheClientRefusesItsSecret(@TempDir Path folder) throws IOException {
+    var secret = Map.of("superblock.sequencer.jwt-secret-file", otherSecret(folder));
+    try (var rollup = TestRollup.onGeth(71_064);
+        var sequencer = network.sequencer(rollup, secret)) {
+      awaitAlarm(sequencer, "refuses our token", "--authrpc.jwtsecret");
+    }
+  }
+
+  @Test
+  void raisesAnAlarmWhenTheClientRunsAnotherChain() {
+    var other = new Sender.Sequencer(new ChainId(71_066));
+    var identity =
+        Map.of(
+            "superblock.identity.sender",
+            other.id(),
+            "superblock.identity.key",
+            TestNetwork.keyOf(other).exportHex());
+    try (var rollup = TestRollup.onAnvil(71_065);
+        var sequencer = network.sequencer(rollup, identity)) {
+      awaitAlarm(sequencer, "runs chain 71065, not 71066", "check its address");
+    }
+  }
+
+  /** An anvil stands in for a geth without {@code testing_buildBlockV1}. */
+  @Test
+  void raisesAnAlarmWhenTheClientCannotBuildBlocks(@TempDir Path folder) throws IOException {
+    try (var rollup = TestRollup.onAnvil(71_067)) {
+      var asGeth =
+          Map.of(
+              "superblock.sequencer.engine",
+              rollup.process().rpc(),
+              "superblock.sequencer.jwt-secret-file",
+              otherSecret(folder));
+      try (var sequencer = network.sequencer(rollup, asGeth)) {
+        awaitAlarm(sequencer, "lacks a method", "--http.api eth,debug,txpool,testing");
+      }
+    }
+  }
+
+  private static Path otherSecret(Path folder) throws IOException {
+    return Files.writeString(folder.resolve("jwt.hex"), "5e".repeat(32));
+  }
+
   /** A real geth cannot be made to answer SYNCING to a block that it has just built. */
   @Test
   void buildsNoBlockOnAClientThatIsSyncing() {
@@ -97,7 +147,7 @@ class ClientFaultsTest {
     }
   }
 
-  private static void awaitAlarm(RunningSequencer sequencer, String words) {
+  private static void awaitAlarm(RunningSequencer sequencer, String... words) {
     await()
         .atMost(LONG)
         .untilAsserted(
