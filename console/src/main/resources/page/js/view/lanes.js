@@ -42,7 +42,7 @@ function fill(row, lane, slot, services) {
   keyed(row.querySelector('.marks'), marks, (mark) => mark.key, createMark, (mark, each) => place(mark, each, slot));
 }
 
-function standingOf({ chain, report }, slot) {
+export function standingOf({ chain, report }, slot) {
   if (!report) return 'no answer yet';
   const words = [sequencerState(report.state)];
   if (report.head) words.push(`block #${count(report.head.number)}`);

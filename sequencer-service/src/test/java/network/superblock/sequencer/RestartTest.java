@@ -1,7 +1,9 @@
 package network.superblock.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import network.superblock.protocol.message.Vote;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(400)
 class RestartTest {
 
+  private static final Duration LONG = Duration.ofSeconds(90);
   private static final TestNetwork NETWORK = TestNetwork.shared();
   private static final ScriptedPublisher PUBLISHER = NETWORK.publisher();
 
@@ -53,13 +56,26 @@ class RestartTest {
     PUBLISHER.assertLogAndChainAgree(rollup);
   }
 
-  /** A kill can cost geth its last blocks, which were sent. */
+  /**
+   * A kill can cost geth its last blocks, which were sent. The test makes sure that it does. One of
+   * them holds a payment, so the sequencer cannot just build the same blocks again.
+   */
   @Test
   void givesItsClientBackWhatItHasLost() {
+    var kept = rollup.height();
+    await().atMost(LONG).until(() -> rollup.height() > kept);
+    var payment = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.BOB.address()));
+    await().atMost(LONG).until(() -> SequencerServiceTest.isMined(sequencer, payment));
+    PUBLISHER.assertLogAndChainAgree(rollup);
+    var lost = PUBLISHER.acceptedOf(rollup).getLast().head().ref();
+
     rollup.process().kill();
     sequencer.close();
     rollup.process().awaitAnswer();
+    if (rollup.height() > kept) rollup.client().read("debug_setHead", "0x%x".formatted(kept));
+    assertThat(rollup.holds(lost)).as("the client still has %s", lost).isFalse();
     startAgain();
+    await().atMost(LONG).until(() -> rollup.holds(lost));
 
     sequencer.awaitInStep();
     PUBLISHER.assertLogAndChainAgree(rollup);

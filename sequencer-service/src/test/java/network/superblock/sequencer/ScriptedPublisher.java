@@ -188,6 +188,11 @@ final class ScriptedPublisher implements AutoCloseable {
 
   /** Decides for the xT, as if its peer had voted for it too. */
   void commit(XtRequest xt, Vote vote) {
+    commit(xt, vote, () -> {});
+  }
+
+  /** Decides for the xT, and judges no block until {@code meanwhile} has returned. */
+  void commit(XtRequest xt, Vote vote, Runnable meanwhile) {
     // The real publisher waits for this verdict too (P3). The judge may still lack earlier blocks.
     var told = judgedOf(vote.from()).orElseThrow().verdicts;
     Awaitility.await()
@@ -201,7 +206,10 @@ final class ScriptedPublisher implements AutoCloseable {
                 new Decision.CountedVote(vote.number(), ballot),
                 PingPongXts.PEER,
                 new Decision.CountedVote(vote.number(), ballot)));
-    say(new SlotRecord.Decided(vote.instance(), List.of(xt.id()), new Decision.Commit(counted)));
+    synchronized (this) {
+      say(new SlotRecord.Decided(vote.instance(), List.of(xt.id()), new Decision.Commit(counted)));
+      meanwhile.run();
+    }
   }
 
   void abort(XtRequest xt, InstanceId instance) {

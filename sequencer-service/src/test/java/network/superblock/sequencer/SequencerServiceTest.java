@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.embedded.Port;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** A sequencer on each real execution client, beside a real Kafka. */
 @Timeout(300)
@@ -47,9 +49,10 @@ class SequencerServiceTest {
       sequencer.awaitInStep();
       var xt = PingPongXts.next(rollup);
       var vote = publisher.run(xt, rollup);
-      publisher.commit(xt, vote);
+      publisher.commit(xt, vote, () -> awaitOutstanding(sequencer, List.of(xt.id().toString())));
 
       var block = publisher.blockWith(rollup, vote.instance());
+      awaitOutstanding(sequencer, List.of());
       assertThat(block.hash()).isEqualTo(ScriptedPublisher.candidateOf(vote));
       publisher.assertLogAndChainAgree(rollup);
       assertThat(publisher.acceptedOf(rollup).stream().skip(1))
@@ -97,6 +100,19 @@ class SequencerServiceTest {
         publisher.assertLogAndChainAgree(rollup);
       }
     }
+  }
+
+  private static void awaitOutstanding(RunningSequencer sequencer, List<String> xts) {
+    await()
+        .atMost(LONG)
+        .untilAsserted(() ->
+            assertThat(
+                    sequencer
+                        .report()
+                        .required("outstandingXts")
+                        .valueStream()
+                        .map(JsonNode::asString))
+                .isEqualTo(xts));
   }
 
   private static void awaitBlocks(TestRollup rollup, int count) {
