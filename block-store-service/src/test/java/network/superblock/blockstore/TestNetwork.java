@@ -21,7 +21,6 @@ import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.Vectors;
-import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.runtime.clock.WrongClock;
 import network.superblock.runtime.kafka.Impostor;
 import network.superblock.runtime.lifecycle.Activities;
@@ -72,7 +71,7 @@ final class TestNetwork implements AutoCloseable {
         rollup.anchor().ref(),
         keyOf(sequencer(rollup)).address(),
         TestL1.OWNER,
-        SyntheticBlock.MAILBOX,
+        rollup.mailbox(),
         "http://127.0.0.1:1",
         new Slot(1),
         true);

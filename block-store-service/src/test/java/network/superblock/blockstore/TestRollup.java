@@ -1,5 +1,6 @@
 package network.superblock.blockstore;
 
+import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Vectors;
@@ -14,6 +15,7 @@ final class TestRollup {
 
   private final ChainId chain;
   private final ChainHead anchor;
+  private final Address mailbox;
   private ChainHead head;
 
   TestRollup(long chain) {
@@ -23,12 +25,14 @@ final class TestRollup {
             new BlockNumber(0),
             Vectors.hash("genesis of " + chain),
             SyntheticBlock.SCHEDULE.genesis(),
-            MailboxRoots.EMPTY));
+            MailboxRoots.EMPTY),
+        SyntheticBlock.MAILBOX);
   }
 
-  TestRollup(ChainId chain, ChainHead anchor) {
+  TestRollup(ChainId chain, ChainHead anchor, Address mailbox) {
     this.chain = chain;
     this.anchor = anchor;
+    this.mailbox = mailbox;
     this.head = anchor;
   }
 
@@ -39,6 +43,10 @@ final class TestRollup {
   /** The registered block, where the network begins to follow the rollup. */
   ChainHead anchor() {
     return anchor;
+  }
+
+  Address mailbox() {
+    return mailbox;
   }
 
   ChainHead head() {

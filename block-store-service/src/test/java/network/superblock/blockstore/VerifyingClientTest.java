@@ -9,7 +9,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.RollupDeployment;
 import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
@@ -17,18 +21,26 @@ import network.superblock.embedded.junit.RunningService;
 import network.superblock.embedded.junit.SharedPostgres;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
+import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.ethereum.BlockHeader;
 import network.superblock.protocol.ethereum.EthereumBlock;
+import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.runtime.execution.BuildResult;
 import network.superblock.runtime.execution.ExecutionClient;
@@ -40,6 +52,10 @@ import network.superblock.runtime.jsonrpc.CallGuard;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.wire.Topic;
+import network.superblock.wire.signature.SigningKey;
+import network.superblock.wire.transaction.SignedTransaction;
+import network.superblock.wire.transaction.Transaction;
+import network.superblock.wire.transaction.Wei;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,6 +74,13 @@ class VerifyingClientTest {
   private static final Genesis GENESIS =
       Genesis.of(CHAIN.value()).at(SyntheticBlock.SCHEDULE.genesis());
   private static final String HEALTH = "/actuator/health";
+  private static final Address FEE_RECIPIENT = Address.fromHex("fe".repeat(20));
+
+  /** The genesis funds this account. It deploys the mailbox, coordinates it and signs the leg. */
+  private static final SigningKey KEY =
+      SigningKey.fromHex("ac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80");
+
+  private static final Address MAILBOX = RollupDeployment.by(KEY.address()).mailbox();
 
   private final Geth builder = start();
   private final Geth verifier = start();
@@ -77,9 +100,8 @@ class VerifyingClientTest {
   @Test
   void onlyWhatTheClientHasExecutedCounts() {
     var database = SharedPostgres.databaseOf(VerifyingClientTest.class);
-    var genesis = genesis();
-    try (var network = new TestNetwork(new TestRollup(CHAIN, genesis))) {
-      var rollup = new TestRollup(CHAIN, genesis);
+    var rollup = new TestRollup(CHAIN, genesis(), MAILBOX);
+    try (var network = new TestNetwork(rollup)) {
       var alone = network.store("a", database, Map.of());
       TestNetwork.awaitWork(alone);
       var publisher = network.publisher(rollup);
@@ -121,7 +143,9 @@ class VerifyingClientTest {
           .asInstanceOf(type(Accepted.class))
           .returns(CheckedBy.VERIFYING_CLIENT, Accepted::checkedBy);
 
-      var lie = withInventedState(build(client));
+      var empty = build(client, FEE_RECIPIENT, List.of());
+      var lie =
+          message(withState(empty, Hash32.fromHex("ba".repeat(32))), List.of(), BlockEvidence.NONE);
       sequencer.write(Topic.BLOCK, lie);
       assertThat(verdicts.on(lie))
           .asInstanceOf(type(Rejected.class))
@@ -136,7 +160,77 @@ class VerifyingClientTest {
           .until(() -> !service.get(HEALTH).body().contains("\"77777\":\"answers\""));
       verifier.node().start();
       assertThat(verdicts.on(third)).isInstanceOf(Accepted.class);
+
+      var withMailbox =
+          adopt(client, sign(0, Optional.empty(), MailboxContract.creation(KEY.address())));
+      sequencer.write(Topic.BLOCK, withMailbox);
+      assertThat(verdicts.on(withMailbox)).isInstanceOf(Accepted.class);
+      refusesACandidateWithAnInventedBalance(client, publisher, sequencer, verdicts);
     }
+  }
+
+  /**
+   * The forged state gives the tips to another account. All its proofs hold, so only a client can
+   * tell.
+   */
+  private static void refusesACandidateWithAnInventedBalance(
+      ExecutionClient client,
+      TestPublisher publisher,
+      TestSender sequencer,
+      VerdictReader verdicts) {
+    var leg = sign(2, Optional.of(KEY.address()), Bytes.EMPTY);
+    var xt =
+        new XtRequest(
+            List.of(
+                new TransactionRequest(CHAIN, List.of(leg)),
+                new TransactionRequest(SyntheticBlock.PEER, List.of(Bytes.fromHex("02")))));
+    var begin = MailboxContract.begin(client.head().number().next(), xt.id(), List.of());
+    var top =
+        List.of(
+            sign(1, Optional.of(MAILBOX), begin),
+            leg,
+            sign(3, Optional.of(MAILBOX), MailboxContract.end()));
+    var honest = build(client, FEE_RECIPIENT, top);
+    var richer = build(client, Address.fromHex("ba".repeat(20)), top);
+    var instance = publisher.start(xt);
+
+    var forged =
+        message(
+            withState(honest, richer.header().stateRoot()),
+            List.of(xt.id()),
+            evidence(client, richer));
+    sequencer.write(Topic.BLOCK, new CandidateBlock(instance, new VoteNumber(1), forged));
+    assertThat(verdicts.on(forged))
+        .asInstanceOf(type(Rejected.class))
+        .returns("invalid_execution", Rejected::reason);
+
+    var candidate = message(honest.block(), List.of(xt.id()), evidence(client, honest));
+    sequencer.write(Topic.BLOCK, new CandidateBlock(instance, new VoteNumber(2), candidate));
+    assertThat(verdicts.on(candidate))
+        .asInstanceOf(type(CandidateAccepted.class))
+        .returns(CheckedBy.VERIFYING_CLIENT, CandidateAccepted::checkedBy);
+  }
+
+  private static BlockEvidence evidence(ExecutionClient client, Payload block) {
+    assertThat(client.execute(block)).isInstanceOf(PayloadStatus.Valid.class);
+    var slots = MailboxLayout.provenSlots(new TreeSet<>(List.of(SyntheticBlock.PEER)));
+    var proof = client.prove(block, MAILBOX, List.copyOf(slots));
+    return new BlockEvidence(client.receipts(block), proof.account(), proof.slots());
+  }
+
+  private static Bytes sign(long nonce, Optional<Address> to, Bytes data) {
+    var body =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            nonce,
+            5_000_000,
+            Wei.of(5_000_000_000L),
+            Wei.of(1_000_000),
+            to,
+            Wei.ZERO,
+            data,
+            List.of());
+    return SignedTransaction.sign(body, KEY, CHAIN).raw();
   }
 
   private Map<String, String> settings() {
@@ -185,30 +279,30 @@ class VerifyingClientTest {
         new BlockNumber(0), hash, SyntheticBlock.SCHEDULE.genesis(), MailboxRoots.EMPTY);
   }
 
-  private static L2Block adopt(ExecutionClient client) {
-    var built = build(client);
+  private static L2Block adopt(ExecutionClient client, Bytes... transactions) {
+    var built = build(client, FEE_RECIPIENT, List.of(transactions));
     assertThat(client.adopt(built)).isInstanceOf(PayloadStatus.Valid.class);
-    return message(built.block());
+    return message(
+        built.block(), List.of(), new BlockEvidence(client.receipts(built), List.of(), List.of()));
   }
 
-  private static Payload build(ExecutionClient client) {
+  private static Payload build(
+      ExecutionClient client, Address feeRecipient, List<Bytes> transactions) {
     var head = client.head();
-    var next =
-        BlockAttributes.after(
-            head.ref(), head.timestamp().plusSeconds(1), Address.fromHex("fe".repeat(20)));
-    return assertThat(client.build(next, List.of()))
+    var next = BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), feeRecipient);
+    return assertThat(client.build(next, transactions))
         .asInstanceOf(type(BuildResult.Built.class))
         .actual()
         .payload();
   }
 
-  private static L2Block withInventedState(Payload honest) {
+  private static EthereumBlock withState(Payload honest, Hash32 stateRoot) {
     var header = honest.header();
     var invented =
         new BlockHeader(
             header.parentHash(),
             header.feeRecipient(),
-            Hash32.fromHex("ba".repeat(32)),
+            stateRoot,
             header.transactionsRoot(),
             header.receiptsRoot(),
             header.logsBloom(),
@@ -226,10 +320,10 @@ class VerifyingClientTest {
             header.excessBlobGas(),
             header.parentBeaconBlockRoot(),
             header.requestsHash());
-    return message(new EthereumBlock(invented, honest.block().transactions()));
+    return new EthereumBlock(invented, honest.block().transactions());
   }
 
-  private static L2Block message(EthereumBlock block) {
+  private static L2Block message(EthereumBlock block, List<XtId> xts, BlockEvidence evidence) {
     var header = block.header();
     return new L2Block(
         TestPublisher.SCHEDULE.slotAt(header.timestamp()),
@@ -237,9 +331,9 @@ class VerifyingClientTest {
         header.number(),
         header.hash(),
         header.parentHash(),
-        List.of(),
+        xts,
         block.encoded(),
         List.of(),
-        BlockEvidence.NONE);
+        evidence);
   }
 }
