@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -11,15 +13,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import network.superblock.cli.replay.LostRecords;
-import network.superblock.cli.service.ServiceClient;
+import java.util.regex.Pattern;
+import network.superblock.cli.SuperblockCli;
+import network.superblock.cli.replay.LogLine;
+import network.superblock.cli.replay.SlotTopic;
 import network.superblock.cli.topic.Broker;
+import network.superblock.devnet.Endpoints;
 import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.rest.RestClient;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Polling;
+import network.superblock.embedded.junit.RunningService;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRef;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.wire.Decoding;
+import network.superblock.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,65 +46,129 @@ class LostRecordsTest {
   private static final Duration OUTAGE = Duration.ofSeconds(7);
 
   private final CrashNetwork network;
-  private final Broker broker;
-  private final ServiceClient blockStore;
+  private final Endpoints at;
 
   LostRecordsTest(CrashNetwork network) {
     this.network = network;
-    var endpoints = network.devnet().endpoints();
-    this.broker = new Broker(endpoints.kafka(), Map.of());
-    this.blockStore = new ServiceClient("block-store-service", endpoints.blockStoreService());
+    this.at = network.devnet().endpoints();
   }
 
   @Test
-  void recordsThatWereLostInAnOutageArePutBack(@TempDir Path old) throws Exception {
-    survives(old, OUTAGE, lost -> lost.putBack(broker, blockStore, _ -> {}));
+  void recordsThatWereLostInAnOutageArePutBack(@TempDir Path old) throws IOException {
+    var heads = loseRecords(old, OUTAGE);
+    var xt = submitInVain();
+
+    assertThat(startedXts()).as("xTs that start on a log that lacks records").doesNotContain(xt);
+    repairs(heads, "restore-log");
+    await().atMost(CrashNetwork.LIMIT).until(() -> startedXts().contains(xt));
   }
 
-  /** The publisher may write once before it notices. */
+  /** The publisher may write once before it notices, and that may be a StartSC. */
   @Test
-  void aTopicThatCameBackAtOnceIsRebuilt(@TempDir Path old) throws Exception {
-    survives(old, Duration.ZERO, _ -> LostRecords.rebuild(broker, blockStore, _ -> {}));
+  void aTopicThatCameBackAtOnceIsRebuilt(@TempDir Path old) {
+    var heads = loseRecords(old, Duration.ZERO);
+    var _ = submitInVain();
+
+    repairs(heads, "restore-log", "--rebuild");
   }
 
-  private interface Repair {
-
-    void of(LostRecords lost) throws IOException;
-  }
-
-  private void survives(Path old, Duration outage, Repair repair) throws IOException {
+  /** Loses the records of a committed xT, and returns the rollups' heads before the loss. */
+  private Map<ChainClient, BlockRef> loseRecords(Path old, Duration outage) {
     network.devnet().infrastructure().withoutKafka(() -> copy(network.slotTopic(), old));
     network.commitAnXt();
     var heads = heads();
-    network
-        .devnet()
-        .infrastructure()
-        .withoutKafka(() -> {
-          DataDirectory.delete(network.slotTopic());
-          copy(old, network.slotTopic());
-          await().pollDelay(outage).until(() -> true);
-        });
+    // Nothing restores a record that Kafka loses before it is copied, so the publisher writes none.
+    var publisher =
+        List.of(network.process("slot-service"), network.process("slot-service-second"));
+    network.signal("STOP", publisher);
+    try {
+      await().atMost(CrashNetwork.LIMIT).until(this::isAllCopied);
+      network
+          .devnet()
+          .infrastructure()
+          .withoutKafka(() -> {
+            network.signal("CONT", publisher);
+            DataDirectory.delete(network.slotTopic());
+            copy(old, network.slotTopic());
+            await().pollDelay(outage).until(() -> true);
+          });
+    } finally {
+      network.signal("CONT", publisher);
+    }
+    return heads;
+  }
 
-    var made = new ArrayList<BlockCount>();
-    network.devnet().endpoints().sequencers().values().forEach(s -> made.add(BlockCount.of(s)));
+  private boolean isAllCopied() throws IOException {
+    var last = slotTopic().getLast().offset();
+    try (var store = new RestClient(at.blockStoreService())) {
+      return store.get("/api/v1/slot-log").required().required("next").asLong() > last;
+    }
+  }
+
+  /** Submits an xT, which does not commit while the rollups make blocks. */
+  private XtId submitInVain() {
+    var made = at.sequencers().values().stream().map(BlockCount::of).toList();
     var xt = network.submit(network.signPingPong());
     for (var rollup : made)
       assertThat(Polling.until(CrashNetwork.LIMIT, () -> rollup.since().all() > 5))
           .as("blocks go on")
           .isTrue();
     assertThat(network.isCommitted(xt)).as("an xT commits on a log that lacks records").isFalse();
-    var finding = LostRecords.find(broker, blockStore);
-    assertThat(finding.good()).isFalse();
-    assertThat(finding.remedy()).contains("superblock restore-log");
+    return xt;
+  }
 
-    repair.of(LostRecords.of(broker, blockStore).orElseThrow());
-    assertThat(LostRecords.find(broker, blockStore).good()).isTrue();
+  /** The alert's gauge and the doctor name the loss until the command has repaired it. */
+  private void repairs(Map<ChainClient, BlockRef> heads, String... command) {
+    await().atMost(CrashNetwork.LIMIT).until(() -> lostRecordsGauge() > 0);
+    assertThat(doctor())
+        .contains("BAD  sbcp.slot has lost its last", "then run superblock restore-log");
+
+    assertThat(superblock(command)).contains("restored up to offset");
+
+    assertThat(doctor()).contains("ok   sbcp.slot has lost nothing");
+    await().atMost(CrashNetwork.LIMIT).until(() -> lostRecordsGauge() == 0);
     network.commitAnXt();
     heads.forEach((rollup, head) ->
         assertThat(rollup.blockAt(BigInteger.valueOf(head.number().value())))
             .as("a block that was there before")
             .isEqualTo(head));
     var _ = Audit.of(network);
+  }
+
+  private double lostRecordsGauge() {
+    var metrics = new RunningService(at.blockStoreService()).get("/actuator/prometheus").body();
+    var line = Pattern.compile("(?m)^superblock_slot_records_lost.* (\\S+)$").matcher(metrics);
+    return Double.parseDouble(line.results().findFirst().orElseThrow().group(1));
+  }
+
+  private List<XtId> startedXts() throws IOException {
+    var started = new ArrayList<XtId>();
+    for (var line : slotTopic())
+      if (MessageCodec.decode(line.value()) instanceof Decoding.Decoded(_, StartSc start))
+        start.bundle().xts().forEach(xt -> started.add(xt.id()));
+    return started;
+  }
+
+  private List<LogLine> slotTopic() throws IOException {
+    var lines = new ArrayList<LogLine>();
+    SlotTopic.read(new Broker(at.kafka(), Map.of()), lines::add);
+    return lines;
+  }
+
+  private String doctor() {
+    return superblock("doctor", "--l1=" + at.l1());
+  }
+
+  /** Runs a command against the network, and returns what it prints. */
+  private String superblock(String... command) {
+    var line = new ArrayList<>(List.of(command));
+    line.addAll(List.of("--url=" + at.console(), "--kafka=" + at.kafka()));
+    var out = new StringWriter();
+    SuperblockCli.commandLine()
+        .setOut(new PrintWriter(out))
+        .setErr(new PrintWriter(out))
+        .execute(line.toArray(String[]::new));
+    return out.toString();
   }
 
   /** The last blocks that hold what was decided in the lost records. */
