@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiConsumer;
 import network.superblock.protocol.message.BlockRef;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.Alarm;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientOrder;
@@ -83,14 +84,22 @@ final class SequencerLoop {
     inbox.at(attributes.timestamp(), new SequencerInput.BlockDue(attributes));
   }
 
+  private static boolean isForCommittedXts(ClientOrder order) {
+    return (order instanceof ClientOrder.Build(_, var top, ClientOrder.Pool.Mempool _)
+            && !top.isEmpty())
+        || (order instanceof ClientOrder.Adopt(var block) && !block.includedXts().isEmpty());
+  }
+
   private void carryOut(SequencerEffect effect, Instant now) {
     switch (effect) {
       case SequencerEffect.GiveOrder(var number, var order) -> {
         client.accept(number, order);
-        Failpoints.reach("sequencer.ordered", List.of(order));
+        if (isForCommittedXts(order)) Failpoints.reach("sequencer.xt-block-ordered");
       }
       case SequencerEffect.Send(var term, var message) -> {
         Failpoints.reach("sequencer.sending", List.of(message));
+        if (message instanceof L2Block block && !block.includedXts().isEmpty())
+          Failpoints.reach("sequencer.xt-block-adopted");
         outbox.send(term, message);
         monitor.sent(message, now);
       }

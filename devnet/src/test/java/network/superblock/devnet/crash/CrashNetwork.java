@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
@@ -48,7 +47,8 @@ final class CrashNetwork implements AutoCloseable {
   static final ChainId B = Rollup.number(1).chain();
   static final Duration LIMIT = Duration.ofSeconds(100);
 
-  private static final Duration SLOT = Duration.ofSeconds(6);
+  static final Duration SLOT = Duration.ofSeconds(6);
+  static final boolean ON_GETH = Geth.isInstalled();
 
   private final Path data;
   private final Devnet devnet;
@@ -70,7 +70,7 @@ final class CrashNetwork implements AutoCloseable {
           DevnetOptions.keptIn(data)
               .slot(SLOT)
               .chains(2)
-              .client(Geth.isInstalled() ? RollupClient.GETH : RollupClient.ANVIL)
+              .client(ON_GETH ? RollupClient.GETH : RollupClient.ANVIL)
               .l1Interval(Duration.ofSeconds(1))
               .on(Listening.FREE)
               .in(Hosting.PROCESSES_WITH_FAILPOINTS);
@@ -211,9 +211,14 @@ final class CrashNetwork implements AutoCloseable {
 
   /** Whether the xT was decided 1, as far as the queue knows. */
   boolean isCommitted(XtId xt) {
+    return hasBeen(xt, "COMMITTED");
+  }
+
+  /** Whether the xT's timeline at the queue has this event. */
+  boolean hasBeen(XtId xt, String status) {
     return report(xt).stream()
         .flatMap(report -> report.get("timeline").valueStream())
-        .anyMatch(event -> event.get("event").asString().equals("COMMITTED"));
+        .anyMatch(event -> event.get("event").asString().equals(status));
   }
 
   private Optional<JsonNode> report(XtId xt) {
@@ -226,14 +231,23 @@ final class CrashNetwork implements AutoCloseable {
 
   /** An xT that nothing disturbs is final on L1 in the end, if not at the first try. */
   XtRequest commitAnXt() {
-    var ends = Set.of("ABORTED", "EXHAUSTED");
+
     for (var tries = 0; tries < 4; tries++) {
       var xt = signPingPong();
-      var status = end(submit(xt)).get("status").asString();
-      if (status.equals("FINALIZED")) return xt;
-      assertThat(status).isIn(ends);
+      if (endsFinalized(submit(xt))) return xt;
     }
     throw new AssertionError("no xT commits any more");
+  }
+
+  /**
+   * Waits for the end of a good xT. Faults may use up its attempts, but they never abort it
+   * (docs/protocol.md, P3).
+   */
+  boolean endsFinalized(XtId xt) {
+    var report = end(xt);
+    var status = report.get("status").asString();
+    assertThat(status).as("%s", report).isIn("FINALIZED", "EXHAUSTED");
+    return status.equals("FINALIZED");
   }
 
   /** Sends a signal such as {@code STOP} to a service's process. */
@@ -252,6 +266,12 @@ final class CrashNetwork implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Sends SIGKILL to a service, which stays away until a test restarts it. */
+  void kill(String label) {
+    process(label).destroyForcibly();
+    devnet.stop(label);
   }
 
   /** The process that runs a service now. */

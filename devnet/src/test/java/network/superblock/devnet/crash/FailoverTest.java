@@ -168,9 +168,7 @@ class FailoverTest {
 
   /** Nothing but a vote or the time speaks against the xT. */
   private Audit settles(XtRequest xt) {
-    var status = network.end(xt.id()).get("status").asString();
-    assertThat(status).isIn("FINALIZED", "ABORTED", "EXHAUSTED");
-    if (!status.equals("FINALIZED")) network.commitAnXt();
+    if (!network.endsFinalized(xt.id())) network.commitAnXt();
     var audit = Audit.of(network);
     audit.requireAtomic(xt);
     for (var reason : audit.abortsOf(xt.id()))

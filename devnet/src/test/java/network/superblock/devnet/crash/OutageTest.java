@@ -1,5 +1,7 @@
 package network.superblock.devnet.crash;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.superblock.embedded.Polling;
+import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,8 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A part of the publisher, Kafka or Postgres is away while people pay on both rollups. Their blocks
- * come all the same, no payment is lost, and xTs go on afterwards.
+ * A part of the publisher, Kafka or Postgres goes away while an xT is under way and people pay on
+ * both rollups. Their blocks and receipts come all the same, no payment is lost, the xT is all or
+ * nothing, and xTs go on afterwards.
  */
 @ExtendWith(SharedCrashNetwork.class)
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -30,22 +34,27 @@ class OutageTest {
   private static final Duration MOMENT = Duration.ofSeconds(5);
   private static final Duration LONG = Duration.ofSeconds(30);
 
+  /** A payment that is made so long before the outage ends must have its receipt by then. */
+  private static final Duration TO_RECEIPT = Duration.ofSeconds(4);
+
   /** How soon after its return the publisher must decide again. */
   private static final Duration TO_GO_ON = Duration.ofSeconds(10);
 
   private final CrashNetwork network;
   private final List<Payer> payers = new ArrayList<>();
+  private final List<XtRequest> underWay = new ArrayList<>();
   private List<BlockCount> duringOutage = List.of();
+  private List<Payer> withoutReceipt = List.of();
 
   OutageTest(CrashNetwork network) {
     this.network = network;
   }
 
   @BeforeEach
-  void startPaying() {
+  void startPayingAndAnXt() {
     for (var chain : List.of(CrashNetwork.A, CrashNetwork.B))
       payers.add(Payer.start(network.demos().rollup(chain)));
-    network.commitAnXt();
+    startAnXt();
   }
 
   @AfterEach
@@ -56,13 +65,13 @@ class OutageTest {
   @Test
   void thePublisherStandsStillForAMoment() {
     pause(processes(LEADER, REPLICA), MOMENT);
-    assertSurvived(CrashNetwork.LIMIT);
+    assertSurvived(MOMENT, CrashNetwork.LIMIT);
   }
 
   @Test
   void kafkaIsAwayForAMoment() {
     network.devnet().infrastructure().withoutKafka(() -> countBlocksFor(MOMENT));
-    assertSurvived(CrashNetwork.LIMIT);
+    assertSurvived(MOMENT, CrashNetwork.LIMIT);
   }
 
   @Test
@@ -99,7 +108,7 @@ class OutageTest {
   @EachRow
   void kafkaStandsStill() {
     network.withKafkaProcess(kafka -> {
-      network.commitAnXt();
+      startAnXt();
       pause(List.of(kafka), LONG);
       assertSurvivedOnTime();
     });
@@ -109,7 +118,7 @@ class OutageTest {
   @EachRow
   void kafkaIsKilled() {
     network.withKafkaProcess(kafka -> {
-      network.commitAnXt();
+      startAnXt();
       kafka.destroyForcibly();
       countBlocksFor(LONG);
     });
@@ -155,8 +164,7 @@ class OutageTest {
   }
 
   private void kill(String service) {
-    network.process(service).destroyForcibly();
-    network.devnet().stop(service);
+    network.kill(service);
     countBlocksFor(LONG);
     network.devnet().restart(service);
   }
@@ -164,26 +172,54 @@ class OutageTest {
   private void countBlocksFor(Duration duration) {
     var before =
         network.devnet().endpoints().sequencers().values().stream().map(BlockCount::of).toList();
-    await().pollDelay(duration).atMost(duration.multipliedBy(2)).until(() -> true);
+    letPass(duration.minus(TO_RECEIPT));
+    var taken = payers.stream().collect(toMap(payer -> payer, Payer::taken));
+    letPass(TO_RECEIPT);
     duringOutage = before.stream().map(BlockCount::since).toList();
+    withoutReceipt =
+        payers.stream()
+            .filter(payer -> !payer.hasReceiptAfter(requireNonNull(taken.get(payer))))
+            .toList();
+  }
+
+  private static void letPass(Duration duration) {
+    await().pollDelay(duration).atMost(duration.plus(CrashNetwork.LIMIT)).until(() -> true);
+  }
+
+  /** Submits an xT once another one has shown that the network works. */
+  private void startAnXt() {
+    awaitACommit(CrashNetwork.LIMIT);
+    var xt = network.signPingPong();
+    network.submit(xt);
+    underWay.add(xt);
   }
 
   private void assertSurvivedOnTime() {
-    assertSurvived(TO_GO_ON);
-    assertThat(duringOutage)
-        .allMatch(blocks -> blocks.all() >= LONG.toSeconds() - 1 && blocks.late() == 0, "on time");
+    assertSurvived(LONG, TO_GO_ON);
+    assertThat(duringOutage).allMatch(blocks -> blocks.late() == 0, "on time");
   }
 
-  private void assertSurvived(Duration toGoOn) {
-    assertThat(duringOutage).isNotEmpty().allMatch(blocks -> blocks.all() >= 2, "blocks go on");
-    // The limit includes the submission, which waits for the queue.
+  private void assertSurvived(Duration outage, Duration toGoOn) {
+    // A late block is made up, so only a rollup that falls behind by a whole block fails here.
+    assertThat(duringOutage)
+        .isNotEmpty()
+        .allMatch(blocks -> blocks.all() >= outage.toSeconds() - 1, "a block each second");
+    assertThat(withoutReceipt).as("payers who got no receipt during the outage").isEmpty();
+    awaitACommit(toGoOn);
+    payers.forEach(Payer::requireAllInBlocks);
+    for (var xt : underWay) {
+      var _ = network.endsFinalized(xt.id());
+    }
+    underWay.forEach(Audit.of(network)::requireAtomic);
+  }
+
+  /** The limit includes the submission, which waits for the queue. */
+  private void awaitACommit(Duration limit) {
     await("xTs go on")
-        .atMost(toGoOn)
+        .atMost(limit)
         .until(() -> {
           var xt = network.submit(network.signPingPong());
-          return Polling.until(toGoOn, () -> network.isCommitted(xt));
+          return Polling.until(limit, () -> network.isCommitted(xt));
         });
-    payers.forEach(Payer::requireAllInBlocks);
-    var _ = Audit.of(network);
   }
 }

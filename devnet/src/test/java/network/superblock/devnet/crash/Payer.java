@@ -4,9 +4,9 @@ import static network.superblock.devnet.crash.Payment.PAYER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,7 +25,7 @@ final class Payer implements AutoCloseable {
 
   private final ChainClient sequencer;
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-  private final List<Hash32> sent = new ArrayList<>();
+  private final List<Hash32> sent = new CopyOnWriteArrayList<>();
   private final Future<?> paying;
   private BigInteger nonce;
 
@@ -45,6 +45,16 @@ final class Payer implements AutoCloseable {
     var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
     sent.add(sequencer.send(sequencer.sign(PAYER, nonce, Optional.of(token), transfer, GAS)));
     nonce = nonce.add(BigInteger.ONE);
+  }
+
+  /** How many payments the sequencer has taken. */
+  int taken() {
+    return sent.size();
+  }
+
+  /** Whether the payment that followed the first {@code taken} ones has a receipt now. */
+  boolean hasReceiptAfter(int taken) {
+    return sent.size() > taken && sequencer.blockOf(sent.get(taken)).isPresent();
   }
 
   /** Stops; every payment that the sequencer has taken is in a block, or gets there. */

@@ -3,11 +3,15 @@ package network.superblock.devnet.crash;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.devnet.crash.CrashNetwork.A;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import network.superblock.devnet.Endpoints;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,14 +60,39 @@ class ServiceCrashTest {
   @Test
   @EachRow
   void sequencerWhileItsBlockIsBuilt() {
-    survives(SEQUENCER, "sequencer.ordered.Build", sequencer());
+    survives(SEQUENCER, "sequencer.xt-block-ordered", sequencer());
   }
 
-  /** The execution client has adopted the block. */
+  /** The execution client has adopted the block that holds the xT. */
   @Test
   @EachRow
   void sequencerBeforeItSendsItsBlock() {
-    survives(SEQUENCER, "sequencer.sending.L2Block", sequencer());
+    survives(SEQUENCER, "sequencer.xt-block-adopted", sequencer());
+  }
+
+  /** Its partner goes on with its blocks, and the xT settles when the rollup is back. */
+  @Test
+  @EachRow
+  void sequencerStaysAwayForThreeSlotsWithAnOutstandingXt() {
+    var xt = network.signPingPong();
+    network.arm(SEQUENCER, "sequencer.xt-block-adopted", "pause");
+    network.submit(xt);
+    network.awaitReached(SEQUENCER, "sequencer.xt-block-adopted");
+    network.kill(SEQUENCER);
+    try {
+      var partner = BlockCount.of(requireNonNull(at().sequencers().get(CrashNetwork.B)));
+      await()
+          .atMost(CrashNetwork.LIMIT)
+          .pollInterval(Duration.ofSeconds(1))
+          .until(() -> partner.since().all() > 3 * CrashNetwork.SLOT.toSeconds());
+      assertThat(network.isCommitted(xt.id())).isTrue();
+      assertThat(network.hasBeen(xt.id(), "SETTLED")).as("settled without a leg").isFalse();
+    } finally {
+      network.devnet().restart(SEQUENCER);
+    }
+
+    assertThat(network.endsFinalized(xt.id())).isTrue();
+    Audit.of(network).requireAtomic(xt);
   }
 
   @Test
@@ -97,7 +126,9 @@ class ServiceCrashTest {
   private void survives(String label, String point, URI service) {
     // An anvil does not keep what waits for a block when its sequencer ends.
     var payment =
-        label.equals(SEQUENCER) ? Optional.<Payment>empty() : Optional.of(Payment.send(network));
+        label.equals(SEQUENCER) && !CrashNetwork.ON_GETH
+            ? Optional.<Payment>empty()
+            : Optional.of(Payment.send(network));
     var xt = network.signPingPong();
     network.arm(label, point, "halt");
     network.submit(xt);
@@ -108,10 +139,21 @@ class ServiceCrashTest {
   }
 
   private void settles(XtRequest xt) {
-    var report = network.end(xt.id());
-    if (!report.get("status").asString().equals("FINALIZED")) network.commitAnXt();
-    assertThat(report.get("status").asString()).isIn("FINALIZED", "ABORTED", "EXHAUSTED");
+    if (!network.endsFinalized(xt.id())) network.commitAnXt();
     Audit.of(network).requireAtomic(xt);
+    for (var chain : xt.chains())
+      assertThat(lastVerdictRestsOn(chain))
+          .isEqualTo(CrashNetwork.ON_GETH ? "VERIFYING_CLIENT" : "EVIDENCE");
+  }
+
+  private String lastVerdictRestsOn(ChainId chain) {
+    try (var store = new RestClient(at().blockStoreService())) {
+      return store
+          .get("/api/v1/chains/" + chain + "/blocks/latest")
+          .required()
+          .required("checkedBy")
+          .asString();
+    }
   }
 
   private URI sequencer() {
