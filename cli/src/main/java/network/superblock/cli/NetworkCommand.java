@@ -142,6 +142,7 @@ final class NetworkCommand {
     if (rebuild) LostRecords.rebuild(kafka.broker(), store, progress);
     else if (lost != null) lost.putBack(kafka.broker(), store, progress);
     else output.println("sbcp.slot has lost nothing");
+    output.println("If slot-service still logs a loss in a minute, restart all its replicas.");
   }
 
   /** This needs only L1, so it works while the publisher is down. */
