@@ -11,7 +11,8 @@ left_out() { echo "superblock: left out $*"; }
 has mvn || fail "found no 'mvn' on the PATH. Install Apache Maven 3.8.7 or newer."
 has npm || fail "found no 'npm' on the PATH. Install Node.js 20 or newer."
 find_java
-export MAVEN_OPTS="${JVM_FLAGS[*]} ${MAVEN_OPTS:-}"
+# The optimizing compiler would cost a build more time than it saves.
+export MAVEN_OPTS="${JVM_FLAGS[*]} -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}"
 maven=(mvn --no-transfer-progress --batch-mode)
 [[ " $* " == *' verify '* ]] || exec "${maven[@]}" "$@"
 
