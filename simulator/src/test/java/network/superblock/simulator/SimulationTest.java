@@ -10,6 +10,7 @@ import network.superblock.simulator.coverage.PublisherRow;
 import network.superblock.simulator.coverage.SequencerRow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs the whole network against everything that can go wrong. One seed, one history; {@code
@@ -51,6 +52,20 @@ class SimulationTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "seeds", matches = "\\d+")
+  void manySeeds() throws InterruptedException {
+    var tally =
+        new Seeds(1, Integer.getInteger("seeds"))
+            .run(
+                Parts.SOUND,
+                Runtime.getRuntime().availableProcessors(),
+                soFar -> {
+                  if (soFar.seeds() % 5_000 == 0) System.out.println(soFar);
+                });
+    assertThat(tally.broken()).isEmpty();
+  }
+
+  @Test
   void oneSeedIsOneHistory() {
     var once = Simulation.run(42, Parts.SOUND);
     var again = Simulation.run(42, Parts.SOUND);
@@ -62,9 +77,7 @@ class SimulationTest {
     if (isDone) return;
     var seed = Long.getLong("seed");
     if (seed != null) Simulation.run(seed, Parts.SOUND, System.out::println);
-    else
-      LongStream.rangeClosed(1, Integer.getInteger("seeds", SEEDS))
-          .forEach(s -> Simulation.run(s, coverage.of(Parts.SOUND)));
+    else LongStream.rangeClosed(1, SEEDS).forEach(s -> Simulation.run(s, coverage.of(Parts.SOUND)));
     isDone = true;
   }
 }

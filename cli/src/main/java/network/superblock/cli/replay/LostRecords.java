@@ -57,7 +57,8 @@ public record LostRecords(long from, long next) {
                       .formatted(lost.next() - lost.from(), lost.from()),
                   "look at the brokers' logs, disks and replicas, then run superblock restore-log;"
                       + " no xT starts until then"))
-          .orElseGet(() -> Finding.good(place, "has lost nothing that block-store-service has copied"));
+          .orElseGet(
+              () -> Finding.good(place, "has lost nothing that block-store-service has copied"));
     } catch (RefusedException | UnreachableException | KafkaException e) {
       return Finding.bad(place, "cannot be compared with its copy", e);
     }

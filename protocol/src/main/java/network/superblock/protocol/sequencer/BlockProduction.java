@@ -28,7 +28,9 @@ final class BlockProduction {
    */
   private static final Duration POOL_PATIENCE = Duration.ofMillis(500);
 
-  /** With this much time left a trial always runs, so that one slow trial does not stop all. */
+  /**
+   * With this much time left and no draft a trial always runs, or one slow trial could stop all.
+   */
   private static final Duration LONGEST_GUESS = Duration.ofMillis(300);
 
   /** The next block. */
@@ -146,7 +148,8 @@ final class BlockProduction {
   /** The client works on one order at a time, so a trial should end before the block begins. */
   boolean hasTimeFor(Build trial, Instant now) {
     var end = now.plus(trialTimePerLeg.multipliedBy(trial.top().size()));
-    return isDueAfter(now.plus(LONGEST_GUESS)) || (isDueAfter(end) && !mayBuildAhead(end));
+    return (isDueAfter(end) && !mayBuildAhead(end))
+        || (draft.isEmpty() && isDueAfter(now.plus(LONGEST_GUESS)));
   }
 
   /** The draft leaves no room for the running bundle, which waits for the next block. */
@@ -231,7 +234,8 @@ final class BlockProduction {
   }
 
   /**
-   * Builds the block without the mempool. It also clears the draft, so that the sequencer adopts the candidate block of any xTs that it owes.
+   * Builds the block without the mempool. It also clears the draft, so that the sequencer adopts
+   * the candidate block of any xTs that it owes.
    */
   void dropPool() {
     if (!(next instanceof Building(var build, var since))) return;

@@ -44,9 +44,10 @@ public record BundleLegs(List<Running> all, Instant deadline) {
     return new BundleLegs(List.copyOf(byXt.values()), deadline);
   }
 
-  /** Forgets the results, because the head has changed. */
+  /** Forgets the results on the old head. A leg that waits runs again when its message comes. */
   BundleLegs toExecuteAgain() {
-    return new BundleLegs(all.stream().<Running>map(ScpParticipant::again).toList(), deadline);
+    var legs = all.stream().map(leg -> leg instanceof Executed ? ScpParticipant.again(leg) : leg);
+    return new BundleLegs(legs.toList(), deadline);
   }
 
   boolean needExecution() {

@@ -1,6 +1,7 @@
 package network.superblock.protocol.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
@@ -85,6 +87,32 @@ class SequencerBundlesTest {
     assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X);
   }
 
+  @Test
+  void aLegThatWaitsForAMessageDoesNotRunAgainOnANewHead() {
+    pingBothAndAnswer();
+    rollup.client.execution = _ -> fail("the leg ran again without its message");
+
+    rollup.blockDue();
+
+    assertThat(rollup.sent).hasExactlyElementsOfTypes(CircBatch.class, L2Block.class);
+  }
+
+  @Test
+  void aTrialBehindTheDraftWaitsForTheNextBlockIfItWouldEndTooLate() {
+    rollup.holdClient();
+    rollup.start("w");
+    rollup.advance(Duration.ofMillis(400));
+    rollup.releaseClient();
+    rollup.commit("w");
+    rollup.sent.clear();
+
+    rollup.start("x");
+    assertThat(rollup.sent).isEmpty();
+    rollup.blockDue();
+
+    assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X);
+  }
+
   private void pingBothAndAnswer(XtId... answered) {
     var done =
         new SimulationResult.Succeeded(
@@ -96,6 +124,7 @@ class SequencerBundlesTest {
                 : done;
     rollup.startBundle("x", "y");
     var answers = Stream.of(answered).map(xt -> new CircMessage(xt, PONG)).toList();
+    if (answers.isEmpty()) return;
     rollup.on(
         new SequencerInput.CircReceived(
             new CircBatch(rollup.lastSent(CircBatch.class).instance(), answers)));
