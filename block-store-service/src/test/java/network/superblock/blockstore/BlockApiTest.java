@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import network.superblock.blockstore.postgres.BlockRepository;
+import network.superblock.blockstore.postgres.BlockQueries;
 import network.superblock.protocol.Vectors;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
@@ -105,7 +105,7 @@ class BlockApiTest {
 
   @Test
   void streamsEverythingAfterTheLastEventThatWasSeen() throws Exception {
-    var from = store.bean(BlockRepository.class).lastEventId().blockOptional().orElseThrow();
+    var from = store.bean(BlockQueries.class).lastEventId().blockOptional().orElseThrow();
     var block = included(A);
     finalizeLast();
     assertThat(events("/chains/11111/blocks/events", from, 3))

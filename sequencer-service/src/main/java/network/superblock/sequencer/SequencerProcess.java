@@ -21,7 +21,7 @@ import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThread;
-import network.superblock.sequencer.kafka.RollupTopicReader;
+import network.superblock.sequencer.kafka.SequencerInputReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
 import network.superblock.sequencer.status.SequencerMonitor;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +126,7 @@ final class SequencerProcess implements SmartLifecycle {
               sequencer, blockClock, inbox, client::give, outbox, clock, monitor, serviceStop);
       loop.complete(made);
       made.plan(head.head(), head.timestamp(), clock.instant());
-      opened(new RollupTopicReader(topics, rules.chain(), inbox, preconfirmer, clock));
+      opened(new SequencerInputReader(topics, rules.chain(), inbox, preconfirmer, clock));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {

@@ -12,7 +12,7 @@ import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
-import network.superblock.slot.kafka.KafkaSlotJournal;
+import network.superblock.slot.kafka.SlotLogWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +30,7 @@ final class PublisherLoop {
   }
 
   private final Publisher publisher;
-  private final KafkaSlotJournal journal;
+  private final SlotLogWriter journal;
   private final KafkaPublisherInputs inputs;
   private final Later later;
   private final InstantSource clock;
@@ -39,7 +39,7 @@ final class PublisherLoop {
 
   PublisherLoop(
       Publisher publisher,
-      KafkaSlotJournal journal,
+      SlotLogWriter journal,
       KafkaPublisherInputs inputs,
       Later later,
       InstantSource clock,

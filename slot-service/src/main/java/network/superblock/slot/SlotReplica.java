@@ -15,8 +15,8 @@ import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.settings.NetworkProperties;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
-import network.superblock.slot.kafka.KafkaSlotJournal;
-import network.superblock.slot.kafka.SlotTopicFeed;
+import network.superblock.slot.kafka.SlotLogWriter;
+import network.superblock.slot.kafka.SlotLogReader;
 import network.superblock.slot.status.RecentSlotReports;
 import network.superblock.wire.Sender;
 import org.springframework.stereotype.Component;
@@ -37,9 +37,9 @@ final class SlotReplica implements Activity {
 
   private record Running(
       Inbox<SlotInput> inbox,
-      KafkaSlotJournal journal,
+      SlotLogWriter journal,
       KafkaPublisherInputs inputs,
-      SlotTopicFeed feed) {
+      SlotLogReader feed) {
 
     void stop() {
       inputs.close();
@@ -74,8 +74,8 @@ final class SlotReplica implements Activity {
     // The inbox needs the loop and the loop needs the inbox; nothing comes in before both exist.
     var loop = new CompletableFuture<PublisherLoop>();
     var inbox = Inbox.<SlotInput>start(INBOX, clock, batch -> loop.join().accept(batch));
-    var feed = new SlotTopicFeed(clients, inbox, RecentSlotReports.SLOTS_KEPT);
-    var journal = new KafkaSlotJournal(clients, appendTimeout, feed::read);
+    var feed = new SlotLogReader(clients, inbox, RecentSlotReports.SLOTS_KEPT);
+    var journal = new SlotLogWriter(clients, appendTimeout, feed::read);
     var inputs = new KafkaPublisherInputs(clients, inbox);
     var now = new Running(inbox, journal, inputs, feed);
     loop.complete(

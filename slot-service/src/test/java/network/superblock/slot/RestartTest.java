@@ -29,7 +29,7 @@ import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.slot.SlotInput.EntryRead;
 import network.superblock.slot.SlotInput.Told;
-import network.superblock.slot.kafka.SlotTopicFeed;
+import network.superblock.slot.kafka.SlotLogReader;
 import network.superblock.wire.Topic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,10 +77,10 @@ class RestartTest {
     final List<SlotInput> read = new CopyOnWriteArrayList<>();
     private final Inbox<SlotInput> inbox =
         Inbox.start(new InboxOptions("test", 64, 8), new WallClock(), read::addAll);
-    private final SlotTopicFeed feed;
+    private final SlotLogReader feed;
 
     Feed(TopicClients clients) {
-      feed = new SlotTopicFeed(clients, inbox, 1);
+      feed = new SlotLogReader(clients, inbox, 1);
       feed.start();
     }
 

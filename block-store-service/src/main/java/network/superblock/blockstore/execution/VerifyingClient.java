@@ -6,7 +6,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import network.superblock.blockstore.postgres.ChainArchive;
+import network.superblock.blockstore.postgres.ChainStore;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.FoundInvalid;
@@ -33,11 +33,11 @@ final class VerifyingClient implements AutoCloseable {
 
   private final ChainId chain;
   private final ExecutionClient client;
-  private final ChainArchive archive;
+  private final ChainStore archive;
   private final ExecutorService tasks;
   private volatile Optional<String> trouble = Optional.empty();
 
-  VerifyingClient(ChainId chain, ExecutionClient client, ChainArchive archive) {
+  VerifyingClient(ChainId chain, ExecutionClient client, ChainStore archive) {
     this.chain = chain;
     this.client = client;
     this.archive = archive;

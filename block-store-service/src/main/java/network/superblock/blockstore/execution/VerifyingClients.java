@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.superblock.blockstore.BlockStoreProperties;
-import network.superblock.blockstore.postgres.ChainArchive;
+import network.superblock.blockstore.postgres.ChainStore;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.message.L2Block;
@@ -47,7 +47,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
   VerifyingClients(
       BlockStoreProperties settings,
-      ChainArchive archive,
+      ChainStore archive,
       RegistryReader registry,
       CallGuard.Registries guards,
       InstantSource clock,

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.BlockReport;
-import network.superblock.blockstore.postgres.BlockRepository;
+import network.superblock.blockstore.postgres.BlockQueries;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -33,11 +33,11 @@ import reactor.core.publisher.Mono;
 @RequestMapping("/api/v1")
 class BlockController {
 
-  private final BlockRepository blocks;
+  private final BlockQueries blocks;
   private final NewEventSignal news;
   private final EventStreams streams;
 
-  BlockController(BlockRepository blocks, NewEventSignal news, EventStreams streams) {
+  BlockController(BlockQueries blocks, NewEventSignal news, EventStreams streams) {
     this.blocks = blocks;
     this.news = news;
     this.streams = streams;

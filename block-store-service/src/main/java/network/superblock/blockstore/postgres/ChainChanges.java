@@ -20,10 +20,10 @@ public final class ChainChanges {
   record RunKey(ChainId chainId, Slot slot, SequenceNumber sequence) {}
 
   final List<ChainRow> chains = new ArrayList<>();
-  final List<RunRow> runs = new ArrayList<>();
+  final List<BundleRunRow> runs = new ArrayList<>();
   final List<RunKey> endedRuns = new ArrayList<>();
-  final List<WaitingRow> waiting = new ArrayList<>();
-  final List<WaitingRow.Key> judged = new ArrayList<>();
+  final List<WaitingBlockRow> waiting = new ArrayList<>();
+  final List<WaitingBlockRow.Key> judged = new ArrayList<>();
 
   public ChainChanges(Map<ChainId, ChainState> stored, Collection<ChainState> current) {
     for (var state : current) {
@@ -41,14 +41,14 @@ public final class ChainChanges {
       Map<InstanceId, BundleProgress> before,
       Map<InstanceId, BundleProgress> after) {
     after.forEach((instance, run) -> {
-      if (!run.equals(before.get(instance))) runs.add(RunRow.of(chain, instance, run));
+      if (!run.equals(before.get(instance))) runs.add(BundleRunRow.of(chain, instance, run));
     });
     for (var id : before.keySet())
       if (!after.containsKey(id)) endedRuns.add(new RunKey(chain, id.slot(), id.sequence()));
   }
 
   private void compareWaiting(
-      Map<WaitingRow.Key, WaitingRow> before, Map<WaitingRow.Key, WaitingRow> after) {
+      Map<WaitingBlockRow.Key, WaitingBlockRow> before, Map<WaitingBlockRow.Key, WaitingBlockRow> after) {
     for (var row : after.values()) if (!before.containsKey(row.key())) waiting.add(row);
     for (var key : before.keySet()) if (!after.containsKey(key)) judged.add(key);
   }
@@ -62,9 +62,9 @@ public final class ChainChanges {
     return state instanceof Known known ? known.xts() : Map.of();
   }
 
-  private static Map<WaitingRow.Key, WaitingRow> waitingOf(ChainState state) {
-    var rows = new LinkedHashMap<WaitingRow.Key, WaitingRow>();
-    state.waiting().stream().map(WaitingRow::of).forEach(row -> rows.put(row.key(), row));
+  private static Map<WaitingBlockRow.Key, WaitingBlockRow> waitingOf(ChainState state) {
+    var rows = new LinkedHashMap<WaitingBlockRow.Key, WaitingBlockRow>();
+    state.waiting().stream().map(WaitingBlockRow::of).forEach(row -> rows.put(row.key(), row));
     return rows;
   }
 }

@@ -11,7 +11,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The statements of {@link ChainArchive}. */
+/** The statements of {@link ChainStore}. */
 interface ChainRepository extends Repository<ChainRow, ChainId> {
 
   /** Adds an event for each block that the rows in {@code changed} settle. */
@@ -33,10 +33,10 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
   Flux<ChainRow> chains();
 
   @Query("SELECT * FROM run WHERE :chain IS NULL OR chain_id = :chain")
-  Flux<RunRow> runs(@Nullable ChainId chain);
+  Flux<BundleRunRow> runs(@Nullable ChainId chain);
 
   @Query("SELECT * FROM waiting ORDER BY place")
-  Flux<WaitingRow> waiting();
+  Flux<WaitingBlockRow> waiting();
 
   @Query("SELECT message FROM untold ORDER BY id")
   Flux<UntoldRow> untold();

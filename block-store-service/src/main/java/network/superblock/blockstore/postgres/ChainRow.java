@@ -48,8 +48,8 @@ record ChainRow(
         known.next().sequence());
   }
 
-  ChainState state(Collection<RunRow> runs, Collection<WaitingRow> blocks) {
-    var waiting = blocks.stream().map(WaitingRow::sent).toList();
+  ChainState state(Collection<BundleRunRow> runs, Collection<WaitingBlockRow> blocks) {
+    var waiting = blocks.stream().map(WaitingBlockRow::sent).toList();
     if (head == null) return new Unknown(chainId, term, waiting);
     var xts = new TreeMap<InstanceId, BundleProgress>();
     for (var row : runs) xts.put(row.start().instance(), row.run());

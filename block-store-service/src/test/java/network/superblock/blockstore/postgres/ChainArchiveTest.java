@@ -55,10 +55,10 @@ class ChainArchiveTest {
   private static final PostgresDatabase DATABASE =
       SharedPostgres.databaseOf(ChainArchiveTest.class);
   private final TestRepositories database = new TestRepositories(DATABASE, "block-store-service");
-  private final ChainArchive archive =
-      new ChainArchive(
+  private final ChainStore archive =
+      new ChainStore(
           database.of(ChainRepository.class),
-          database.of(BlockRepository.class),
+          database.of(BlockQueries.class),
           database.of(SlotLogRepository.class),
           database.positions(),
           database.transactions());

@@ -15,7 +15,7 @@ import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.simulation.LegQuestion;
 import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.SequencerProperties;
-import network.superblock.sequencer.building.LegSimulator;
+import network.superblock.sequencer.building.LegDryRunner;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -37,13 +37,13 @@ final class RpcMethods {
       Pattern.compile("(eth|net|web3)_(?!sign|send|resend|submit)\\w+");
 
   private final ExecutionClient client;
-  private final LegSimulator trials;
+  private final LegDryRunner trials;
   private final PublisherApi publisher;
   private final Set<String> extraMethods;
 
   RpcMethods(
       ExecutionClient client,
-      LegSimulator trials,
+      LegDryRunner trials,
       PublisherApi publisher,
       SequencerProperties settings) {
     this.client = client;

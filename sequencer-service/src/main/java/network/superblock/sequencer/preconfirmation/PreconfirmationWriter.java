@@ -142,7 +142,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   private void preconfirm(L2Block block) {
     // A second preconfirmation of the same number could be slashed.
     if (made.containsKey(UInt256.of(block.number().value()))) return;
-    var preconfirmed = PreconfirmedBlock.of(block);
+    var preconfirmed = BlockToPreconfirm.of(block);
     if (preconfirmed.txList().txList().size() > RawTxList.MAX_TXLIST) {
       log.warn("block {} is not preconfirmed: its list is too large", block.number());
       return;

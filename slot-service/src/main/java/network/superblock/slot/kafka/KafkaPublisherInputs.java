@@ -19,7 +19,7 @@ import network.superblock.wire.Topic;
 
 /**
  * Reads the input topics for the leader, with one thread for each leadership. Opening and closing a
- * reader can block, and the driver must not.
+ * reader can block, and the publisher's loop must not.
  */
 public final class KafkaPublisherInputs implements AutoCloseable {
 

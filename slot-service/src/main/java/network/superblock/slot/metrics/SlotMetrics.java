@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Measures slots, decisions and leadership from the log. It does not count records from before the
- * replica's start, which would all seem to happen now. Confined to the driver's thread.
+ * replica's start, which would all seem to happen now. Confined to the publisher's thread.
  */
 @Component
 final class SlotMetrics implements SlotObserver {

@@ -29,7 +29,7 @@ import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
 import org.springframework.stereotype.Component;
 
-/** Keeps reports of the last slots. The driver's thread writes, and any thread reads. */
+/** Keeps reports of the last slots. The publisher's thread writes, and any thread reads. */
 @Component
 public final class RecentSlotReports implements SlotObserver {
 

@@ -16,7 +16,7 @@ import network.superblock.wire.Topic;
  * Appends to {@code sbcp.slot}. After a failure nothing of what was appended gets into the topic
  * any more, and the next append, which belongs to another leadership, uses another producer.
  */
-public final class KafkaSlotJournal implements AutoCloseable {
+public final class SlotLogWriter implements AutoCloseable {
 
   private final TopicClients clients;
   private final Duration deliveryTimeout;
@@ -30,7 +30,7 @@ public final class KafkaSlotJournal implements AutoCloseable {
    * @param deliveryTimeout how long an acknowledgement may take before the leadership ends
    * @param read the offset after the last record that this replica has read
    */
-  public KafkaSlotJournal(TopicClients clients, Duration deliveryTimeout, LongSupplier read) {
+  public SlotLogWriter(TopicClients clients, Duration deliveryTimeout, LongSupplier read) {
     this.clients = clients;
     this.deliveryTimeout = deliveryTimeout;
     this.read = read;

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.Judgement;
 import network.superblock.blockstore.SettlementChange;
-import network.superblock.blockstore.postgres.BlockRepository.BlockBody;
+import network.superblock.blockstore.postgres.BlockQueries.BlockBody;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -35,7 +35,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores the rollups' chains and accepted blocks for the leading replica. All calls block. */
 @Component
-public final class ChainArchive {
+public final class ChainStore {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
@@ -45,14 +45,14 @@ public final class ChainArchive {
   private record SettledRow(ChainId chainId, SuperblockNumber superblock, BlockNumber number) {}
 
   private final ChainRepository rows;
-  private final BlockRepository blocks;
+  private final BlockQueries blocks;
   private final SlotLogRepository slotLog;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
 
-  ChainArchive(
+  ChainStore(
       ChainRepository rows,
-      BlockRepository blocks,
+      BlockQueries blocks,
       SlotLogRepository slotLog,
       TopicPositions positions,
       TransactionalOperator transactions) {
@@ -68,8 +68,8 @@ public final class ChainArchive {
   }
 
   public Map<ChainId, ChainState> chains() {
-    var runs = result(rows.runs(null).collectMultimap(RunRow::chainId));
-    var waiting = result(rows.waiting().collectMultimap(WaitingRow::chainId));
+    var runs = result(rows.runs(null).collectMultimap(BundleRunRow::chainId));
+    var waiting = result(rows.waiting().collectMultimap(WaitingBlockRow::chainId));
     var states = new TreeMap<ChainId, ChainState>();
     for (var row : result(rows.chains().collectList())) {
       var id = row.chainId();

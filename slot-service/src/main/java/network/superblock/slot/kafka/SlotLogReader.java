@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
  * Feeds the slot topic to the driver. It starts a few slots back, because heartbeats alone make a
  * million records a week. Without a stored place it starts at the oldest record.
  */
-public final class SlotTopicFeed implements Activity {
+public final class SlotLogReader implements Activity {
 
-  private static final Logger log = LoggerFactory.getLogger(SlotTopicFeed.class);
+  private static final Logger log = LoggerFactory.getLogger(SlotLogReader.class);
   private static final String PURPOSE = "slots";
 
   private final TopicClients clients;
@@ -35,7 +35,7 @@ public final class SlotTopicFeed implements Activity {
   private volatile long read;
 
   /** A starting replica reads the last {@code slots} slots again. */
-  public SlotTopicFeed(TopicClients clients, Inbox<SlotInput> inbox, int slots) {
+  public SlotLogReader(TopicClients clients, Inbox<SlotInput> inbox, int slots) {
     this.clients = clients;
     this.inbox = inbox;
     this.slots = slots;

@@ -14,18 +14,18 @@ import network.superblock.protocol.message.ProtocolMessage;
 /**
  * A row of the table {@code waiting}: a candidate block with its vote, or a block with the vote 0.
  */
-record WaitingRow(
+record WaitingBlockRow(
     ChainId chainId, Hash32 hash, int vote, Term term, Instant at, ProtocolMessage message) {
 
   record Key(ChainId chainId, Hash32 hash, int vote) {}
 
-  static WaitingRow of(Sent sent) {
+  static WaitingBlockRow of(Sent sent) {
     var block = sent.block();
     return switch (sent) {
       case BlockSent(var term, _, var at) ->
-          new WaitingRow(block.chain(), block.hash(), 0, term, at, block);
+          new WaitingBlockRow(block.chain(), block.hash(), 0, term, at, block);
       case CandidateSent(var term, var candidate, var at) ->
-          new WaitingRow(
+          new WaitingBlockRow(
               block.chain(), block.hash(), candidate.vote().value(), term, at, candidate);
     };
   }

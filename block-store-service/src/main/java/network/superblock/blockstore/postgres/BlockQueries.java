@@ -13,7 +13,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Looks up accepted blocks and their events. */
-public interface BlockRepository extends Repository<BlockReport, Hash32> {
+public interface BlockQueries extends Repository<BlockReport, Hash32> {
 
   String REPORTS =
       """

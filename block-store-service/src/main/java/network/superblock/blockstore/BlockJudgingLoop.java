@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import network.superblock.blockstore.execution.VerifyingClients;
-import network.superblock.blockstore.postgres.ChainArchive;
+import network.superblock.blockstore.postgres.ChainStore;
 import network.superblock.blockstore.postgres.ChainChanges;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -68,9 +68,9 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Scope("prototype")
-final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
+final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
 
-  private static final Logger log = LoggerFactory.getLogger(BlockDriver.class);
+  private static final Logger log = LoggerFactory.getLogger(BlockJudgingLoop.class);
   private static final int BLOCKS_PER_FORK_CHOICE = 16;
   private static final int VERDICTS_PER_TRANSACTION = 128;
   private static final Duration TICK = Duration.ofSeconds(30);
@@ -90,7 +90,7 @@ final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
 
   private record Ticked() implements Input {}
 
-  private final ChainArchive archive;
+  private final ChainStore archive;
   private final TopicClients topics;
   private final TopicWriter verdictTopic;
   private final VerifyingClients clients;
@@ -107,8 +107,8 @@ final class BlockDriver extends LeaderLoop<BlockDriver.Input> {
   private boolean resumed;
   private volatile @Nullable TopicReader blockReader;
 
-  BlockDriver(
-      ChainArchive archive,
+  BlockJudgingLoop(
+      ChainStore archive,
       TopicClients topics,
       TopicWriter verdictTopic,
       VerifyingClients clients,

@@ -42,9 +42,9 @@ import org.slf4j.LoggerFactory;
  * Reads the rollup's records: first the history since the last StartSlot, then the new ones. It
  * waits for Kafka on its own thread.
  */
-public final class RollupTopicReader implements AutoCloseable {
+public final class SequencerInputReader implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(RollupTopicReader.class);
+  private static final Logger log = LoggerFactory.getLogger(SequencerInputReader.class);
   private static final Set<Topic> OTHERS =
       EnumSet.of(
           Topic.VOTE, Topic.BLOCK, Topic.MAILBOX, Topic.BLOCK_VERDICT, Topic.PRECONF_COMMITMENT);
@@ -60,7 +60,7 @@ public final class RollupTopicReader implements AutoCloseable {
   private volatile Instant historyStart;
   private volatile Instant acceptedUpTo = Instant.EPOCH;
 
-  public RollupTopicReader(
+  public SequencerInputReader(
       TopicClients clients,
       ChainId chain,
       Inbox<SequencerInput> inbox,

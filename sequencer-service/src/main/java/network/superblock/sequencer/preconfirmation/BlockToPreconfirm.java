@@ -17,18 +17,18 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.rlp.MalformedRlpException;
 
 /** The parts of a block that go into its preconfirmation. */
-record PreconfirmedBlock(L2Block block, BlockHeader header, RawTxList txList) {
+record BlockToPreconfirm(L2Block block, BlockHeader header, RawTxList txList) {
 
   /**
    * Reads a block that this sequencer built.
    *
    * @throws IllegalArgumentException if it is malformed
    */
-  static PreconfirmedBlock of(L2Block block) {
+  static BlockToPreconfirm of(L2Block block) {
     try {
       var decoded = EthereumBlock.decode(block.block());
       var list = decoded.transactionList().encoded().toArray();
-      return new PreconfirmedBlock(block, decoded.header(), compressed(list));
+      return new BlockToPreconfirm(block, decoded.header(), compressed(list));
     } catch (MalformedRlpException e) {
       throw new IllegalArgumentException("not a block: " + block.hash(), e);
     }
