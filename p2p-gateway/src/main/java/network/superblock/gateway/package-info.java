@@ -3,7 +3,8 @@
  * superblock.network} and {@code superblock.identity} it runs without Kafka.
  *
  * <p>It stores a commitment and its list in Postgres before it gossips them or writes them to
- * Kafka. It marks a record from Kafka as known before it gossips it, and stores the offset last.
+ * Kafka. When it reads a record from Kafka, it marks the record as known, then gossips it, and then
+ * stores the offset.
  */
 @NullMarked
 package network.superblock.gateway;

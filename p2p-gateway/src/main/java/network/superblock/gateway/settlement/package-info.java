@@ -1,5 +1,6 @@
 /**
- * Tells each chain's node the last block that is final on L1, so that it can prune and skip gaps.
+ * Tells each chain's preconfirmation node which of the chain's blocks is the last final one on L1.
+ * The node can then prune old data and skip gaps.
  */
 @NullMarked
 package network.superblock.gateway.settlement;
