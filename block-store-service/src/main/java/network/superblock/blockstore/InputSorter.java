@@ -35,7 +35,7 @@ import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.postgres.LogPosition;
 
 /** Sorts a batch of records by the rollups that they concern. Used once, by one thread. */
-final class InputBatch {
+final class InputSorter {
 
   private final Collection<ChainId> known;
   private final Instant now;
@@ -45,7 +45,7 @@ final class InputBatch {
   private LogPosition position;
 
   /** Starts a batch at {@code from}. {@code known} lists the rollups that were seen before. */
-  InputBatch(LogPosition from, Collection<ChainId> known, Instant now) {
+  InputSorter(LogPosition from, Collection<ChainId> known, Instant now) {
     this.position = from;
     this.known = known;
     this.now = now;
