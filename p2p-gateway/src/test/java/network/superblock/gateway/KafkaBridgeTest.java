@@ -192,9 +192,7 @@ class KafkaBridgeTest {
     until("the block", () -> headOf(sdk(first, OURS)) == 4);
   }
 
-  /**
-   * Preconfirmation section 7: everybody is told, and what stood is judged and found again.
-   */
+  /** Preconfirmation section 7: everybody is told, and what stood is judged and found again. */
   @Test
   @Order(4)
   void aReorgOfL1IsNoticed() throws InterruptedException {

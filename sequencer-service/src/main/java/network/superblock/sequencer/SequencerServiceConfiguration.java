@@ -20,8 +20,8 @@ import network.superblock.runtime.lifecycle.DependencyWatch;
 import network.superblock.runtime.metrics.AccountMeters;
 import network.superblock.runtime.security.AccessRule;
 import network.superblock.runtime.security.AccessRules;
-import network.superblock.sequencer.building.ExecutionClientProbe;
 import network.superblock.sequencer.building.CoordinatorAccount;
+import network.superblock.sequencer.building.ExecutionClientProbe;
 import network.superblock.wire.Sender;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -89,8 +89,9 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  SequencerRules sequencerRules(ChainId chain, SlotSchedule schedule) {
-    return new SequencerRules(chain, UUID.randomUUID().toString(), schedule);
+  SequencerRules sequencerRules(ChainId chain, SlotSchedule schedule, ExecutionClient client) {
+    return new SequencerRules(
+        chain, UUID.randomUUID().toString(), schedule, client instanceof GethClient);
   }
 
   /** Wallets have no API keys. They sign what they send, and each address has a rate limit. */

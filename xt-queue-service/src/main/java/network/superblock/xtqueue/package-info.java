@@ -3,7 +3,7 @@
  * docs/protocol.md, "The life of an xT".
  *
  * <p>The queue stores each xT before answering the user, and stores each offer before writing it to
- * Kafka. A new
- * leader resends the offers. One transaction stores a record's effects and the next offset.
+ * Kafka. A new leader resends the offers. One transaction stores a record's effects and the next
+ * offset.
  */
 package network.superblock.xtqueue;

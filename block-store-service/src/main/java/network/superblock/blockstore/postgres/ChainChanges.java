@@ -48,7 +48,8 @@ public final class ChainChanges {
   }
 
   private void compareWaiting(
-      Map<WaitingBlockRow.Key, WaitingBlockRow> before, Map<WaitingBlockRow.Key, WaitingBlockRow> after) {
+      Map<WaitingBlockRow.Key, WaitingBlockRow> before,
+      Map<WaitingBlockRow.Key, WaitingBlockRow> after) {
     for (var row : after.values()) if (!before.containsKey(row.key())) waiting.add(row);
     for (var key : before.keySet()) if (!after.containsKey(key)) judged.add(key);
   }

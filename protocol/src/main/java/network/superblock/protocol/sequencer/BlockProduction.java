@@ -123,8 +123,9 @@ final class BlockProduction {
 
   /** Building starts early by twice the last build time, but not while votes may still be cast. */
   private Optional<Instant> buildAt() {
-    if (!(next instanceof Planned(var attributes)) || !buildTime.isPositive())
-      return Optional.empty();
+    if (!rules.buildsAhead()
+        || !buildTime.isPositive()
+        || !(next instanceof Planned(var attributes))) return Optional.empty();
     var lead = Collections.min(List.of(buildTime.multipliedBy(2), SequencerRules.VOTE_MARGIN));
     return Optional.of(attributes.timestamp().minus(lead));
   }

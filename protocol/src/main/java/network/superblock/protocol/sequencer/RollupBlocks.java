@@ -20,9 +20,7 @@ import network.superblock.protocol.sequencer.ClientOrder.GoBack;
 import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
 import network.superblock.protocol.sequencer.OutstandingXts.Outstanding;
 
-/**
- * Keeps the rollup's chain: it makes the next block, restores lost ones and sends adopted ones.
- */
+/** Keeps the rollup's chain: it makes the next block, restores lost ones and sends adopted ones. */
 final class RollupBlocks {
 
   private final SequencerRules rules;
@@ -96,7 +94,8 @@ final class RollupBlocks {
   }
 
   /**
-   * Replaces a rejected block by the candidate block of the xTs that it must hold, or else by a block without the mempool. If that one is rejected too, an operator must act.
+   * Replaces a rejected block by the candidate block of the xTs that it must hold, or else by a
+   * block without the mempool. If that one is rejected too, an operator must act.
    */
   void reject(BlockRef block, OutstandingXts outstanding) {
     if (!isJoined) {
@@ -115,7 +114,8 @@ final class RollupBlocks {
   }
 
   /**
-   * Adopts the candidate block of the owed xTs when it is due, if neither the draft nor an adopted block holds them.
+   * Adopts the candidate block of the owed xTs when it is due, if neither the draft nor an adopted
+   * block holds them.
    */
   void include(OutstandingXts outstanding) {
     if (isJoined && restoration.isIdle())

@@ -96,7 +96,8 @@ public final class Sequencer {
   private Optional<Instant> wakeAt = Optional.empty();
 
   /**
-   * Starts from the execution client's head and that block's timestamp. It makes blocks at once, and sends them after it has read the topics.
+   * Starts from the execution client's head and that block's timestamp. It makes blocks at once,
+   * and sends them after it has read the topics.
    */
   public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp) {
     this.rules = rules;

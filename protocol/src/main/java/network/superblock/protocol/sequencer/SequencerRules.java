@@ -10,8 +10,11 @@ import network.superblock.protocol.message.L2Block;
  * The settings of one sequencer.
  *
  * @param process this process's name, which changes with each start
+ * @param buildsAhead whether the client can hold a built block until it is due; anvil drops the
+ *     block at the next read
  */
-public record SequencerRules(ChainId chain, String process, SlotSchedule schedule) {
+public record SequencerRules(
+    ChainId chain, String process, SlotSchedule schedule, boolean buildsAhead) {
 
   /** The sequencer casts no vote when a block is due within this time. */
   static final Duration VOTE_MARGIN = Duration.ofMillis(200);

@@ -22,7 +22,8 @@ class TenureTest {
   }
 
   private static Term claimAt(Instant now) {
-    var tenure = new SequencerElection(new SequencerRules(new ChainId(1), "process", SCHEDULE));
+    var tenure =
+        new SequencerElection(new SequencerRules(new ChainId(1), "process", SCHEDULE, true));
     tenure.claim(now);
     return tenure.term();
   }

@@ -116,7 +116,7 @@ final class TestRollup {
 
   private Sequencer process() {
     return new Sequencer(
-        new SequencerRules(US, "process-" + ++processes, SCHEDULE),
+        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true),
         client.head().ref(),
         client.head().timestamp());
   }

@@ -53,12 +53,12 @@ public final class CallGuard {
             .minimumNumberOfCalls(5)
             .waitDurationInOpenState(LEAVE_ALONE)
             .permittedNumberOfCallsInHalfOpenState(2)
-            .ignoreException(CallGuard::isAnswer);
+            .ignoreException(e -> !isNodesFault(e));
     var attempts =
         RetryConfig.custom()
             .maxAttempts(ATTEMPTS)
             .intervalFunction(IntervalFunction.ofExponentialRandomBackoff(FIRST_WAIT))
-            .retryOnException(e -> !isAnswer(e) && !(e instanceof CallNotPermittedException));
+            .retryOnException(e -> isNodesFault(e) && !(e instanceof CallNotPermittedException));
     this.circuitBreaker = registries.circuitBreakers().circuitBreaker(name, breaker.build());
     this.retry = registries.retries().retry(name, attempts.build());
   }
@@ -101,6 +101,11 @@ public final class CallGuard {
       if (e instanceof RuntimeException answer && isAnswer(e)) throw answer;
       throw new UnavailableException(name + " does not answer: " + Failures.describe(e), e);
     }
+  }
+
+  /** A user who hangs up interrupts the call, and that must not cut the service off its node. */
+  private static boolean isNodesFault(Throwable failure) {
+    return !isAnswer(failure) && !Thread.currentThread().isInterrupted();
   }
 
   private static boolean isAnswer(Throwable failure) {

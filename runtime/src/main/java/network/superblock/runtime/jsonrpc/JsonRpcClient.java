@@ -17,6 +17,8 @@ import okhttp3.OkHttpClient;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import org.springframework.util.unit.DataSize;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,6 +32,10 @@ import tools.jackson.databind.json.JsonMapper;
  * network.superblock.runtime.lifecycle.UnavailableException}.
  */
 public final class JsonRpcClient {
+
+  /** Runs calls for reactive code. On a virtual thread, cancelling also ends the socket's read. */
+  public static final Scheduler THREADS =
+      Schedulers.newBoundedElastic(64, 1_000, Thread.ofVirtual().name("json-rpc").factory(), 60);
 
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final MediaType JSON_TYPE = MediaType.get("application/json");

@@ -1,6 +1,7 @@
 package network.superblock.runtime.lifecycle;
 
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateExpiredException;
@@ -23,6 +24,9 @@ public final class Failures {
   private static final int LONGEST = 300;
   private static final String NO_LOGIN =
       "sasl.jaas.config is missing or wrong: is the Kafka Secret there, with that key?";
+
+  private static final String TOO_SLOW =
+      "it is slower than the settings allow: look at its load and its log";
 
   private Failures() {}
 
@@ -74,8 +78,8 @@ public final class Failures {
           "check that the brokers run and spring.kafka.bootstrap-servers can be reached from here";
       case ConnectException _, UnknownHostException _ ->
           "check that it runs, and its address in the service's settings";
-      case java.util.concurrent.TimeoutException _ ->
-          "it is slower than the settings allow: look at its load and its log";
+      case java.util.concurrent.TimeoutException _ -> TOO_SLOW;
+      case InterruptedIOException _ when message.equals("timeout") -> TOO_SLOW;
       case CallNotPermittedException _ ->
           "it keeps failing, so calls to it are paused: check that it runs, and its address in"
               + " the service's settings";

@@ -7,8 +7,8 @@ import network.superblock.runtime.metrics.AccountMeters;
 import org.web3j.utils.Numeric;
 
 /** Checks the rollup's execution client, which the sequencer needs for every block. */
-public record ExecutionClientProbe(ExecutionClient client, Address coordinator, AccountMeters account)
-    implements Dependency {
+public record ExecutionClientProbe(
+    ExecutionClient client, Address coordinator, AccountMeters account) implements Dependency {
 
   @Override
   public String name() {

@@ -11,6 +11,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.execution.rpc.Hex;
+import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.simulation.LegQuestion;
 import network.superblock.runtime.simulation.SimulationJson;
@@ -18,7 +19,6 @@ import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.building.LegDryRunner;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -152,6 +152,6 @@ final class RpcMethods {
   }
 
   private static <T> Mono<T> blocking(Callable<T> call) {
-    return Mono.fromCallable(call).subscribeOn(Schedulers.boundedElastic());
+    return Mono.fromCallable(call).subscribeOn(JsonRpcClient.THREADS);
   }
 }

@@ -254,7 +254,7 @@ public final class World {
                 process,
                 head -> {
                   var name = "sequencer " + starts.incrementAndGet() + " of " + chain;
-                  var rules = new SequencerRules(chain, name, schedule);
+                  var rules = new SequencerRules(chain, name, schedule, true);
                   var shipped = new Sequencer(rules, head.ref(), head.timestamp());
                   new SequencerProcess(
                       process,

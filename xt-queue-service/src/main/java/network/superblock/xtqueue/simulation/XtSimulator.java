@@ -23,7 +23,6 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Predicts whether an xT would commit. It has each rollup's sequencer execute its leg, round after
@@ -86,7 +85,7 @@ public final class XtSimulator {
     var who = "The sequencer of chain " + chain + ": ";
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
         .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, who + "no endpoint is registered for it"))
-        .publishOn(Schedulers.boundedElastic())
+        .publishOn(JsonRpcClient.THREADS)
         .map(endpoint ->
             client(chain, endpoint).call(LegQuestion.METHOD, SimulationJson.write(question)))
         .map(result -> Map.entry(chain, SimulationJson.answer(result)))

@@ -40,9 +40,7 @@ import tools.jackson.databind.node.NullNode;
 /** A geth, or a client that answers the same calls. */
 public final class GethClient implements ExecutionClient {
 
-  /**
-   * Geth goes back at most this many blocks in one call ({@code EngineMaxReorgDepth}).
-   */
+  /** Geth goes back at most this many blocks in one call ({@code EngineMaxReorgDepth}). */
   private static final int BLOCKS_BACK = 32;
 
   /** The Engine API's error for a fork choice that goes back too far. */
@@ -68,7 +66,8 @@ public final class GethClient implements ExecutionClient {
   /**
    * Makes a client from its two endpoints.
    *
-   * @param engine the Engine API, with an {@link EngineToken}. A verifying client needs only this one
+   * @param engine the Engine API, with an {@link EngineToken}. A verifying client needs only this
+   *     one
    * @param rpc the endpoint with {@code --http.api eth,debug,txpool,testing}
    */
   public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
