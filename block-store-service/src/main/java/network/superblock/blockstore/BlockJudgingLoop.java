@@ -165,7 +165,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   @Override
   protected void step(List<Input> inputs) throws InterruptedException {
     if (!resumed) resume();
-    var batch = new InputSorter(position, chains.keySet(), clock.instant());
+    var batch = new InputRouter(position, chains.keySet(), clock.instant());
     for (var input : inputs)
       switch (input) {
         case SlotRead(var entry) -> batch.slot(entry);

@@ -38,13 +38,13 @@ final class RpcMethods {
 
   private final ExecutionClient client;
   private final LegDryRunner trials;
-  private final PublisherApi publisher;
+  private final PublisherClient publisher;
   private final Set<String> extraMethods;
 
   RpcMethods(
       ExecutionClient client,
       LegDryRunner trials,
-      PublisherApi publisher,
+      PublisherClient publisher,
       SequencerProperties settings) {
     this.client = client;
     this.trials = trials;

@@ -34,8 +34,8 @@ import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.postgres.LogPosition;
 
-/** Sorts a batch of records by the rollups that they concern. Used once, by one thread. */
-final class InputSorter {
+/** Routes a batch of records to the rollups that they concern. Used once, by one thread. */
+final class InputRouter {
 
   private final Collection<ChainId> known;
   private final Instant now;
@@ -45,7 +45,7 @@ final class InputSorter {
   private LogPosition position;
 
   /** Starts a batch at {@code from}. {@code known} lists the rollups that were seen before. */
-  InputSorter(LogPosition from, Collection<ChainId> known, Instant now) {
+  InputRouter(LogPosition from, Collection<ChainId> known, Instant now) {
     this.position = from;
     this.known = known;
     this.now = now;
