@@ -1,5 +1,6 @@
 package network.superblock.runtime.jsonrpc;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -165,8 +166,34 @@ class JsonRpcClientTest {
           return ok(request, "1");
         };
     var client = TestNodes.client(url(), Duration.ofMillis(100));
-    assertThatThrownBy(() -> client.callOnce("eth_call")).isInstanceOf(UnavailableException.class);
+    assertThatThrownBy(() -> client.callOnce("eth_call")).isInstanceOf(UnavailableException.class)
+        .hasMessageContaining("slower than the settings allow");
     never.countDown();
+  }
+
+  @Test
+  void callersWhoHangUpDoNotCutOthersOffTheNode() throws InterruptedException {
+    var never = new CountDownLatch(1);
+    node =
+        request -> {
+          if (request.get("method").asString().equals("slow")) awaitQuietly(never);
+          return ok(request, "1");
+        };
+    var client = TestNodes.client(url(), Duration.ofMinutes(1));
+
+    for (var i = 1; i <= 6; i++) {
+      var ended = new CountDownLatch(1);
+      var call =
+          JsonRpcClient.THREADS.schedule(() -> {
+            if (catchThrowable(() -> client.call("slow")) != null) ended.countDown();
+          });
+      var asked = i;
+      await().until(() -> requests.size() == asked);
+      call.dispose();
+      ended.await();
+    }
+
+    assertThat(client.call("eth_call").asInt()).isEqualTo(1);
   }
 
   @Test
