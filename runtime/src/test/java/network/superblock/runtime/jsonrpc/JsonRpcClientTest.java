@@ -1,9 +1,9 @@
 package network.superblock.runtime.jsonrpc;
 
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -166,7 +166,8 @@ class JsonRpcClientTest {
           return ok(request, "1");
         };
     var client = TestNodes.client(url(), Duration.ofMillis(100));
-    assertThatThrownBy(() -> client.callOnce("eth_call")).isInstanceOf(UnavailableException.class)
+    assertThatThrownBy(() -> client.callOnce("eth_call"))
+        .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("slower than the settings allow");
     never.countDown();
   }
