@@ -13,12 +13,13 @@ VARIABLES
   works,       \* works[x]: the sets of xTs after which x succeeds; never changes
   status,      \* of each xT: "waiting", "committed" or "aborted"
   after,       \* after[x]: the xTs that had committed before the decision on x
-  blamed,      \* the xTs that must run alone
+  inTurn,      \* the xTs that have spoiled a bundle: they run in turn, unless they must run alone
+  alone,       \* the xTs that must run alone
   limit,       \* the size of the next bundle at most
   bundle,      \* the running xTs
   rounds       \* how many bundles were put off since an xT last ended
 
-vars == <<works, status, after, blamed, limit, bundle, rounds>>
+vars == <<works, status, after, inTurn, alone, limit, bundle, rounds>>
 
 Xts == 1..Count
 With(s) == {x \in Xts : status[x] = s}
@@ -34,7 +35,7 @@ Init ==
   /\ works \in {w \in [Xts -> UNION {Behaviours(x) : x \in Xts}] : \A x \in Xts : w[x] \in Behaviours(x)}
   /\ status = [x \in Xts |-> "waiting"]
   /\ after = [x \in Xts |-> {}]
-  /\ blamed = {} /\ limit = Count /\ bundle = {} /\ rounds = 0
+  /\ inTurn = {} /\ alone = {} /\ limit = Count /\ bundle = {} /\ rounds = 0
 
 (* In a trial block, the earlier legs that wait for a message are undone.   *)
 MayFail(x) == \E done \in SUBSET Earlier(x, bundle) : With("committed") \cup done \notin works[x]
@@ -43,16 +44,17 @@ AllSucceed == \A x \in bundle : With("committed") \cup Earlier(x, bundle) \in wo
 P2_Start ==
   /\ bundle = {} /\ With("waiting") # {}
   /\ LET first == Min(With("waiting"))
-         free == With("waiting") \ blamed
-     IN bundle' = IF first \in blamed THEN {first} ELSE {x \in free : Cardinality(Earlier(x, free)) < limit}
-  /\ UNCHANGED <<works, status, after, blamed, limit, rounds>>
+         free == {x \in With("waiting") \ alone : (x \in inTurn) = (first \in inTurn)}
+     IN bundle' = IF first \in alone THEN {first} ELSE {x \in free : Cardinality(Earlier(x, free)) < limit}
+  /\ UNCHANGED <<works, status, after, inTurn, alone, limit, rounds>>
 
 End(S, how) ==
   /\ status' = [x \in Xts |-> IF x \in S THEN how ELSE status[x]]
   /\ after' = [x \in Xts |-> IF x \notin S THEN after[x]
                              ELSE With("committed") \cup IF how = "committed" THEN Earlier(x, S) ELSE {}]
   /\ bundle' = {} /\ rounds' = 0 /\ limit' \in 1..Count
-  /\ UNCHANGED <<works, blamed>>
+  /\ inTurn' = inTurn \ S /\ alone' = alone \ S
+  /\ UNCHANGED works
 
 P3_Commit == bundle # {} /\ AllSucceed /\ End(bundle, "committed")
 
@@ -63,8 +65,9 @@ P3_Abort ==
 (* A conflict, the timer or a liar may put off a bundle and blame any xTs.  *)
 P3_PutOff ==
   /\ Cardinality(bundle) > 1
-  /\ \E named \in SUBSET bundle :
-       /\ blamed' = blamed \cup named
+  /\ \E named \in SUBSET bundle, isConflict \in BOOLEAN :
+       /\ inTurn' = inTurn \cup named
+       /\ alone' = alone \cup IF isConflict THEN named \cap inTurn ELSE named
        /\ limit' = IF named = {} /\ Fault # "a bundle without blame keeps its size"
                    THEN Cardinality(bundle) \div 2 ELSE limit
   /\ bundle' = {} /\ rounds' = rounds + 1
@@ -87,5 +90,5 @@ OwnDecision ==
   /\ \A x \in With("aborted") : after[x] \notin works[x]
 
 (* Nobody can keep putting off the first xT.                                *)
-NoStarvation == rounds <= Count
+NoStarvation == rounds <= 2 * Count
 =============================================================================

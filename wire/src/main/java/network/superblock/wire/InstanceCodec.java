@@ -51,12 +51,13 @@ final class InstanceCodec {
         .setXtRequest(xts.getFirst())
         .setXtId(write(start.bundle().firstId()))
         .addAllMoreXtRequests(Scalars.allButFirst(xts))
+        .setInTurn(start.bundle().inTurn())
         .build();
   }
 
   static StartSc fromWire(RollupV1.StartSC in) {
     var xts = Stream.concat(Stream.of(in.getXtRequest()), in.getMoreXtRequestsList().stream());
-    var bundle = new Bundle(xts.map(XtCodec::fromWire).toList());
+    var bundle = new Bundle(xts.map(XtCodec::fromWire).toList(), in.getInTurn());
     require(bundle.firstId().equals(xtId(in.getXtId())), "xT id", "does not match");
     require(Set.copyOf(bundle.xts()).size() == bundle.size(), "the bundle", "names an xT twice");
     return new StartSc(instance(in.getSlot(), in.getXtSequenceNumber()), bundle);

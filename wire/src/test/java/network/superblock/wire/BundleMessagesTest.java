@@ -44,6 +44,7 @@ class BundleMessagesTest {
     var message = Samples.circMessage().messages().getFirst();
     return Stream.of(
         new StartSc(Samples.INSTANCE, BUNDLE),
+        new StartSc(Samples.INSTANCE, new Bundle(BUNDLE.xts(), true)),
         new CircBatch(
             Samples.INSTANCE, List.of(message, new CircMessage(SECOND.id(), message.message()))),
         vote(new Vote.Ballot.Abort(refusal, blamed)),

@@ -8,8 +8,10 @@ import network.superblock.protocol.XtId;
 /**
  * The xTs that one instance runs, in the order of their execution. They all name the same rollups.
  * See docs/protocol.md, "Bundles".
+ *
+ * @param inTurn whether each xT sends its messages only after the earlier ones have succeeded
  */
-public record Bundle(List<XtRequest> xts) {
+public record Bundle(List<XtRequest> xts, boolean inTurn) {
 
   /** Readers refuse a bundle of more xTs. */
   public static final int MAX_SIZE = 1024;
@@ -24,7 +26,7 @@ public record Bundle(List<XtRequest> xts) {
   }
 
   public static Bundle of(XtRequest... xts) {
-    return new Bundle(List.of(xts));
+    return new Bundle(List.of(xts), false);
   }
 
   public List<XtId> ids() {

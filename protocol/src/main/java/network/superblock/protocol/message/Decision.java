@@ -29,7 +29,7 @@ public sealed interface Decision {
   /**
    * Nothing of the bundle commits.
    *
-   * @param blamed the xTs that spoiled a bundle of several, if that is known. They run alone next
+   * @param blamed the xTs that spoiled a bundle of several, if that is known
    */
   record Abort(AbortReason reason, List<XtId> blamed) implements Decision {
 

@@ -165,9 +165,9 @@ public final class Sequencer {
 
       // Q2
       case When(Ready _, SlotRecordRead(StartSc r)) when startsHere(r) -> {
-        var deadline = now.plus(rules.schedule().scpTimer().dividedBy(2));
-        var legs = BundleLegs.start(r, rules.chain(), deadline).receiving(early.take(r.instance()));
-        yield new BuildingLocked(new Unvoted(legs, VoteNumber.NONE));
+        var legs = BundleLegs.start(r, rules.chain(), now, rules.schedule().scpTimer());
+        yield new BuildingLocked(
+            new Unvoted(legs.receiving(early.take(r.instance())), VoteNumber.NONE));
       }
       case When(Waiting s, SlotRecordRead(StartSc r)) when startsHere(r) -> {
         var why = new Vote.Ballot.Abort(new VoteRefusal(RECOVERING, s.reason().text()));
@@ -380,7 +380,7 @@ public final class Sequencer {
       case Built built -> executed(run, order, built, now);
       case TopRefused(_, var why, _)
           when why.cause() == VoteRefusal.Cause.BLOCK_FULL
-              && order.top().size() > run.legs().all().size()
+              && order.top().size() > run.legs().top().size()
               && !blocks.next().isDueAfter(run.legs().deadline()) -> {
         blocks.next().noteFull();
         yield run;
@@ -396,7 +396,7 @@ public final class Sequencer {
   private XtRun executed(Unvoted run, Build order, Built built, Instant now) {
     blocks.next().noteTrial(order, Duration.between(client.givenAt(), now));
     var end = built.results().size();
-    var next = voting.executed(run, built.results().subList(end - run.legs().all().size(), end));
+    var next = voting.executed(run, built.results().subList(end - run.legs().top().size(), end));
     if (!(next instanceof Unvoted done)
         || !blocks.next().isDueAfter(now.plus(SequencerRules.VOTE_MARGIN))) return next;
     var digests = done.legs().digests();

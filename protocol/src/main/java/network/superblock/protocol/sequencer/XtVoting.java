@@ -48,8 +48,15 @@ final class XtVoting {
     var running = new ArrayList<Running>();
     var refused = new LinkedHashMap<XtId, VoteRefusal>();
     var messages = new ArrayList<CircMessage>();
-    for (var i = 0; i < results.size(); i++) {
-      var step = ScpParticipant.executed(run.legs().all().get(i), results.get(i));
+    var counts = true;
+    for (var i = 0; i < run.legs().all().size(); i++) {
+      var before = run.legs().all().get(i);
+      if (!counts || i >= results.size()) {
+        running.add(ScpParticipant.again(before));
+        continue;
+      }
+      var step = ScpParticipant.executed(before, results.get(i));
+      counts = !run.legs().inTurn() || step.state() instanceof ParticipantState.Executed;
       messages.addAll(step.effects());
       switch (step.state()) {
         case Running leg -> running.add(leg);
@@ -59,7 +66,7 @@ final class XtVoting {
     if (!refused.isEmpty())
       return refuse(run, refused.firstEntry().getValue(), List.copyOf(refused.keySet()));
     CircBatch.pack(run.instance(), messages).forEach(topics);
-    return run.with(new BundleLegs(running, run.legs().deadline()));
+    return run.with(run.legs().with(running));
   }
 
   /** Votes for the bundle with the block that holds it. */

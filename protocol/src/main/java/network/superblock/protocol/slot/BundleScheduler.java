@@ -33,6 +33,15 @@ final class BundleScheduler {
   /** Bounds the work for an xT with very many signers. */
   private static final int SIGNERS_ORDERED = 8;
 
+  /** Each xT that runs in turn needs its own round of messages within the SCP timer. */
+  private static final int TURNS = 8;
+
+  private enum Mode {
+    TOGETHER,
+    IN_TURN,
+    ALONE
+  }
+
   private record Account(ChainId chain, Address signer) {}
 
   private final SlotRules rules;
@@ -100,12 +109,15 @@ final class BundleScheduler {
   private Bundle fill(List<XtOffer> offers, Set<Account> earlier, WaitingOffers history) {
 
     var first = offers.getFirst();
-    if (history.runsAlone(first)) return Bundle.of(first.xt());
+    var mode = modeOf(first, history);
+    if (mode == Mode.ALONE) return Bundle.of(first.xt());
     var chains = first.xt().chains();
     // A retry takes no newcomer and shrinks each time, or a stream of bad xTs could spoil it for
     // ever.
     var putOffs = history.putOffsOf(first);
-    var limit = Math.max(1, sizes.limitOf(chains) >> Math.clamp(putOffs - 1, 0, 10));
+    var largest =
+        mode == Mode.IN_TURN ? Math.min(TURNS, rules.maxBundleSize()) : sizes.limitOf(chains);
+    var limit = Math.max(1, largest >> Math.clamp(putOffs - 1, 0, 10));
     var xts = new ArrayList<XtRequest>();
     var passedOver = new HashSet<>(earlier);
     var bytes = 0L;
@@ -113,7 +125,7 @@ final class BundleScheduler {
       if (xts.size() == limit || bytes >= FULL_BYTES) break;
       var named = offer.xt().chains();
       if (named.equals(chains)
-          && !history.runsAlone(offer)
+          && modeOf(offer, history) == mode
           && history.putOffsOf(offer) >= putOffs
           && Collections.disjoint(passedOver, accountsOf(offer))) {
         xts.add(offer.xt());
@@ -121,7 +133,12 @@ final class BundleScheduler {
             RequestLimits.sizeOf(offer.xt()) + (long) DIGEST_BYTES * named.size() * named.size();
       } else passedOver.addAll(accountsOf(offer));
     }
-    return new Bundle(xts);
+    return new Bundle(xts, mode == Mode.IN_TURN);
+  }
+
+  private Mode modeOf(XtOffer offer, WaitingOffers history) {
+    if (sizes.hasConflicted(offer.id())) return Mode.IN_TURN;
+    return history.runsAlone(offer) ? Mode.ALONE : Mode.TOGETHER;
   }
 
   /** Whether the rollup keeps up, so that xTs may start with it. */

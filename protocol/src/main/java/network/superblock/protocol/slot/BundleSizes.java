@@ -6,11 +6,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.RollupLedger;
@@ -18,18 +22,20 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.VoteRefusal;
 
 /**
- * Learns how many xTs each group of rollups gets through within the SCP timer. This only affects
- * speed, so it is not in the log, and a new leader learns it again. See docs/protocol.md,
- * "Bundles".
+ * Learns how many xTs each group of rollups gets through within the SCP timer, and which xTs
+ * conflict. This only affects speed, so it is not in the log, and a new leader learns it again. See
+ * docs/protocol.md, "Bundles".
  */
 final class BundleSizes {
 
   private static final int FIRST_SIZE = 16;
   private static final int GROUPS_KEPT = 10_000;
+  private static final int CONFLICTS_KEPT = 10_000;
 
   private final SlotRules rules;
   private final SequencedMap<Set<ChainId>, Integer> limits = new LinkedHashMap<>();
   private final Map<InstanceId, Instant> starts = new HashMap<>();
+  private final SequencedSet<XtId> conflicted = new LinkedHashSet<>();
 
   /** For each rollup whose draft was found full, the last bundle of that draft. */
   private final Map<ChainId, InstanceId> fullDrafts = new HashMap<>();
@@ -48,18 +54,33 @@ final class BundleSizes {
     return last != null && rollup.outstanding().containsKey(last);
   }
 
+  boolean hasConflicted(XtId xt) {
+    return conflicted.contains(xt);
+  }
+
   void started(InstanceId instance, Instant now) {
     starts.put(instance, now);
   }
 
   void decided(StartSc start, Decision decision, LedgerState ledger, Instant now) {
     var startedAt = starts.remove(start.instance());
-    if (startedAt == null || notesFullDraft(decision, ledger)) return;
+    noteConflicts(start.bundle(), decision);
+    if (startedAt == null || notesFullDraft(decision, ledger) || start.bundle().inTurn()) return;
     var group = start.bundle().chains();
     limits.putLast(
         group,
         next(limitOf(group), start.bundle().size(), decision, Duration.between(startedAt, now)));
     if (limits.size() > GROUPS_KEPT) limits.pollFirstEntry();
+  }
+
+  /** An xT that is blamed although it ran in turn is forgotten here, and so runs alone next. */
+  private void noteConflicts(Bundle bundle, Decision decision) {
+    if (!(decision instanceof Decision.Abort(var reason, var blamed)) || bundle.size() == 1)
+      bundle.ids().forEach(conflicted::remove);
+    else if (bundle.inTurn()) blamed.forEach(conflicted::remove);
+    else if (reason instanceof AbortReason.VotedDown(_, var why)
+        && why.cause() == VoteRefusal.Cause.HEAD_MOVED) conflicted.addAll(blamed);
+    while (conflicted.size() > CONFLICTS_KEPT) conflicted.removeFirst();
   }
 
   private boolean notesFullDraft(Decision decision, LedgerState ledger) {

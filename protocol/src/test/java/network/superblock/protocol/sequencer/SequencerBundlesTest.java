@@ -47,6 +47,19 @@ class SequencerBundlesTest {
   }
 
   @Test
+  void inTurnAnXtSendsOnlyAfterTheEarlierOneHasSucceeded() {
+    pingAndAwaitPong();
+    rollup.startBundle(true, "x", "y");
+    assertThat(rollup.lastSent(CircBatch.class).messages()).map(CircMessage::xt).containsExactly(X);
+
+    answer(X);
+    assertThat(rollup.lastSent(CircBatch.class).messages()).map(CircMessage::xt).containsExactly(Y);
+
+    answer(Y);
+    assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X, Y);
+  }
+
+  @Test
   void blamesAnXtWhoseMessageIsMissingAfterHalfTheTimer() {
     pingBothAndAnswer(X);
     rollup.blockDue();
@@ -65,7 +78,7 @@ class SequencerBundlesTest {
     rollup.client.execution =
         xt -> List.of(X, Y).contains(xt.leg().xt()) ? failure : TestClient.SUCCESS;
 
-    rollup.startBundle("x", "good", "y");
+    rollup.startBundle(false, "x", "good", "y");
 
     assertThat(blamed()).containsExactly(X, Y);
   }
@@ -114,6 +127,12 @@ class SequencerBundlesTest {
   }
 
   private void pingBothAndAnswer(XtId... answered) {
+    pingAndAwaitPong();
+    rollup.startBundle(false, "x", "y");
+    answer(answered);
+  }
+
+  private void pingAndAwaitPong() {
     var done =
         new SimulationResult.Succeeded(
             List.of(new MailboxAccess.Written(PING), new MailboxAccess.Consumed(PONG)), 0, 1);
@@ -122,7 +141,9 @@ class SequencerBundlesTest {
             xt.inbox().isEmpty()
                 ? new SimulationResult.MissingMessage(PONG.header(), List.of(PING))
                 : done;
-    rollup.startBundle("x", "y");
+  }
+
+  private void answer(XtId... answered) {
     var answers = Stream.of(answered).map(xt -> new CircMessage(xt, PONG)).toList();
     if (answers.isEmpty()) return;
     rollup.on(

@@ -265,11 +265,11 @@ final class TestRollup {
     read(new SlotRecord.StartSc(instance, Bundle.of(xt)));
   }
 
-  void startBundle(String... names) {
+  void startBundle(boolean inTurn, String... names) {
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
     read(
         new SlotRecord.StartSc(
-            instance, new Bundle(Stream.of(names).map(TestRollup::xt).toList())));
+            instance, new Bundle(Stream.of(names).map(TestRollup::xt).toList(), inTurn)));
   }
 
   InstanceId instanceOf(String name) {

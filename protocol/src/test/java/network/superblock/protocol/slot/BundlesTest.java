@@ -28,6 +28,7 @@ class BundlesTest {
   private static final ChainId B = Fixtures.B;
   private static final ChainId C = Fixtures.C;
   private static final Address WALLET = Address.fromHex("11".repeat(20));
+  private static final VoteRefusal CONFLICT = new VoteRefusal(VoteRefusal.Cause.HEAD_MOVED, "");
 
   private final SlotScenario leader = SlotScenario.opened(Fixtures.RULES, A, B, C);
   private int rank;
@@ -59,6 +60,19 @@ class BundlesTest {
     assertThat(commit()).containsExactly(xts.get(1));
     assertThat(refuse(xts.get(1))).containsExactly(later);
     assertThat(leader.written(Decided.class).putsOff()).isFalse();
+  }
+
+  @Test
+  void xtsThatConflictRunInTurnAndThenAlone() {
+    var xts = offerMany(12);
+    commit();
+
+    assertThat(refuse(CONFLICT, xts.subList(1, 12))).containsExactly(xts.getFirst());
+    offer(xt("later", A, B));
+    assertThat(commit()).isEqualTo(xts.subList(1, 9));
+    assertThat(running.bundle().inTurn()).isTrue();
+    assertThat(refuse(CONFLICT, List.of(xts.get(1)))).containsExactly(xts.get(1));
+    assertThat(commit()).isEqualTo(xts.subList(2, 6));
   }
 
   @Test
@@ -160,7 +174,11 @@ class BundlesTest {
   }
 
   private List<XtRequest> refuse(XtRequest blamed) {
-    var ballot = new Vote.Ballot.Abort(Fixtures.REVERTED, List.of(blamed.id()));
+    return refuse(Fixtures.REVERTED, List.of(blamed));
+  }
+
+  private List<XtRequest> refuse(VoteRefusal why, List<XtRequest> blamed) {
+    var ballot = new Vote.Ballot.Abort(why, blamed.stream().map(XtRequest::id).toList());
     leader.when(
         new Vote(running.instance(), running.bundle().firstId(), A, new VoteNumber(1), ballot));
     return next();

@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param chains the rollups that it is about: those that voted against it, disagreed or were silent
  * @param cause of a vote against it
  * @param detail the voter's own words, or the rule that a candidate block breaks
- * @param blamed only if its bundle was put off: whether this xT caused that, and so runs alone next
+ * @param blamed only if its bundle was put off: whether this xT caused that
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record XtReason(
