@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import network.superblock.blockstore.execution.VerifyingClients;
+import network.superblock.blockstore.postgres.ChainAndBlockStore;
 import network.superblock.blockstore.postgres.ChainChanges;
-import network.superblock.blockstore.postgres.ChainStore;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Step;
@@ -90,7 +90,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
 
   private record Ticked() implements Input {}
 
-  private final ChainStore archive;
+  private final ChainAndBlockStore store;
   private final TopicClients topics;
   private final TopicWriter verdictTopic;
   private final VerifyingClients clients;
@@ -108,7 +108,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   private volatile @Nullable TopicReader blockReader;
 
   BlockJudgingLoop(
-      ChainStore archive,
+      ChainAndBlockStore store,
       TopicClients topics,
       TopicWriter verdictTopic,
       VerifyingClients clients,
@@ -118,7 +118,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       InstantSource clock) {
     // The inbox is small because blocks may be large.
     super(new InboxOptions("blocks", 64, 64));
-    this.archive = archive;
+    this.store = store;
     this.topics = topics;
     this.verdictTopic = verdictTopic;
     this.clients = clients;
@@ -126,9 +126,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     this.metrics = metrics;
     this.retention = settings.retention();
     this.clock = clock;
-    this.lease = archive.takeOver();
+    this.lease = store.takeOver();
     this.position = lease.position();
-    this.stored = new HashMap<>(archive.chains());
+    this.stored = new HashMap<>(store.chains());
     this.chains = new TreeMap<>(stored);
   }
 
@@ -176,7 +176,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
             answer(record.chain(), new ReadUpTo(record));
         case ReadingOn _ -> inbox().at(clock.instant().plus(BETWEEN_LOOKS), input);
         case Ticked _ -> {
-          metrics.pruned(archive.prune(retention, clock.instant()));
+          metrics.pruned(store.prune(retention, clock.instant()));
           isStoringDue = true;
           inbox().at(clock.instant().plus(TICK), input);
         }
@@ -190,7 +190,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   /** Continues the work of the previous leader. */
   private void resume() throws InterruptedException {
     resumed = true;
-    tell(archive.untold());
+    tell(store.untold());
     var steps = new ArrayList<ChainStep>();
     for (var state : chains.values())
       steps.add(new ChainStep(state, List.of(), judges.of(state.chain()).resume(state)));
@@ -243,7 +243,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     var judgements = List.copyOf(unstored);
     unstored.clear();
     if (isStoringDue || !judgements.isEmpty() || !settlements.isEmpty()) {
-      archive.save(
+      store.save(
           lease,
           position,
           new ChainChanges(stored, chains.values()),
@@ -296,13 +296,13 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       if (earlier.verdict() instanceof Accepted accepted
           && accepted.chain().equals(rejected.chain())
           && accepted.hash().equals(rejected.hash())) return Optional.of(accepted);
-    return archive.acceptanceOf(rejected.chain(), rejected.hash());
+    return store.acceptanceOf(rejected.chain(), rejected.hash());
   }
 
   private List<L2Block> found(List<BlockRequest> requests) {
     var blocks = new ArrayList<L2Block>();
     for (var request : requests) {
-      var found = archive.find(request.chain(), request.block().hash());
+      var found = store.find(request.chain(), request.block().hash());
       metrics.requested(found.isPresent());
       if (found.isEmpty()) log.warn("no stored block matches the request {}", request);
       found.ifPresent(blocks::add);

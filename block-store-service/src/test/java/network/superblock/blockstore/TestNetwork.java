@@ -163,6 +163,7 @@ final class TestNetwork implements AutoCloseable {
         Map.entry("superblock.postgres.username", database.user()),
         Map.entry("superblock.postgres.password", database.password()),
         Map.entry("superblock.l1.url", l1.url()),
+        Map.entry("superblock.l1.poll", "1s"),
         Map.entry("superblock.l1.registry", l1.registry()),
         Map.entry("superblock.network.id", NETWORK),
         Map.entry("superblock.network.genesis", SCHEDULE.genesis()),

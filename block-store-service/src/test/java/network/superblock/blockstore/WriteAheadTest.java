@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import network.superblock.blockstore.postgres.ChainStore;
+import network.superblock.blockstore.postgres.ChainAndBlockStore;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.runtime.failpoint.HeldPoint;
@@ -60,6 +60,9 @@ class WriteAheadTest {
   }
 
   private boolean isRecorded(L2Block block) {
-    return store.bean(ChainStore.class).acceptanceOf(block.chain(), block.hash()).isPresent();
+    return store
+        .bean(ChainAndBlockStore.class)
+        .acceptanceOf(block.chain(), block.hash())
+        .isPresent();
   }
 }

@@ -21,7 +21,7 @@ import network.superblock.runtime.metrics.AccountMeters;
 import network.superblock.runtime.security.AccessRule;
 import network.superblock.runtime.security.AccessRules;
 import network.superblock.sequencer.building.CoordinatorAccount;
-import network.superblock.sequencer.building.ExecutionClientProbe;
+import network.superblock.sequencer.building.ExecutionClientHealthCheck;
 import network.superblock.wire.Sender;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -69,7 +69,8 @@ class SequencerServiceConfiguration {
   DependencyWatch l2HealthIndicator(
       ExecutionClient client, CoordinatorAccount coordinator, MeterRegistry meters) {
     var account = new AccountMeters(meters, "coordinator", coordinator.address());
-    return DependencyWatch.of(new ExecutionClientProbe(client, coordinator.address(), account));
+    return DependencyWatch.of(
+        new ExecutionClientHealthCheck(client, coordinator.address(), account));
   }
 
   /** Writes preconfirmations, which are of no use when they come late. */

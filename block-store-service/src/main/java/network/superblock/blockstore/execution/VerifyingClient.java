@@ -6,7 +6,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import network.superblock.blockstore.postgres.ChainStore;
+import network.superblock.blockstore.postgres.ChainAndBlockStore;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.FoundInvalid;
@@ -33,14 +33,14 @@ final class VerifyingClient implements AutoCloseable {
 
   private final ChainId chain;
   private final ExecutionClient client;
-  private final ChainStore archive;
+  private final ChainAndBlockStore store;
   private final ExecutorService tasks;
   private volatile Optional<String> trouble = Optional.empty();
 
-  VerifyingClient(ChainId chain, ExecutionClient client, ChainStore archive) {
+  VerifyingClient(ChainId chain, ExecutionClient client, ChainAndBlockStore store) {
     this.chain = chain;
     this.client = client;
-    this.archive = archive;
+    this.store = store;
     this.tasks =
         Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("verifying-client-" + chain).factory());
@@ -99,7 +99,7 @@ final class VerifyingClient implements AutoCloseable {
     }
   }
 
-  /** A client that lost its last blocks, or is new, gets them from the archive, oldest first. */
+  /** A client that lost its last blocks, or is new, gets them from the store, oldest first. */
   private void giveParentsOf(L2Block block) {
     var missing = new ArrayDeque<L2Block>();
     var parent = parentOf(block);
@@ -114,7 +114,7 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   private Optional<L2Block> parentOf(L2Block block) {
-    return archive.find(chain, block.parentHash());
+    return store.find(chain, block.parentHash());
   }
 
   private static Payload payload(L2Block block) {

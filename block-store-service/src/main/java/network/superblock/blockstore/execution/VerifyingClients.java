@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.superblock.blockstore.BlockStoreProperties;
-import network.superblock.blockstore.postgres.ChainStore;
+import network.superblock.blockstore.postgres.ChainAndBlockStore;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.message.L2Block;
@@ -47,7 +47,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
   VerifyingClients(
       BlockStoreProperties settings,
-      ChainStore archive,
+      ChainAndBlockStore store,
       RegistryReader registry,
       CallGuard.Registries guards,
       InstantSource clock,
@@ -61,7 +61,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
           var engine =
               new JsonRpcClient(client.engine(), client.timeout(), LARGEST_ANSWER, guard, token);
           clients.put(
-              chain, new VerifyingClient(chain, new GethClient(engine, engine, chain), archive));
+              chain, new VerifyingClient(chain, new GethClient(engine, engine, chain), store));
         });
     this.registry = registry;
     this.meters = meters;

@@ -2,8 +2,11 @@ package network.superblock.sequencer.building;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
@@ -31,6 +34,9 @@ public final class CoordinatorAccount {
   private final Signer key;
   private final ChainId chain;
   private final Address mailbox;
+
+  /** Later trials and the block itself repeat most calls, and signing them again is slow. */
+  private final Map<Transaction, Bytes> signed = Collections.synchronizedMap(new LruMap<>(1024));
 
   public CoordinatorAccount(Signer key, ChainId chain, Address mailbox) {
     this.key = key;
@@ -72,7 +78,7 @@ public final class CoordinatorAccount {
 
   private Bytes sign(long nonce, long gas, BigInteger baseFee, Bytes input) {
     var call = Transaction.call(nonce, gas, new Wei(baseFee), Wei.ZERO, mailbox, input);
-    return SignedTransaction.sign(call, key, chain).raw();
+    return signed.computeIfAbsent(call, _ -> SignedTransaction.sign(call, key, chain).raw());
   }
 
   private static long gasOf(List<MailboxMessage> messages) {

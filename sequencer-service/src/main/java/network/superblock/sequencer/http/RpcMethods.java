@@ -16,7 +16,7 @@ import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.simulation.LegQuestion;
 import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.SequencerProperties;
-import network.superblock.sequencer.building.LegDryRunner;
+import network.superblock.sequencer.building.RpcLegDryRunner;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -37,14 +37,14 @@ final class RpcMethods {
       Pattern.compile("(eth|net|web3)_(?!sign|send|resend|submit)\\w+");
 
   private final ExecutionClient client;
-  private final LegDryRunner trials;
-  private final PublisherClient publisher;
+  private final RpcLegDryRunner trials;
+  private final WalletPublisherClient publisher;
   private final Set<String> extraMethods;
 
   RpcMethods(
       ExecutionClient client,
-      LegDryRunner trials,
-      PublisherClient publisher,
+      RpcLegDryRunner trials,
+      WalletPublisherClient publisher,
       SequencerProperties settings) {
     this.client = client;
     this.trials = trials;

@@ -3,13 +3,13 @@ package network.superblock.sequencer.preconfirmation;
 import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.libp2p.wire.LruMap;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
 import network.superblock.preconfirmation.ssz.RawTxList;
@@ -53,14 +53,14 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   private final Address slasher;
   private final Signer signer;
   private final TopicWriter writer;
-  private final Map<Hash32, L2Block> blocks = new Recent<>();
-  private final Map<Hash32, Slot> listSlots = new Recent<>();
+  private final Map<Hash32, L2Block> blocks = new LruMap<>(REMEMBERED);
+  private final Map<Hash32, Slot> listSlots = new LruMap<>(REMEMBERED);
 
   /** These accepted blocks are not preconfirmed yet. A verdict may be read before its block. */
-  private final Map<Hash32, BlockVerdict> accepted = new Recent<>();
+  private final Map<Hash32, BlockVerdict> accepted = new LruMap<>(REMEMBERED);
 
   /** Holds the hash of each number's preconfirmation, which the next one names as its parent. */
-  private final Map<UInt256, Hash32> made = new Recent<>();
+  private final Map<UInt256, Hash32> made = new LruMap<>(REMEMBERED);
 
   /** Completes when all preconfirmations so far are written. */
   private CompletionStage<?> sent = CompletableFuture.completedStage(null);
@@ -71,16 +71,6 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   private final Deque<Runnable> lastWrites = new ArrayDeque<>();
 
   private final AtomicBoolean mayHaveLost = new AtomicBoolean();
-
-  private static final class Recent<K, V> extends LinkedHashMap<K, V> {
-
-    private static final long serialVersionUID = 1;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-      return size() > REMEMBERED;
-    }
-  }
 
   PreconfirmationWriter(
       ChainId chain,

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Calls the publisher's REST API for wallets. No block and no vote waits for these calls. */
 @Component
-final class PublisherClient {
+final class WalletPublisherClient {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration NONCE_TIMEOUT = Duration.ofSeconds(2);
@@ -26,7 +26,7 @@ final class PublisherClient {
   private final WebClient http;
   private final ChainId chain;
 
-  PublisherClient(WebClient.Builder http, SequencerProperties settings, ChainId chain) {
+  WalletPublisherClient(WebClient.Builder http, SequencerProperties settings, ChainId chain) {
     var key = settings.publisherApiKey();
     if (key != null) http.defaultHeaders(headers -> headers.setBearerAuth(key));
     this.http = http.baseUrl(settings.publisher().toString()).build();
@@ -47,11 +47,11 @@ final class PublisherClient {
             "Content-Type", xt instanceof byte[] ? "application/x-protobuf" : "application/json")
         .bodyValue(xt)
         .retrieve()
-        .onStatus(HttpStatusCode::isError, PublisherClient::refusal)
+        .onStatus(HttpStatusCode::isError, WalletPublisherClient::refusal)
         .bodyToMono(JsonNode.class)
         .single()
         .map(receipt -> receipt.required("xtId"))
-        .transform(PublisherClient::inTime);
+        .transform(WalletPublisherClient::inTime);
   }
 
   /** Lists an account's nonces in xTs. Without the publisher there are none, and wallets go on. */
@@ -73,7 +73,7 @@ final class PublisherClient {
         .retrieve()
         .bodyToMono(BlockRef.class)
         .onErrorComplete(WebClientResponseException.NotFound.class)
-        .transform(PublisherClient::inTime);
+        .transform(WalletPublisherClient::inTime);
   }
 
   private static Mono<JsonRpcException> refusal(ClientResponse response) {

@@ -35,7 +35,7 @@ import reactor.core.publisher.Mono;
 
 /** Stores the rollups' chains and accepted blocks for the leading replica. All calls block. */
 @Component
-public final class ChainStore {
+public final class ChainAndBlockStore {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
@@ -44,14 +44,14 @@ public final class ChainStore {
 
   private record SettledRow(ChainId chainId, SuperblockNumber superblock, BlockNumber number) {}
 
-  private final ChainRepository rows;
+  private final ChainAndBlockStatements rows;
   private final BlockQueries blocks;
   private final SlotLogRepository slotLog;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
 
-  ChainStore(
-      ChainRepository rows,
+  ChainAndBlockStore(
+      ChainAndBlockStatements rows,
       BlockQueries blocks,
       SlotLogRepository slotLog,
       TopicPositions positions,
@@ -81,7 +81,7 @@ public final class ChainStore {
 
   /** Lists the verdicts that may not be in Kafka yet. */
   public List<BlockVerdict> untold() {
-    return result(rows.untold().map(ChainRepository.UntoldRow::message).collectList());
+    return result(rows.untold().map(ChainAndBlockStatements.UntoldRow::message).collectList());
   }
 
   /**

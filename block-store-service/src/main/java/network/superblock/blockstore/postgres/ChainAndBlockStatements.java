@@ -11,8 +11,8 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The statements of {@link ChainStore}. */
-interface ChainRepository extends Repository<ChainRow, ChainId> {
+/** The statements of {@link ChainAndBlockStore}. */
+interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
 
   /** Adds an event for each block that the rows in {@code changed} settle. */
   String EVENTS_OF_CHANGED =

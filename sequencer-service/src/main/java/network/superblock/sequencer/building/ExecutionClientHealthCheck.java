@@ -7,7 +7,7 @@ import network.superblock.runtime.metrics.AccountMeters;
 import org.web3j.utils.Numeric;
 
 /** Checks the rollup's execution client, which the sequencer needs for every block. */
-public record ExecutionClientProbe(
+public record ExecutionClientHealthCheck(
     ExecutionClient client, Address coordinator, AccountMeters account) implements Dependency {
 
   @Override

@@ -47,17 +47,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What a replica has kept, the next one finds. */
-class ChainArchiveTest {
+class ChainAndBlockStoreTest {
 
   private static final ChainId CHAIN = SyntheticBlock.CHAIN;
   private static final Instant AT = Instant.ofEpochSecond(1_700_000_000, 123_456_000);
 
   private static final PostgresDatabase DATABASE =
-      SharedPostgres.databaseOf(ChainArchiveTest.class);
+      SharedPostgres.databaseOf(ChainAndBlockStoreTest.class);
   private final TestRepositories database = new TestRepositories(DATABASE, "block-store-service");
-  private final ChainStore archive =
-      new ChainStore(
-          database.of(ChainRepository.class),
+  private final ChainAndBlockStore archive =
+      new ChainAndBlockStore(
+          database.of(ChainAndBlockStatements.class),
           database.of(BlockQueries.class),
           database.of(SlotLogRepository.class),
           database.positions(),

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Simulates legs for users, and keeps nothing of the result. */
 @Component
-public final class LegDryRunner {
+public final class RpcLegDryRunner {
 
   private static final int AT_A_TIME = 4;
   private static final InstanceId NEVER = new InstanceId(new Slot(0), new SequenceNumber(0));
@@ -35,7 +35,7 @@ public final class LegDryRunner {
   private final InstantSource clock;
   private final Semaphore free = new Semaphore(AT_A_TIME);
 
-  public LegDryRunner(
+  public RpcLegDryRunner(
       BlockBuilder builder, BlockClock blockClock, ChainId chain, InstantSource clock) {
     this.builder = builder;
     this.blockClock = blockClock;
