@@ -22,8 +22,8 @@ import org.springframework.boot.health.contributor.Status;
 final class PollingLoop {
 
   private static final Logger log = LoggerFactory.getLogger(PollingLoop.class);
-  // These take at least six seconds, in which a dependency's watch notices its outage.
-  private static final int FAILURES_BEFORE_WARNING = 6;
+  // These take at least ten seconds, in which a dependency's watch notices its outage.
+  private static final int FAILURES_BEFORE_WARNING = 7;
 
   interface Task {
     void run() throws InterruptedException;

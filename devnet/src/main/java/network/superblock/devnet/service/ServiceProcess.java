@@ -24,7 +24,8 @@ public final class ServiceProcess implements ServiceHost.Running {
       List.of(
           "-XX:+UseG1GC",
           "-XX:TieredStopAtLevel=1",
-          "-Xmx192m",
+          "-Xmx320m",
+          "-XX:G1HeapRegionSize=4m",
           "-XX:+ExitOnOutOfMemoryError",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
@@ -61,7 +62,7 @@ public final class ServiceProcess implements ServiceHost.Running {
       this.pidFile = Files.createDirectories(data.resolve("processes")).resolve(label + ".pid");
       var command = builder.command();
       command.addAll(FLAGS);
-      command.add("-Dsuperblock.process=" + pidFile);
+      command.add("-Ddevnet.process=" + pidFile);
       if (failpoints) {
         var directory = Files.createDirectories(data.resolve("failpoints").resolve(label));
         command.add("-D" + Failpoints.TEST_ONLY + "=true");

@@ -26,7 +26,10 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
   private volatile @Nullable String fault = "not tried yet";
   private volatile @Nullable Thread thread;
 
-  /** Uses {@code backOff} to open the dependency, then probes it at each {@code interval}. */
+  /**
+   * Uses {@code backOff} to open the dependency, then probes it at each {@code interval}. During an
+   * outage it probes at least once a second, so that the service is soon ready again.
+   */
   public DependencyWatch(Dependency dependency, BackOff backOff, Duration interval) {
     this.dependency = dependency;
     this.backOff = backOff;
@@ -35,7 +38,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
   }
 
   public static DependencyWatch of(Dependency dependency) {
-    return new DependencyWatch(dependency, BackOff.DEFAULT, Duration.ofSeconds(2));
+    return new DependencyWatch(dependency, BackOff.DEFAULT, Duration.ofSeconds(5));
   }
 
   public String name() {
@@ -93,7 +96,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
       backOff.retry("opening " + name(), _ -> true, this::open);
       log.info("{} is there", name());
       while (true) {
-        Thread.sleep(interval);
+        Thread.sleep(isAvailable() ? interval.toMillis() : Math.min(interval.toMillis(), 1000));
         probe();
       }
     } catch (InterruptedException _) {

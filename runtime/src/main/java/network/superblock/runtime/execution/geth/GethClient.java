@@ -63,6 +63,11 @@ public final class GethClient implements ExecutionClient {
   /** The client found this block valid last, so it can adopt it without executing it again. */
   private volatile Hash32 executed = Hash32.ZERO;
 
+  /** If the mempool adds nothing, the next block is often this one. */
+  private volatile @Nullable Trial lastTrial;
+
+  private record Trial(BlockAttributes attributes, List<Bytes> transactions, Built built) {}
+
   /**
    * Makes a client from its two endpoints.
    *
@@ -93,7 +98,9 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public BuildResult build(BlockAttributes attributes, List<Bytes> transactions) {
-    return buildOf(attributes, transactions);
+    var result = buildOf(attributes, transactions);
+    if (result instanceof Built built) lastTrial = new Trial(attributes, transactions, built);
+    return result;
   }
 
   /** Geth builds from a list or from its mempool, so a first build finds the pool part. */
@@ -105,6 +112,10 @@ public final class GethClient implements ExecutionClient {
     var all = mempool.block().transactions();
     var pool = PoolPart.of(all, top, admitted);
     if (top.isEmpty() && pool.transactions().size() == all.size()) return alone;
+    if (pool.transactions().isEmpty()
+        && lastTrial instanceof Trial(var planned, var transactions, var built)
+        && planned.equals(attributes)
+        && transactions.equals(top)) return built;
     for (var leftOut = 1; ; leftOut++) {
       var transactions = new ArrayList<>(top);
       transactions.addAll(pool.raw());
