@@ -346,6 +346,7 @@
           <artifactId>spring-boot-maven-plugin</artifactId>
           <configuration>
             <classifier>exec</classifier>
+            <attach>false</attach>
           </configuration>
         </plugin>
         <plugin>

@@ -11,8 +11,8 @@ import org.awaitility.core.ConditionFactory;
 /** Sets Awaitility up for a network that runs in the test's own JVM. */
 public final class Await {
 
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
-  private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+  private static final Duration LONGEST_PAUSE = Duration.ofMillis(400);
 
   private Await() {}
 
@@ -23,11 +23,11 @@ public final class Await {
         .pollInSameThread()
         .dontCatchUncaughtExceptions()
         .pollDelay(Duration.ZERO)
-        .pollInterval(iterative(Await::doubled, FIRST_PAUSE));
+        .pollInterval(iterative(Await::longer, FIRST_PAUSE));
   }
 
-  private static Duration doubled(Duration pause) {
-    var doubled = pause.isZero() ? FIRST_PAUSE : pause.multipliedBy(2);
-    return Collections.min(List.of(doubled, LONGEST_PAUSE));
+  private static Duration longer(Duration pause) {
+    var longer = pause.isZero() ? FIRST_PAUSE : pause.plus(pause.dividedBy(4));
+    return Collections.min(List.of(longer, LONGEST_PAUSE));
   }
 }

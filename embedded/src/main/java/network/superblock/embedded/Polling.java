@@ -7,14 +7,14 @@ import java.util.function.BooleanSupplier;
 /** Waits for a condition by checking it again and again. */
 public final class Polling {
 
-  private static final long FIRST_PAUSE = Duration.ofMillis(5).toNanos();
-  private static final long LONGEST_PAUSE = Duration.ofMillis(100).toNanos();
+  private static final long FIRST_PAUSE = Duration.ofMillis(10).toNanos();
+  private static final long LONGEST_PAUSE = Duration.ofMillis(400).toNanos();
 
   private Polling() {}
 
   /**
    * Asks until the answer is yes, the limit has passed or the thread is interrupted; each pause is
-   * twice the last, up to a tenth of a second.
+   * an eighth longer than the last, up to 400 ms.
    *
    * @return the last answer
    */
@@ -26,7 +26,7 @@ public final class Polling {
         return condition.getAsBoolean();
       }
       LockSupport.parkNanos(pause);
-      pause = Math.min(2 * pause, LONGEST_PAUSE);
+      pause = Math.min(pause + pause / 8, LONGEST_PAUSE);
     }
     return true;
   }

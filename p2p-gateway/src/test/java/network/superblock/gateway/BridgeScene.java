@@ -130,6 +130,7 @@ final class BridgeScene implements AutoCloseable {
     settings.put("superblock.postgres.url", database.jdbcUrl().substring("jdbc:".length()));
     settings.put("superblock.postgres.username", database.user());
     settings.put("superblock.postgres.password", database.password());
+    settings.put("superblock.l1.poll", "1s");
     settings.put("superblock.l1.url", l1.url());
     settings.put("superblock.l1.registry", l1.registry());
     settings.put("superblock.network.id", NETWORK);

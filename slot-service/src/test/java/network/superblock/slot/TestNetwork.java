@@ -129,6 +129,8 @@ final class TestNetwork implements AutoCloseable {
             chainId,
             "superblock.l1.registry",
             l1.registry(),
+            "superblock.l1.poll",
+            "1s",
             "superblock.l1.timeout",
             "1s"));
   }

@@ -234,7 +234,7 @@ final class TestNetwork implements AutoCloseable {
     settings.put("superblock.l1.poll", "200ms");
     settings.put("superblock.l1.timeout", "1s");
     settings.put("superblock.publishing.key", TestL1.PUBLISHER_KEY);
-    settings.put("superblock.publishing.poll", "20ms");
+    settings.put("superblock.publishing.poll", "50ms");
     settings.put("superblock.publishing.replace-after", 2);
     return settings;
   }

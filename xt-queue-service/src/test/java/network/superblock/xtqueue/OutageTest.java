@@ -133,6 +133,7 @@ class OutageTest {
         "superblock.postgres.url",
         "postgresql://127.0.0.1:" + toPostgres.port() + "/" + database.name());
     settings.put("superblock.l1.url", "http://127.0.0.1:" + toL1.port());
+    settings.put("superblock.l1.poll", "1s");
     settings.put("superblock.l1.registry", l1.registry().toString());
     settings.put("superblock.identity.sender", QUEUE.id());
     settings.put("superblock.identity.key", network.keyOf(QUEUE).exportHex());
