@@ -67,7 +67,7 @@ P3_PutOff ==
   /\ Cardinality(bundle) > 1
   /\ \E named \in SUBSET bundle, isConflict \in BOOLEAN :
        /\ inTurn' = inTurn \cup named
-       /\ alone' = alone \cup IF isConflict THEN named \cap inTurn ELSE named
+       /\ alone' = alone \cup (bundle \cap inTurn) \cup IF isConflict THEN {} ELSE named
        /\ limit' = IF named = {} /\ Fault # "a bundle without blame keeps its size"
                    THEN Cardinality(bundle) \div 2 ELSE limit
   /\ bundle' = {} /\ rounds' = rounds + 1

@@ -77,7 +77,9 @@ public record BundleLegs(List<Running> all, boolean inTurn, Instant deadline) {
   }
 
   private static boolean hasBegun(Running leg) {
-    return !(leg instanceof Executing) || !leg.exchange().delivered().isEmpty();
+    return !(leg instanceof Executing)
+        || !leg.exchange().delivered().isEmpty()
+        || !leg.exchange().sent().isEmpty();
   }
 
   /** Returns the digests to vote with; empty until every leg has succeeded. */

@@ -133,7 +133,7 @@ final class BundleScheduler {
             RequestLimits.sizeOf(offer.xt()) + (long) DIGEST_BYTES * named.size() * named.size();
       } else passedOver.addAll(accountsOf(offer));
     }
-    return new Bundle(xts, mode == Mode.IN_TURN);
+    return new Bundle(xts, mode == Mode.IN_TURN && xts.size() > 1);
   }
 
   private Mode modeOf(XtOffer offer, WaitingOffers history) {

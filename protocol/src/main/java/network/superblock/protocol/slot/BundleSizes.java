@@ -73,12 +73,12 @@ final class BundleSizes {
     if (limits.size() > GROUPS_KEPT) limits.pollFirstEntry();
   }
 
-  /** An xT that is blamed although it ran in turn is forgotten here, and so runs alone next. */
+  /** If a bundle fails in turn, its xTs run alone, so that bad ones cannot hold up the others. */
   private void noteConflicts(Bundle bundle, Decision decision) {
-    if (!(decision instanceof Decision.Abort(var reason, var blamed)) || bundle.size() == 1)
-      bundle.ids().forEach(conflicted::remove);
-    else if (bundle.inTurn()) blamed.forEach(conflicted::remove);
-    else if (reason instanceof AbortReason.VotedDown(_, var why)
+    if (decision instanceof Decision.Abort(AbortReason.CutOff _, _)) return;
+    bundle.ids().forEach(conflicted::remove);
+    if (!bundle.inTurn()
+        && decision instanceof Decision.Abort(AbortReason.VotedDown(_, var why), var blamed)
         && why.cause() == VoteRefusal.Cause.HEAD_MOVED) conflicted.addAll(blamed);
     while (conflicted.size() > CONFLICTS_KEPT) conflicted.removeFirst();
   }

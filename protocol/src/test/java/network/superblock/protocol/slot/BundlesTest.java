@@ -72,7 +72,8 @@ class BundlesTest {
     assertThat(commit()).isEqualTo(xts.subList(1, 9));
     assertThat(running.bundle().inTurn()).isTrue();
     assertThat(refuse(CONFLICT, List.of(xts.get(1)))).containsExactly(xts.get(1));
-    assertThat(commit()).isEqualTo(xts.subList(2, 6));
+    assertThat(running.bundle().inTurn()).isFalse();
+    assertThat(commit()).as("the bundle's other xTs run alone too").containsExactly(xts.get(2));
   }
 
   @Test

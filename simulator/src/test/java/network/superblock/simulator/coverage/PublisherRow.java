@@ -39,8 +39,7 @@ public enum PublisherRow {
       case SlotRecord.LeaderClaim _ -> List.of();
       case SlotRecord.StartSlot _ -> List.of(P1_START_SLOT);
       case SlotRecord.RollBackAndStartSlot _ -> List.of(P10_ROLL_BACK);
-      case SlotRecord.StartSc(_, var bundle) when bundle.inTurn() && bundle.size() > 1 ->
-          List.of(P2_START_IN_TURN);
+      case SlotRecord.StartSc(_, var bundle) when bundle.inTurn() -> List.of(P2_START_IN_TURN);
       case SlotRecord.StartSc _ -> List.of(P2_START_XT);
       case SlotRecord.Decided decided -> List.of(of(decided.decision()));
       case SlotRecord.VoteReleased _ -> List.of(P4_RELEASE);
