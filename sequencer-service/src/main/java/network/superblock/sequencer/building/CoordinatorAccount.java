@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.Address;
@@ -30,6 +31,8 @@ public final class CoordinatorAccount {
   // Storing 32 bytes of a message for the first time, and sending them.
   private static final long GAS_OF_A_WORD = 23_000;
   private static final int WORD = 32;
+  // Users choose the size of messages, and could fill the heap with large ones.
+  private static final int LARGEST_KEPT = 4096;
 
   private final Signer key;
   private final ChainId chain;
@@ -78,7 +81,8 @@ public final class CoordinatorAccount {
 
   private Bytes sign(long nonce, long gas, BigInteger baseFee, Bytes input) {
     var call = Transaction.call(nonce, gas, new Wei(baseFee), Wei.ZERO, mailbox, input);
-    return signed.computeIfAbsent(call, _ -> SignedTransaction.sign(call, key, chain).raw());
+    Function<Transaction, Bytes> sign = it -> SignedTransaction.sign(it, key, chain).raw();
+    return input.size() > LARGEST_KEPT ? sign.apply(call) : signed.computeIfAbsent(call, sign);
   }
 
   private static long gasOf(List<MailboxMessage> messages) {

@@ -16,7 +16,6 @@ import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.simulation.LegQuestion;
 import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.SequencerProperties;
-import network.superblock.sequencer.building.RpcLegDryRunner;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -37,13 +36,13 @@ final class RpcMethods {
       Pattern.compile("(eth|net|web3)_(?!sign|send|resend|submit)\\w+");
 
   private final ExecutionClient client;
-  private final RpcLegDryRunner trials;
+  private final DryRunRequestHandler trials;
   private final WalletPublisherClient publisher;
   private final Set<String> extraMethods;
 
   RpcMethods(
       ExecutionClient client,
-      RpcLegDryRunner trials,
+      DryRunRequestHandler trials,
       WalletPublisherClient publisher,
       SequencerProperties settings) {
     this.client = client;

@@ -31,8 +31,9 @@ final class L1HaltWatcher implements AutoCloseable {
   private volatile boolean hasWarned;
 
   L1HaltWatcher(L1Client l1, L1Properties properties) {
+    // The switch is for emergencies, so it is read more often than the rest of the registry.
     this.polling =
-        Flux.interval(Duration.ZERO, properties.poll())
+        Flux.interval(Duration.ZERO, properties.poll().dividedBy(3))
             .onBackpressureDrop()
             .concatMap(_ -> read(l1, properties).doOnError(this::report).onErrorComplete())
             .subscribe(this::set);

@@ -1,4 +1,4 @@
-package network.superblock.sequencer.building;
+package network.superblock.sequencer.http;
 
 import java.time.InstantSource;
 import java.util.Collections;
@@ -19,11 +19,12 @@ import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.runtime.simulation.LegQuestion;
+import network.superblock.sequencer.building.BlockBuilder;
 import org.springframework.stereotype.Component;
 
 /** Simulates legs for users, and keeps nothing of the result. */
 @Component
-public final class RpcLegDryRunner {
+public final class DryRunRequestHandler {
 
   private static final int AT_A_TIME = 4;
   private static final InstanceId NEVER = new InstanceId(new Slot(0), new SequenceNumber(0));
@@ -35,7 +36,7 @@ public final class RpcLegDryRunner {
   private final InstantSource clock;
   private final Semaphore free = new Semaphore(AT_A_TIME);
 
-  public RpcLegDryRunner(
+  public DryRunRequestHandler(
       BlockBuilder builder, BlockClock blockClock, ChainId chain, InstantSource clock) {
     this.builder = builder;
     this.blockClock = blockClock;

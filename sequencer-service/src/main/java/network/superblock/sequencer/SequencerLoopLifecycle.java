@@ -35,9 +35,9 @@ import org.springframework.stereotype.Component;
  * while Kafka is away.
  */
 @Component
-final class SequencerProcess implements SmartLifecycle {
+final class SequencerLoopLifecycle implements SmartLifecycle {
 
-  private static final Logger log = LoggerFactory.getLogger(SequencerProcess.class);
+  private static final Logger log = LoggerFactory.getLogger(SequencerLoopLifecycle.class);
   private static final InboxOptions INBOX = new InboxOptions("sequencer", 8192, 256);
 
   private final SequencerRules rules;
@@ -51,7 +51,7 @@ final class SequencerProcess implements SmartLifecycle {
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   private @Nullable Thread starter;
 
-  SequencerProcess(
+  SequencerLoopLifecycle(
       SequencerRules rules,
       BlockClock blockClock,
       BlockBuilder builder,

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Runs one replica of the publisher: its inbox, its readers and its loop. */
 @Component
-final class PublisherProcess implements Activity {
+final class PublisherLoopLifecycle implements Activity {
 
   private static final InboxOptions INBOX = new InboxOptions("slot", 8192, 1024);
 
@@ -49,7 +49,7 @@ final class PublisherProcess implements Activity {
     }
   }
 
-  PublisherProcess(
+  PublisherLoopLifecycle(
       TopicClients clients,
       NetworkProperties network,
       SlotProperties slot,
