@@ -109,7 +109,7 @@
           </excludes>
         </configuration>
         <executions>
-          <!-- These tests need the built jar or start ten JVMs, so they run afterwards and one at a time. -->
+          <!-- These tests need the built jar or start ten JVMs, so they run after packaging, in one JVM. -->
           <execution>
             <id>packaged</id>
             <phase>integration-test</phase>

@@ -20,7 +20,7 @@ import network.superblock.bench.rollups.XtWallets.Workload;
 /** Compares bundles with bundles of one xT, on two geths with verifying geths and 1 s blocks. */
 public final class BundlesBenchmark implements Benchmark {
 
-  private static final Duration LOAD = Duration.ofSeconds(20);
+  private static final Duration LOAD = Duration.ofSeconds(30);
   private static final Map<Workload, Integer> SPEED_UPS =
       Map.of(Workload.TRANSFER, 10, Workload.PINGPONG, 6, Workload.CONFLICTING, 1);
 

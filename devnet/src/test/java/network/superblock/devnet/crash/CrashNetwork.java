@@ -205,7 +205,7 @@ final class CrashNetwork implements AutoCloseable {
         .anyMatch(event -> event.at("/reason/kind").asString("").equals("ROLLED_BACK"));
   }
 
-  private boolean hasEnded(XtId xt) {
+  boolean hasEnded(XtId xt) {
     return report(xt).filter(report -> report.get("final").asBoolean()).isPresent();
   }
 

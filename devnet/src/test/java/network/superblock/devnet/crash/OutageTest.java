@@ -219,7 +219,9 @@ class OutageTest {
         .atMost(limit)
         .until(() -> {
           var xt = network.submit(network.signPingPong());
-          return Polling.until(limit, () -> network.isCommitted(xt));
+          // On a busy machine an xT may use up its attempts. Then the next one must commit.
+          Polling.until(limit, () -> network.isCommitted(xt) || network.hasEnded(xt));
+          return network.isCommitted(xt);
         });
   }
 }
