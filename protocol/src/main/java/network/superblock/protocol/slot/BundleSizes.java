@@ -76,7 +76,7 @@ final class BundleSizes {
   /** If a bundle fails in turn, its xTs run alone, so that bad ones cannot hold up the others. */
   private void noteConflicts(Bundle bundle, Decision decision) {
     if (decision instanceof Decision.Abort(AbortReason.CutOff _, _)) return;
-    bundle.ids().forEach(conflicted::remove);
+    if (!conflicted.isEmpty()) bundle.ids().forEach(conflicted::remove);
     if (!bundle.inTurn()
         && decision instanceof Decision.Abort(AbortReason.VotedDown(_, var why), var blamed)
         && why.cause() == VoteRefusal.Cause.HEAD_MOVED) conflicted.addAll(blamed);

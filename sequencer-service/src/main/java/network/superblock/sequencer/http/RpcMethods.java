@@ -36,17 +36,17 @@ final class RpcMethods {
       Pattern.compile("(eth|net|web3)_(?!sign|send|resend|submit)\\w+");
 
   private final ExecutionClient client;
-  private final DryRunRequestHandler trials;
+  private final SimulateLegRpcMethod simulations;
   private final WalletPublisherClient publisher;
   private final Set<String> extraMethods;
 
   RpcMethods(
       ExecutionClient client,
-      DryRunRequestHandler trials,
+      SimulateLegRpcMethod simulations,
       WalletPublisherClient publisher,
       SequencerProperties settings) {
     this.client = client;
-    this.trials = trials;
+    this.simulations = simulations;
     this.publisher = publisher;
     this.extraMethods = settings.extraMethods();
   }
@@ -57,7 +57,8 @@ final class RpcMethods {
       case "eth_sendRawTransaction" -> blocking(() -> send(bytes(given)));
       case "eth_sendXTransaction" ->
           publisher.submit(given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
-      case LegQuestion.METHOD -> blocking(() -> simulate(given));
+      case LegQuestion.METHOD ->
+          blocking(() -> simulations.answer(parsed(() -> SimulationJson.question(given.path(0)))));
       case "eth_accounts", "eth_requestAccounts" -> Mono.just(NODES.arrayNode());
       case "eth_getTransactionCount" ->
           given.path(1).equals(NODES.stringNode("pending"))
@@ -126,13 +127,6 @@ final class RpcMethods {
   private JsonNode send(Bytes transaction) {
     client.submit(transaction);
     return NODES.stringNode(Keccak256.hash(transaction).toString());
-  }
-
-  private JsonNode simulate(ArrayNode given) {
-    return trials
-        .run(parsed(() -> SimulationJson.question(given.path(0))))
-        .map(SimulationJson::write)
-        .orElseThrow(() -> JsonRpcException.limitExceeded("too many simulations are running"));
   }
 
   private static Bytes bytes(ArrayNode given) {

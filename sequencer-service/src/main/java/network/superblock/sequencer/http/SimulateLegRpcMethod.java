@@ -3,7 +3,6 @@ package network.superblock.sequencer.http;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -18,13 +17,16 @@ import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.simulation.LegQuestion;
+import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.building.BlockBuilder;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
 
-/** Simulates legs for users, and keeps nothing of the result. */
+/** Answers the JSON-RPC method that simulates a leg for a user. It keeps nothing of the result. */
 @Component
-public final class DryRunRequestHandler {
+final class SimulateLegRpcMethod {
 
   private static final int AT_A_TIME = 4;
   private static final InstanceId NEVER = new InstanceId(new Slot(0), new SequenceNumber(0));
@@ -36,7 +38,7 @@ public final class DryRunRequestHandler {
   private final InstantSource clock;
   private final Semaphore free = new Semaphore(AT_A_TIME);
 
-  public DryRunRequestHandler(
+  SimulateLegRpcMethod(
       BlockBuilder builder, BlockClock blockClock, ChainId chain, InstantSource clock) {
     this.builder = builder;
     this.blockClock = blockClock;
@@ -44,11 +46,16 @@ public final class DryRunRequestHandler {
     this.clock = clock;
   }
 
-  /** Executes the leg on the head; empty when too many simulations are running. */
-  public Optional<SimulationResult> run(LegQuestion question) {
-    if (!free.tryAcquire()) return Optional.empty();
+  /**
+   * Executes the question's leg on the head.
+   *
+   * @throws JsonRpcException if too many simulations are running
+   */
+  JsonNode answer(LegQuestion question) {
+    if (!free.tryAcquire())
+      throw JsonRpcException.limitExceeded("too many simulations are running");
     try {
-      return Optional.of(result(question));
+      return SimulationJson.write(result(question));
     } finally {
       free.release();
     }
