@@ -142,10 +142,7 @@ class HostTest {
         start(
             swarm -> new SwarmConfig(swarm.perDirection(), swarm.perPeer(), Duration.ofMillis(50)));
     client.keepConnected(server.addresses().getFirst());
-    eventually("connected", () -> isConnected(client, server.peerId()));
-    server.disconnect(client.peerId());
-    eventually("disconnected", () -> !isConnected(server, client.peerId()));
-    eventually("connected again", () -> isConnected(server, client.peerId()));
+    disconnectAndAwaitReturn(server, client.peerId());
   }
 
   @Test
@@ -160,12 +157,7 @@ class HostTest {
     // Each return of another static peer shows that all of them were looked at again.
     var other = start();
     client.keepConnected(other.addresses().getFirst());
-    for (var i = 0; i < 3; i++) {
-      eventually("the other one", () -> isConnected(other, client.peerId()));
-      other.disconnect(client.peerId());
-      eventually("is lost", () -> !isConnected(other, client.peerId()));
-    }
-    eventually("and comes back", () -> isConnected(other, client.peerId()));
+    for (var i = 0; i < 3; i++) disconnectAndAwaitReturn(other, client.peerId());
     assertThat(server.peers().getFirst().addresses()).hasSize(1);
   }
 
@@ -280,6 +272,19 @@ class HostTest {
     client.dial(server.addresses().getFirst()).toCompletableFuture().join();
     eventually("the server has it too", () -> isConnected(server, client.peerId()));
     return client;
+  }
+
+  /**
+   * The peer may return before this thread sees it gone. Its new connection has another port, so
+   * this waits for that port.
+   */
+  private static void disconnectAndAwaitReturn(Libp2pHost host, PeerId peer) {
+    eventually("connected", () -> isConnected(host, peer));
+    var before = host.peers().getFirst().addresses();
+    host.disconnect(peer);
+    eventually(
+        "connected again",
+        () -> host.peers().stream().anyMatch(now -> !before.containsAll(now.addresses())));
   }
 
   private static RequestResult ask(
