@@ -4,6 +4,11 @@
   maxMessageBytes: 9437184
   writers: [slot-service]
   readers: [slot-service, xt-queue-service, block-store-service, superblock-service, sequencer, p2p-gateway]
+- name: sbcp.heartbeat
+  partitions: 1
+  maxMessageBytes: 1048576
+  writers: [slot-service]
+  readers: [slot-service]
 - name: sbcp.vote
   partitions: 8
   maxMessageBytes: 1048576

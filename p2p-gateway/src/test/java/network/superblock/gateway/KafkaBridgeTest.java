@@ -160,36 +160,24 @@ class KafkaBridgeTest {
     assertThat(idsIn(THEIRS)).doesNotContainAnyElementsOf(idsOf(blocks.get(2), 2)).hasSize(6);
   }
 
-  /** The gateway stands still before it tells anybody, and again before it passes the records. */
+  /** The gateway stands still before it stores its position. */
   @Test
   @Order(3)
   void whatIsReadIsDurableBeforeItIsPassed() throws InterruptedException {
     var next = Promises.chain(4).get(3);
     var records = first.getBean(KafkaRecordRepository.class);
-    var place = position();
-    try (var noted = HeldPoint.at("p2p-gateway.records-noted");
-        var published = HeldPoint.at("p2p-gateway.records-published")) {
-      order(OURS, 3, next);
-      assertThat(noted.isReachedWithin(LONG)).isTrue();
-      var known =
-          records
-              .among(OURS, new JsonRows(idsOf(next, 3)))
-              .toStream()
-              .map(row -> row.id())
-              .toList();
-      assertThat(known).isNotEmpty();
-      assertThat(headOf(sdk(first, OURS))).isEqualTo(3);
-
-      noted.release();
-      assertThat(published.isReachedWithin(LONG)).isTrue();
-      for (var id : known)
-        if (id.equals(Promises.list(3).hash()))
-          assertThat(sdk(first, OURS).storage().txList(id)).isPresent();
-        else assertThat(headOf(sdk(first, OURS))).isEqualTo(4);
-      assertThat(position()).isEqualTo(place);
+    order(OURS, 3, next);
+    until("the block", () -> headOf(sdk(first, OURS)) == 4);
+    String place;
+    try (var saved = HeldPoint.at("p2p-gateway.records-saved")) {
+      // The position is stored only after some dozen records.
+      for (var i = 0; i < 16; i++) order(OURS, 3, next);
+      assertThat(saved.isReachedWithin(LONG)).isTrue();
+      place = position();
+      assertThat(records.among(OURS, new JsonRows(idsOf(next, 3))).toIterable()).hasSize(2);
+      assertThat(sdk(first, OURS).storage().txList(Promises.list(3).hash())).isPresent();
     }
     until("the records are passed", () -> !position().equals(place));
-    until("the block", () -> headOf(sdk(first, OURS)) == 4);
   }
 
   /** Preconfirmation section 7: everybody is told, and what stood is judged and found again. */

@@ -30,10 +30,7 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
     return this;
   }
 
-  /**
-   * Waits until it can take an xT. It may call the scripted publisher silent, which has no
-   * heartbeat.
-   */
+  /** Waits until it can take an xT. It may call the scripted publisher silent. */
   RunningSequencer awaitInStep() {
     await()
         .atMost(LONG)

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.slot.Publisher;
@@ -88,6 +90,11 @@ final class PublisherLoop {
   private void carryOut(PublisherEffect effect) {
     switch (effect) {
       case PublisherEffect.Append(var term, var records) -> append(term, records);
+      case PublisherEffect.SendHeartbeat(var claim) ->
+          answer(
+              claim.term(),
+              journal.sendHeartbeat(claim),
+              () -> new SlotInput.Told(new PublisherInput.Appended()));
       case PublisherEffect.ReadInputs(var term, var from) -> inputs.start(term, from);
       case PublisherEffect.StopInputs _ -> inputs.stop();
       case PublisherEffect.WakeAt(var at) -> {
@@ -100,21 +107,27 @@ final class PublisherLoop {
   private void append(Term term, List<SlotRecord> records) {
     var started = clock.instant();
     Failpoints.reach("slot.decided", records);
+    answer(
+        term,
+        journal.append(term, records),
+        () -> {
+          Failpoints.reach("slot.acknowledged", records);
+          return new SlotInput.Acknowledged(records, Duration.between(started, clock.instant()));
+        });
+  }
+
+  /** Tells the publisher how an append has ended. */
+  private void answer(Term term, CompletableFuture<?> appended, Supplier<SlotInput> success) {
     var _ =
-        journal
-            .append(term, records)
-            .whenComplete((_, failure) -> {
-              var now = clock.instant();
-              if (failure == null) {
-                Failpoints.reach("slot.acknowledged", records);
-                later.at(now, new SlotInput.Acknowledged(records, Duration.between(started, now)));
-              } else {
-                log.warn(
-                    "term {} ends: the log did not acknowledge: {}",
-                    term,
-                    Failures.describe(failure));
-                later.at(now, new SlotInput.Told(new PublisherInput.AppendFailed()));
-              }
-            });
+        appended.whenComplete((_, failure) -> {
+          if (failure != null)
+            log.warn(
+                "term {} ends: the log did not acknowledge: {}", term, Failures.describe(failure));
+          var answer =
+              failure == null
+                  ? success.get()
+                  : new SlotInput.Told(new PublisherInput.AppendFailed());
+          later.at(clock.instant(), answer);
+        });
   }
 }

@@ -21,7 +21,7 @@ final class ReadRights {
       case MAILBOX -> Set.of(SEQUENCER);
       case BLOCK -> Set.of(BLOCK_STORE_SERVICE, SEQUENCER);
       case BLOCK_VERDICT -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, SEQUENCER);
-      case XT -> Set.of(SLOT_SERVICE);
+      case HEARTBEAT, XT -> Set.of(SLOT_SERVICE);
       case SUPERBLOCK -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, BLOCK_STORE_SERVICE, P2P_GATEWAY);
       // A sequencer reads its own preconfirmations again.
       case PRECONF_COMMITMENT -> Set.of(P2P_GATEWAY, SEQUENCER);

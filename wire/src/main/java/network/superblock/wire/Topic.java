@@ -11,6 +11,8 @@ import java.util.Set;
 public enum Topic {
   /** The protocol's total order and the publisher's log, written by the leader alone. */
   SLOT("sbcp.slot", Size.SINGLE, Size.NINE_MIB),
+  /** Carries the idle leader's heartbeats, so that they do not wake the readers of the log. */
+  HEARTBEAT("sbcp.heartbeat", Size.SINGLE, Size.MIB),
   /** Keyed by the voting chain. */
   VOTE("sbcp.vote", Size.BY_KEY, Size.MIB),
   /** Keyed by the destination chain. */
@@ -67,7 +69,7 @@ public enum Topic {
   /** Says whether writers claim terms here. Readers then drop records with an outdated term. */
   public boolean hasTerms() {
     return switch (this) {
-      case SLOT, VOTE, MAILBOX, BLOCK -> true;
+      case SLOT, HEARTBEAT, VOTE, MAILBOX, BLOCK -> true;
       case BLOCK_VERDICT, XT, SUPERBLOCK, PRECONF_COMMITMENT, PRECONF_TXLIST -> false;
     };
   }

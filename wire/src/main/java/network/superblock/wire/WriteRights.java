@@ -36,6 +36,7 @@ final class WriteRights {
               MessageType.ADOPT_CANDIDATE,
               MessageType.REQUEST_SEAL,
               MessageType.SLOT_CLOSED);
+      case HEARTBEAT -> grant(role == SLOT_SERVICE, MessageType.LEADER_CLAIM);
       case VOTE ->
           grant(
               role == SEQUENCER,

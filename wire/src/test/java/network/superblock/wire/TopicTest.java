@@ -18,6 +18,7 @@ class TopicTest {
   @ParameterizedTest
   @CsvSource({
     "sbcp.slot, 1, 9437184, SLOT_SERVICE",
+    "sbcp.heartbeat, 1, 1048576, SLOT_SERVICE",
     "sbcp.vote, 8, 1048576, SEQUENCER",
     "sbcp.mailbox, 8, 1048576, SEQUENCER",
     "sbcp.block, 8, 9437184, SEQUENCER",

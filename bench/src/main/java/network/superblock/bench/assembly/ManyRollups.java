@@ -192,6 +192,7 @@ final class ManyRollups {
           tell(new PublisherInput.Appended());
           for (var record : append.records()) tell(new PublisherInput.LogRead(record));
         }
+        case PublisherEffect.SendHeartbeat _ -> tell(new PublisherInput.Appended());
         case PublisherEffect.ReadInputs reading -> {
           term = reading.term();
           tell(new PublisherInput.InputsCaughtUp(term));

@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 final class SlotTopicCopier implements Activity {
 
   private static final Logger log = LoggerFactory.getLogger(SlotTopicCopier.class);
-  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration POLL = Duration.ofSeconds(10);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final TopicClients clients;

@@ -25,7 +25,7 @@ public final class Narration {
     return isNews(message) ? Optional.of(MessageText.of(message)) : Optional.empty();
   }
 
-  /** Skips routine messages, such as heartbeats, offers and blocks without xTs. */
+  /** Skips routine messages, such as repeated claims, offers and blocks without xTs. */
   private boolean isNews(ProtocolMessage message) {
     return switch (message) {
       case LeaderClaim claim -> terms.add(claim.term());

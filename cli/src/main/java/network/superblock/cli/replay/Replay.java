@@ -62,7 +62,7 @@ public final class Replay {
   }
 
   /**
-   * Folds the next record and tells what it means; heartbeats are not told again.
+   * Folds the next record and tells what it means; a repeated claim is not told again.
    *
    * @throws IllegalStateException if no leader could have written it: the log contradicts itself
    */

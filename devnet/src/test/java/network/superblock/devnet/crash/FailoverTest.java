@@ -134,7 +134,7 @@ class FailoverTest {
     network.awaitReached(leader, point);
     network.signal("STOP", leader);
     try {
-      // It holds its records and a heartbeat; both are written when it goes on.
+      // It holds its records, and writes them when it goes on.
       network.disarm();
       otherTakesOver(leader);
     } finally {

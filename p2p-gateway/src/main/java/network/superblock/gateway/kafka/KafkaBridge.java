@@ -3,6 +3,7 @@ package network.superblock.gateway.kafka;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,9 @@ final class KafkaBridge implements Activity {
 
   private static final Set<Topic> TOPICS = Set.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST);
   private static final String PURPOSE = "preconfirmations";
-  private static final int MAX_UNSAVED_RECORDS = 100;
+
+  /** A gateway that restarts reads and publishes up to this many records again. */
+  private static final int MAX_UNSAVED_RECORDS = 32;
 
   private final GatewayNode gateway;
   private final TopicClients clients;
@@ -105,7 +108,8 @@ final class KafkaBridge implements Activity {
     var stored = ReaderPosition.open(positions, PURPOSE);
     position = stored.start();
     var from = ReadFrom.offsets(position.others());
-    var reader = clients.read(PURPOSE, TOPICS, from, batch -> receive(batch, stored));
+    var reader =
+        clients.read(PURPOSE, TOPICS, from, batch -> receive(batch, known.values(), stored));
     closers.add(reader::close);
     var writer = clients.writer(PURPOSE);
     known.forEach((sdk, ids) -> {
@@ -116,23 +120,24 @@ final class KafkaBridge implements Activity {
     closers.add(writer::close);
   }
 
-  private void receive(List<Received> batch, ReaderPosition stored) throws InterruptedException {
+  private void receive(List<Received> batch, Collection<KnownRecords> known, ReaderPosition stored)
+      throws InterruptedException {
     var byChain =
         batch.stream()
             .collect(Collectors.groupingBy(it -> ((PreconfirmationRecord) it.message()).chain()));
-    var hasPublished = false;
     for (var chain : new TreeMap<>(byChain).entrySet()) {
       var publisher = publishers.get(chain.getKey());
-      if (publisher != null) hasPublished |= publisher.receive(chain.getValue());
+      if (publisher != null) publisher.receive(chain.getValue());
       else
         meters
             .counter("p2p_kafka_read", "outcome", "other_chain")
             .increment(chain.getValue().size());
     }
-    Failpoints.reach("p2p-gateway.records-published");
     for (var record : batch) position = position.after(record);
     unsaved += batch.size();
-    if (!hasPublished && unsaved < MAX_UNSAVED_RECORDS) return;
+    if (unsaved < MAX_UNSAVED_RECORDS) return;
+    known.forEach(KnownRecords::save);
+    Failpoints.reach("p2p-gateway.records-saved");
     stored.saver().accept(position);
     unsaved = 0;
   }

@@ -17,7 +17,6 @@ import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.PreconfirmationRecord;
-import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.lifecycle.OutageLog;
 import network.superblock.runtime.lifecycle.UnavailableException;
@@ -58,8 +57,7 @@ final class KafkaToGossip {
     this.outage = new OutageLog(log, "chain " + sdk.config().chain() + " is published again");
   }
 
-  /** Returns whether there was a commitment to publish. */
-  boolean receive(List<Received> records) throws InterruptedException {
+  void receive(List<Received> records) throws InterruptedException {
     var ids = new ArrayList<Hash32>();
     var lists = new LinkedHashMap<Hash32, RawTxList>();
     var commitments = new ArrayList<SignedCommitment>();
@@ -88,11 +86,9 @@ final class KafkaToGossip {
     }
     // Note them first, or a copy from a peer would be written to Kafka again.
     known.add(ids);
-    Failpoints.reach("p2p-gateway.records-noted");
     for (var signed : commitments)
       publish(signed, lists.remove(signed.preconfirmation().rawTxListHash()));
     for (var list : lists.values()) count(outcomeOf("a list", sdk.publish(list)), 1);
-    return !commitments.isEmpty();
   }
 
   private void publish(SignedCommitment signed, @Nullable RawTxList list)

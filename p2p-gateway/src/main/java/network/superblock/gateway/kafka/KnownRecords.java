@@ -5,9 +5,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.superblock.gateway.postgres.KafkaRecordRepository;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
@@ -24,6 +26,7 @@ final class KnownRecords {
   private final Duration retention;
   private final InstantSource clock;
   private final Map<Hash32, Instant> recent;
+  private final Set<Hash32> unsaved = new HashSet<>();
   private Instant nextPruning = Instant.MIN;
 
   /** Without a table it has only its cache, which is then larger. */
@@ -44,11 +47,19 @@ final class KnownRecords {
     return Hash32.of(Keccak256.hash(signed.encode().toByteArray()));
   }
 
+  /** Remembers the ids in memory, until {@link #save} stores them. */
   synchronized void add(Collection<Hash32> ids) {
+    if (table.isPresent()) unsaved.addAll(uncached(ids));
     var now = clock.instant();
-    var fresh = new JsonRows(uncached(ids));
-    table.ifPresent(it -> fresh.ifAny(rows -> it.add(chain, rows, now)).blockLast());
     ids.forEach(id -> recent.putIfAbsent(id, now));
+  }
+
+  /** Stores the new ids, and forgets those whose records Kafka has deleted. */
+  synchronized void save() {
+    var now = clock.instant();
+    table.ifPresent(
+        it -> new JsonRows(unsaved).ifAny(rows -> it.add(chain, rows, now)).blockLast());
+    unsaved.clear();
     if (now.isBefore(nextPruning)) return;
     recent.values().removeIf(now.minus(retention)::isAfter);
     table.ifPresent(it -> it.prune(chain, now.minus(retention)).block());
@@ -65,6 +76,6 @@ final class KnownRecords {
   }
 
   private List<Hash32> uncached(Collection<Hash32> ids) {
-    return ids.stream().filter(id -> !recent.containsKey(id)).toList();
+    return ids.stream().filter(id -> !recent.containsKey(id) && !unsaved.contains(id)).toList();
   }
 }

@@ -76,10 +76,10 @@ final class SettlementFollower implements Activity {
 
   private TopicReader readSlots(ReaderPosition stored) {
     try {
-      return clients.readSlotsInBatches(PURPOSE, stored.start().slot(), it -> onSlots(it, stored));
+      return clients.readSlots(PURPOSE, stored.start().slot(), it -> onSlots(it, stored));
     } catch (IllegalArgumentException e) {
       log.warn("reading the slot topic from its beginning: {}", e.getMessage());
-      return clients.readSlotsInBatches(PURPOSE, SlotPlace.BEGINNING, it -> onSlots(it, stored));
+      return clients.readSlots(PURPOSE, SlotPlace.BEGINNING, it -> onSlots(it, stored));
     }
   }
 

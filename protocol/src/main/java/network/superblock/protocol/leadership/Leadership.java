@@ -5,10 +5,12 @@ import java.time.Instant;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeadershipEffect.AppendClaim;
+import network.superblock.protocol.leadership.LeadershipEffect.Beat;
 import network.superblock.protocol.leadership.LeadershipEffect.StepDown;
 import network.superblock.protocol.leadership.LeadershipEffect.TakeOver;
 import network.superblock.protocol.leadership.LeadershipEvent.AppendFailed;
 import network.superblock.protocol.leadership.LeadershipEvent.ClaimRead;
+import network.superblock.protocol.leadership.LeadershipEvent.HeartbeatHeard;
 import network.superblock.protocol.leadership.LeadershipEvent.LeaderHeard;
 import network.superblock.protocol.leadership.LeadershipEvent.Ticked;
 import network.superblock.protocol.leadership.LeadershipEvent.Written;
@@ -40,6 +42,8 @@ public final class Leadership {
       LeadershipState state, LeadershipEvent event, Instant now) {
     return switch (new When(state, event)) {
       case When(Following s, LeaderHeard _) -> Step.to(new Following(s.term(), now));
+      case When(Following s, HeartbeatHeard e) when e.term().compareTo(s.term()) >= 0 ->
+          Step.to(new Following(s.term(), now));
       // If this is our own abandoned claim, we stay silent, and so its term ends.
       case When(Following _, ClaimRead e) -> Step.to(new Following(e.claim().term(), now));
       case When(Following s, Ticked _) when hasElapsed(s.heardAt(), rules.silence(), now) ->
@@ -58,9 +62,13 @@ public final class Leadership {
       case When(Leading s, AppendFailed _) -> Step.to(new Following(s.term(), now), new StepDown());
       case When(Leading s, Written _) -> Step.to(new Leading(s.term(), now));
       case When(Leading s, Ticked _) when hasElapsed(s.wroteAt(), rules.heartbeat(), now) ->
-          Step.to(s, new AppendClaim(new LeaderClaim(s.term(), rules.replica())));
+          Step.to(s, new Beat(new LeaderClaim(s.term(), rules.replica())));
 
-      case When(_, LeaderHeard _), When(_, Written _), When(_, AppendFailed _), When(_, Ticked _) ->
+      case When(_, LeaderHeard _),
+          When(_, HeartbeatHeard _),
+          When(_, Written _),
+          When(_, AppendFailed _),
+          When(_, Ticked _) ->
           Step.to(state);
     };
   }

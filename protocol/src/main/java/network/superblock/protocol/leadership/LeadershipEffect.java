@@ -5,8 +5,11 @@ import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 /** What a replica must do next. */
 public sealed interface LeadershipEffect {
 
-  /** Append the claim: a new one, or the leader's own again as its heartbeat. */
+  /** Append the claim of a new term to the log. */
   record AppendClaim(LeaderClaim claim) implements LeadershipEffect {}
+
+  /** Show the other replicas that this leader is alive. */
+  record Beat(LeaderClaim claim) implements LeadershipEffect {}
 
   /** Continue the slot from the state of the log at the claim. */
   record TakeOver() implements LeadershipEffect {}

@@ -1,5 +1,6 @@
 package network.superblock.protocol.leadership;
 
+import network.superblock.protocol.Term;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 
 /** An event that can change a replica's role. */
@@ -7,7 +8,10 @@ public sealed interface LeadershipEvent {
 
   record LeaderHeard() implements LeadershipEvent {}
 
-  /** A valid claim was read: the first of a new term, or the leader's heartbeat. */
+  /** A heartbeat was read. It may come from a leader that was deposed. */
+  record HeartbeatHeard(Term term) implements LeadershipEvent {}
+
+  /** A winning claim was read in the log. */
   record ClaimRead(LeaderClaim claim) implements LeadershipEvent {}
 
   /** This replica's records were acknowledged. */

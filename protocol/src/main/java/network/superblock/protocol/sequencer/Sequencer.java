@@ -75,8 +75,8 @@ import network.superblock.protocol.sequencer.XtRun.Withdrawn;
  */
 public final class Sequencer {
 
-  /** The leader writes at least twice as often. */
-  private static final Duration SILENCE = Duration.ofSeconds(3);
+  /** The leader writes at least once a slot, and may be this late. */
+  private static final Duration LATENESS = Duration.ofSeconds(3);
 
   private record When(SequencerState state, SequencerInput input) {}
 
@@ -140,7 +140,7 @@ public final class Sequencer {
   private Optional<String> outOfStep(Instant now) {
     if (tenure.isLost()) return Optional.of("another process is the rollup's sequencer");
     if (state instanceof Waiting(var reason)) return Optional.of(reason.text());
-    return heardAt.isBefore(now.minus(SILENCE))
+    return heardAt.isBefore(now.minus(rules.schedule().duration()).minus(LATENESS))
         ? Optional.of("the publisher is silent since " + heardAt)
         : Optional.empty();
   }

@@ -18,10 +18,12 @@ import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.slot.PublisherEffect.Append;
 import network.superblock.protocol.slot.PublisherEffect.ReadInputs;
+import network.superblock.protocol.slot.PublisherEffect.SendHeartbeat;
 import network.superblock.protocol.slot.PublisherEffect.StopInputs;
 import network.superblock.protocol.slot.PublisherEffect.WakeAt;
 import network.superblock.protocol.slot.PublisherInput.AppendFailed;
 import network.superblock.protocol.slot.PublisherInput.Appended;
+import network.superblock.protocol.slot.PublisherInput.HeartbeatRead;
 import network.superblock.protocol.slot.PublisherInput.InputRead;
 import network.superblock.protocol.slot.PublisherInput.InputsCaughtUp;
 import network.superblock.protocol.slot.PublisherInput.LogCaughtUp;
@@ -78,6 +80,7 @@ public final class Publisher {
         isCaughtUp = true;
         standing = Leadership.caughtUp(term, now);
       }
+      case HeartbeatRead(var term) -> apply(new LeadershipEvent.HeartbeatHeard(term), now);
       case InputRead read -> leaderOf(read.term()).ifPresent(l -> l.read(read, now));
       case InputsCaughtUp(var term) -> leaderOf(term).ifPresent(l -> l.hasReadInputs(now));
       case Appended _ -> {
@@ -122,12 +125,12 @@ public final class Publisher {
   }
 
   private void goOn(Instant now) {
-    // While an append is open, its answer shows whether this replica still leads.
-    if (!isAppending) apply(new LeadershipEvent.Ticked(), now);
     leader.ifPresent(l -> {
       l.pass(now);
       unwritten.addAll(l.takeRecords());
     });
+    // While an append is open or due, its answer shows whether this replica still leads.
+    if (!isAppending && unwritten.isEmpty()) apply(new LeadershipEvent.Ticked(), now);
     if (!isAppending && !unwritten.isEmpty()) append();
     wake(now);
   }
@@ -172,6 +175,10 @@ public final class Publisher {
       case LeadershipEffect.AppendClaim(var claim) -> {
         if (!isLogKnown) throw new IllegalStateException(LOST_LOG);
         unwritten.add(claim);
+      }
+      case LeadershipEffect.Beat(var claim) -> {
+        effects.add(new SendHeartbeat(claim));
+        isAppending = true;
       }
       case LeadershipEffect.TakeOver _ -> {
         leader = Optional.of(new SlotDriver(rules, rollups, followed, inputs, now));

@@ -21,6 +21,9 @@ public sealed interface PublisherEffect {
     }
   }
 
+  /** Append the claim to the heartbeat topic, and answer as for an {@link Append}. */
+  record SendHeartbeat(SlotRecord.LeaderClaim claim) implements PublisherEffect {}
+
   /**
    * Read the vote, xT, verdict and settlement topics from these offsets on, a partition that is not
    * named from its beginning, and hand everything over as inputs of the term.

@@ -26,6 +26,9 @@ public sealed interface PublisherInput {
    */
   record LogCaughtUp(Term term) implements PublisherInput {}
 
+  /** A new record of the heartbeat topic was read. */
+  record HeartbeatRead(Term term) implements PublisherInput {}
+
   /**
    * A message of an input topic was read: votes, offers, verdicts, settlement events. The topics'
    * other messages are handed over too, to advance the offsets.

@@ -8,10 +8,12 @@ import java.util.List;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeadershipEffect.AppendClaim;
+import network.superblock.protocol.leadership.LeadershipEffect.Beat;
 import network.superblock.protocol.leadership.LeadershipEffect.StepDown;
 import network.superblock.protocol.leadership.LeadershipEffect.TakeOver;
 import network.superblock.protocol.leadership.LeadershipEvent.AppendFailed;
 import network.superblock.protocol.leadership.LeadershipEvent.ClaimRead;
+import network.superblock.protocol.leadership.LeadershipEvent.HeartbeatHeard;
 import network.superblock.protocol.leadership.LeadershipEvent.LeaderHeard;
 import network.superblock.protocol.leadership.LeadershipEvent.Ticked;
 import network.superblock.protocol.leadership.LeadershipEvent.Written;
@@ -69,10 +71,20 @@ class LeadershipTest {
     var leading = new Leading(new Term(4), T0);
 
     assertThat(on(leading, new Ticked(), 499).effects()).isEmpty();
-    assertThat(on(leading, new Ticked(), 500).effects()).containsExactly(new AppendClaim(OURS));
+    assertThat(on(leading, new Ticked(), 500).effects()).containsExactly(new Beat(OURS));
     var written = on(leading, new Written(), 400).state();
     assertThat(on(written, new Ticked(), 800).effects()).isEmpty();
     assertThat(on(leading, new ClaimRead(OURS), 501)).isEqualTo(step(leading));
+  }
+
+  @Test
+  void waitsForALeaderThatSendsHeartbeatsButNotForADeposedOne() {
+    var following = new Following(new Term(4), T0);
+
+    var heard = on(following, new HeartbeatHeard(new Term(4)), 1000).state();
+    assertThat(on(heard, new Ticked(), 2499).effects()).isEmpty();
+    var deposed = on(following, new HeartbeatHeard(new Term(3)), 1000).state();
+    assertThat(on(deposed, new Ticked(), 1500).state()).isInstanceOf(Claiming.class);
   }
 
   @Test

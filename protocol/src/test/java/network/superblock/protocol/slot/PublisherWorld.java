@@ -20,10 +20,12 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.slot.PublisherEffect.Append;
 import network.superblock.protocol.slot.PublisherEffect.ReadInputs;
+import network.superblock.protocol.slot.PublisherEffect.SendHeartbeat;
 import network.superblock.protocol.slot.PublisherEffect.StopInputs;
 import network.superblock.protocol.slot.PublisherEffect.WakeAt;
 import network.superblock.protocol.slot.PublisherInput.AppendFailed;
 import network.superblock.protocol.slot.PublisherInput.Appended;
+import network.superblock.protocol.slot.PublisherInput.HeartbeatRead;
 import network.superblock.protocol.slot.PublisherInput.InputRead;
 import network.superblock.protocol.slot.PublisherInput.InputsCaughtUp;
 import network.superblock.protocol.slot.PublisherInput.LogCaughtUp;
@@ -47,6 +49,7 @@ final class PublisherWorld {
 
   final SortedMap<String, Replica> replicas = new TreeMap<>();
   private final List<Entry> topic = new ArrayList<>();
+  private final List<Term> heartbeats = new ArrayList<>();
   private final SlotRules rules;
   private final Rollups rollups;
   private LeaderFilter filter = LeaderFilter.atStart();
@@ -106,6 +109,7 @@ final class PublisherWorld {
     private int next;
     private Optional<Term> readsFor = Optional.empty();
     private int nextInput;
+    private int nextHeartbeat = heartbeats.size();
     private Instant alarm = Instant.MAX;
     private final List<Append> appending = new ArrayList<>();
 
@@ -128,9 +132,13 @@ final class PublisherWorld {
     void step() {
       if (isPaused) return;
       readLog();
+      while (nextHeartbeat < heartbeats.size())
+        tell(new HeartbeatRead(heartbeats.get(nextHeartbeat++)));
       readInputs();
       for (var batch : List.copyOf(appending)) {
         appending.remove(batch);
+        // An empty batch stands for a heartbeat.
+        if (batch.records().isEmpty() && appendsOnly.isEmpty()) heartbeats.add(batch.term());
         var landing = appendsOnly.map(some -> Math.min(some, batch.records().size()));
         write(
             new Leader(batch.term(), name),
@@ -167,6 +175,10 @@ final class PublisherWorld {
           case Append append -> {
             assertThat(appending).as("batches that were not answered").isEmpty();
             appending.add(append);
+          }
+          case SendHeartbeat(var claim) -> {
+            assertThat(appending).as("batches that were not answered").isEmpty();
+            appending.add(new Append(claim.term(), List.of()));
           }
           case ReadInputs reading -> {
             readsFor = Optional.of(reading.term());

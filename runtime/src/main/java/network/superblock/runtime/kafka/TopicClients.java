@@ -20,9 +20,10 @@ import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.EnvelopeSigner;
 import network.superblock.wire.envelope.SenderKeys;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.TopicPartition;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
@@ -37,8 +38,9 @@ public final class TopicClients {
   private static final int PIPELINED = 5;
   private static final Map<String, ?> NO_RESET = Map.of("auto.offset.reset", "none");
   private static final Map<String, ?> FROM_OLDEST = Map.of("auto.offset.reset", "earliest");
-  private static final Map<String, ?> BATCHED =
-      Map.of("auto.offset.reset", "none", "fetch.min.bytes", 64 << 10, "fetch.max.wait.ms", 2000);
+
+  // With several partitions, a long wait could hold up one whose leader has just changed.
+  private static final int SINGLE_PARTITION_WAIT_MILLIS = 6000;
 
   private final EnvelopeSigner signer;
   private final ClientSettings settings;
@@ -129,17 +131,12 @@ public final class TopicClients {
     return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
   }
 
-  /** Works like {@link #readSlots}, but up to two seconds later, which saves processor time. */
-  public TopicReader readSlotsInBatches(String purpose, SlotPlace from, SlotReceiver receiver) {
-    var filter = new SlotFilter(from, decoder, receiver, changed -> keys = changed, false);
-    return start(purpose, broker.slotRange(from), BATCHED, filter::decode, filter);
-  }
-
   /** Opens a plain consumer of the slot topic, which neither verifies nor drops records. */
-  public KafkaConsumer<byte[], byte[]> openSlotTopic(String purpose) {
+  public Consumer<byte[], byte[]> openSlotTopic(String purpose) {
     var raw = settings.consumer(purpose);
-    raw.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-    var consumer = new KafkaConsumer<byte[], byte[]>(raw);
+    raw.putAll(NO_RESET);
+    raw.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, SINGLE_PARTITION_WAIT_MILLIS);
+    var consumer = new QuickClosingConsumers(raw).createConsumer();
     consumer.assign(List.of(KafkaBroker.SLOTS));
     return consumer;
   }
@@ -177,7 +174,9 @@ public final class TopicClients {
       Receiver receiver) {
     var consumer = settings.consumer(purpose);
     consumer.putAll(overrides);
-    var consumers = new DefaultKafkaConsumerFactory<byte[], byte[]>(consumer);
+    if (range.from().size() == 1)
+      consumer.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, SINGLE_PARTITION_WAIT_MILLIS);
+    var consumers = new QuickClosingConsumers(consumer);
     consumers.addListener(new MicrometerConsumerListener<>(meters));
     var name = settings.clientId(purpose);
     return new TopicReader(name, range, consumers, decode, receiver, serviceStop).start();
@@ -192,5 +191,24 @@ public final class TopicClients {
       if (!topic.readers().contains(role))
         throw new IllegalArgumentException(
             topic.topicName() + " is not read by " + role.wireName() + ": see Topic.readers()");
+  }
+
+  /** Kafka's consumer would wait for its last fetch when it closes, although it commits nothing. */
+  private static final class QuickClosingConsumers
+      extends DefaultKafkaConsumerFactory<byte[], byte[]> {
+
+    QuickClosingConsumers(Map<String, Object> settings) {
+      super(settings);
+    }
+
+    @Override
+    protected Consumer<byte[], byte[]> createRawConsumer(Map<String, Object> settings) {
+      return new ExtendedKafkaConsumer(settings) {
+        @Override
+        public void close() {
+          close(CloseOptions.timeout(Duration.ZERO));
+        }
+      };
+    }
   }
 }

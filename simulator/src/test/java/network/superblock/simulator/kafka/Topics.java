@@ -2,6 +2,7 @@ package network.superblock.simulator.kafka;
 
 import java.util.List;
 import network.superblock.protocol.ChainId;
+import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
@@ -17,6 +18,7 @@ import network.superblock.protocol.message.SlotRecord;
  */
 public record Topics(
     Partition<Published> slot,
+    Partition<Term> heartbeats,
     PerChain<Signed> votes,
     PerChain<Signed> mailbox,
     PerChain<Signed> blocks,
@@ -27,6 +29,7 @@ public record Topics(
   public static Topics of(Kafka kafka, List<ChainId> chains) {
     return new Topics(
         kafka.partition("slot-0"),
+        kafka.partition("heartbeat-0"),
         new PerChain<>(kafka, "vote", chains),
         new PerChain<>(kafka, "mailbox", chains),
         new PerChain<>(kafka, "block", chains),

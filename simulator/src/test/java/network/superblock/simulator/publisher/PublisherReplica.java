@@ -49,6 +49,12 @@ public final class PublisherReplica {
     on(new PublisherInput.LogIsWhole());
     if (end == 0) on(new PublisherInput.LogCaughtUp(new Term(0)));
     topics.slot().read(process, 0, this::read);
+    topics
+        .heartbeats()
+        .read(
+            process,
+            topics.heartbeats().end(),
+            (_, term) -> on(new PublisherInput.HeartbeatRead(term)));
   }
 
   private void read(long offset, Published entry) {
@@ -76,6 +82,8 @@ public final class PublisherReplica {
   private void carryOut(PublisherEffect effect) {
     switch (effect) {
       case Append append -> append(append);
+      case PublisherEffect.SendHeartbeat(var claim) ->
+          topics.heartbeats().append(process, List.of(claim.term()), this::answered);
       case ReadInputs(var term, var from) -> readInputs(term, from);
       case StopInputs _ -> stopInputs();
       case WakeAt(var instant) -> {
@@ -92,13 +100,11 @@ public final class PublisherReplica {
   private void append(Append append) {
     var writer = new Leader(append.term(), name);
     var batch = append.records().stream().map(record -> new Published(writer, record)).toList();
-    topics
-        .slot()
-        .append(
-            process,
-            batch,
-            isKnown ->
-                on(isKnown ? new PublisherInput.Appended() : new PublisherInput.AppendFailed()));
+    topics.slot().append(process, batch, this::answered);
+  }
+
+  private void answered(boolean isKnown) {
+    on(isKnown ? new PublisherInput.Appended() : new PublisherInput.AppendFailed());
   }
 
   private void readInputs(Term term, InputOffsets from) {

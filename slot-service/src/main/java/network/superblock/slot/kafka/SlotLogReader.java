@@ -1,12 +1,14 @@
 package network.superblock.slot.kafka;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.runtime.inbox.Inbox;
+import network.superblock.runtime.kafka.ReadFrom;
+import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.kafka.SharedSlotPlace;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
@@ -20,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the slot topic to the driver. It starts a few slots back, because heartbeats alone make a
- * million records a week. Without a stored place it starts at the oldest record.
+ * Feeds the slot topic and the leader's heartbeats to the publisher. It starts a few slots back, or
+ * at the oldest record if it finds no stored place.
  */
 public final class SlotLogReader implements Activity {
 
@@ -31,7 +33,7 @@ public final class SlotLogReader implements Activity {
   private final TopicClients clients;
   private final Inbox<SlotInput> inbox;
   private final int slots;
-  private Optional<TopicReader> reader = Optional.empty();
+  private final List<TopicReader> readers = new ArrayList<>();
   private volatile long read;
 
   /** A starting replica reads the last {@code slots} slots again. */
@@ -49,7 +51,13 @@ public final class SlotLogReader implements Activity {
   @Override
   public synchronized void start() {
     var shared = clients.sharedSlotPlace(PURPOSE);
-    reader = Optional.of(readFrom(shared.read().orElse(SlotPlace.BEGINNING), shared));
+    readers.add(clients.read("heartbeats", Set.of(Topic.HEARTBEAT), ReadFrom.end(), this::hear));
+    readers.add(readFrom(shared.read().orElse(SlotPlace.BEGINNING), shared));
+  }
+
+  private void hear(List<Received> heartbeats) throws InterruptedException {
+    for (var heartbeat : heartbeats)
+      inbox.put(new SlotInput.Told(new PublisherInput.HeartbeatRead(heartbeat.term())));
   }
 
   private TopicReader readFrom(SlotPlace from, SharedSlotPlace shared) {
@@ -71,8 +79,8 @@ public final class SlotLogReader implements Activity {
 
   @Override
   public synchronized void stop() {
-    reader.ifPresent(TopicReader::close);
-    reader = Optional.empty();
+    readers.forEach(TopicReader::close);
+    readers.clear();
   }
 
   private final class ToInbox implements SlotReceiver {

@@ -44,18 +44,29 @@ public final class SlotLogWriter implements AutoCloseable {
   public CompletableFuture<?> append(Term term, List<SlotRecord> records) {
     var batch = records.stream().map(record -> new Outgoing(Topic.SLOT, term, record)).toList();
     var known = read.getAsLong();
-    // This is checked once a term. A later loss shows in the offset of the next record.
+    // This is checked once a term and after a heartbeat. Otherwise the new offset shows a loss.
     var appended =
         begins(term)
             ? CompletableFuture.runAsync(
                     () -> clients.requireSlotsUpTo(known), task -> Thread.ofVirtual().start(task))
                 .thenCompose(_ -> writer().append(batch))
             : writer().append(batch);
-    return appended
-        .thenAccept(places -> requireAfter(known, places.getFirst().offset()))
-        .whenComplete((_, failure) -> {
-          if (failure != null) close();
-        });
+    return closingOnFailure(
+        appended.thenAccept(places -> requireAfter(known, places.getFirst().offset())));
+  }
+
+  /** Appends a heartbeat to its own topic. A failure has the same effect as for the log. */
+  public CompletableFuture<?> sendHeartbeat(SlotRecord.LeaderClaim claim) {
+    synchronized (this) {
+      writing = Optional.empty();
+    }
+    return closingOnFailure(writer().append(new Outgoing(Topic.HEARTBEAT, claim.term(), claim)));
+  }
+
+  private CompletableFuture<?> closingOnFailure(CompletableFuture<?> appended) {
+    return appended.whenComplete((_, failure) -> {
+      if (failure != null) close();
+    });
   }
 
   private synchronized boolean begins(Term term) {

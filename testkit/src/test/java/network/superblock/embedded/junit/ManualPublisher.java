@@ -221,6 +221,7 @@ public final class ManualPublisher {
           }
           tell(new PublisherInput.Appended(), at);
         }
+        case PublisherEffect.SendHeartbeat _ -> tell(new PublisherInput.Appended(), at);
         case PublisherEffect.ReadInputs(var term, _) ->
             tell(new PublisherInput.InputsCaughtUp(term), at);
         case PublisherEffect.StopInputs _, PublisherEffect.WakeAt _ -> {}

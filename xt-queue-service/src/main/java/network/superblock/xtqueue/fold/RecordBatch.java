@@ -44,7 +44,7 @@ public final class RecordBatch {
   private Optional<OpenSlot> openedSlot = Optional.empty();
   private long lastValid = Long.MAX_VALUE;
 
-  /** Adds a record, unless it cannot change an xT, like a heartbeat or a block without xTs. */
+  /** Adds a record, unless it cannot change an xT, like a claim or a block without xTs. */
   public void add(ProtocolMessage message, Instant at) {
     switch (message) {
       case StartSc start -> {
