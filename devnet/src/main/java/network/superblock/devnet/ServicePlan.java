@@ -53,7 +53,8 @@ public final class ServicePlan {
     for (var rollup : facts.rollups()) services.add(gateway(rollup));
     for (var node : infrastructure.chains().rollups()) services.add(sequencer(node));
     // The publisher starts last, so that all rollups take part in its first slot.
-    var slots = publisher(PublisherRole.SLOT_SERVICE);
+    var slots =
+        publisher(PublisherRole.SLOT_SERVICE).with("superblock.l1.poll", facts.slot().dividedBy(2));
     services.add(
         options
             .maxBundleSize
@@ -188,7 +189,7 @@ public final class ServicePlan {
         .with("superblock.network.seal-cutover", facts.schedule().sealCutover())
         .with("superblock.network.scp-timer", facts.schedule().scpTimer())
         .with("superblock.l1.url", ports.of(Use.L1).http())
-        .with("superblock.l1.poll", facts.slot().dividedBy(2))
+        .with("superblock.l1.poll", facts.slot())
         .with("superblock.l1.chain-id", Chains.L1_CHAIN)
         .with("superblock.l1.registry", ChainSetup.ON_L1.registry())
         .with("superblock.l1.settlement", ChainSetup.ON_L1.settlement());

@@ -69,7 +69,7 @@ final class Tlc {
   /** Checks a configuration as it is. */
   Run check(String configuration) {
     var text = text(MODEL.resolve(configuration + ".cfg"));
-    return run(text, List.of(), List.of("-workers", "2", "-coverage", "60"));
+    return run(text, List.of(), List.of("-workers", "1", "-coverage", "60"));
   }
 
   /** The shortest history that a planted fault spoils, within a configuration's other bounds. */

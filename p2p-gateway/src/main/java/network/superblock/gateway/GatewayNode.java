@@ -113,7 +113,7 @@ public final class GatewayNode implements Activity {
     var _ =
         sdk.broken()
             .thenAccept(why -> serviceStop.because("Chain " + chain.id() + " cannot go on", why));
-    Thread.ofVirtual().name("gateway-events-" + chain.id()).start(() -> forward(sdk));
+    Thread.ofPlatform().daemon().name("gateway-events-" + chain.id()).start(() -> forward(sdk));
     if (sdk.storage().confirmedTip().isEmpty())
       sdk.updateHead(ConfirmedTip.at(chain.confirmed())).join();
     sdk.startCatchUp().join();

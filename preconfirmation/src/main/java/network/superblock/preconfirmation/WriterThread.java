@@ -30,7 +30,7 @@ final class WriterThread implements AutoCloseable {
 
   WriterThread(String name, int capacity) {
     this.tasks = new ArrayBlockingQueue<>(capacity);
-    this.thread = Thread.ofVirtual().name(name).start(this::run);
+    this.thread = Thread.ofPlatform().daemon().name(name).start(this::run);
   }
 
   /**

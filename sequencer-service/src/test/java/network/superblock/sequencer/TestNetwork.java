@@ -3,6 +3,7 @@ package network.superblock.sequencer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -29,11 +30,16 @@ import network.superblock.runtime.clock.WallClock;
 import network.superblock.runtime.kafka.KeyRing;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.settings.SettingsAutoConfiguration;
+import network.superblock.runtime.tracing.TracingAutoConfiguration;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.envelope.SenderKeys;
 import network.superblock.wire.signature.SigningKey;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -160,7 +166,12 @@ final class TestNetwork implements AutoCloseable {
 
   private synchronized ConfigurableApplicationContext participant(Sender sender) {
     return participants.computeIfAbsent(
-        sender, _ -> ServiceApplication.start(Participant.class, "participant", settings(sender)));
+        sender,
+        _ -> {
+          var settings = new HashMap<String, Object>(settings(sender));
+          settings.put("spring.main.web-application-type", "none");
+          return ServiceApplication.start(Participant.class, "participant", settings);
+        });
   }
 
   @Override
@@ -216,10 +227,21 @@ final class TestNetwork implements AutoCloseable {
     }
   }
 
+  /** Has only what reads and writes the topics, because a whole service starts slowly. */
   @Configuration(proxyBeanMethods = false)
-  @EnableAutoConfiguration
-  @Import(Registry.class)
-  static class Participant {}
+  @ImportAutoConfiguration({
+    KafkaAutoConfiguration.class,
+    SettingsAutoConfiguration.class,
+    TracingAutoConfiguration.class
+  })
+  @Import({Registry.class, WallClock.class, SimpleMeterRegistry.class})
+  static class Participant {
+
+    @Bean
+    ServiceStop serviceStop() {
+      return (what, failure) -> LoggerFactory.getLogger(Participant.class).error(what, failure);
+    }
+  }
 
   /** What L1 would say; the runtime's own tests read it from a real node. */
   @Configuration(proxyBeanMethods = false)

@@ -3,6 +3,7 @@ package network.superblock.slot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,10 +31,14 @@ import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.slot.ActiveRollups;
 import network.superblock.protocol.slot.Rollups;
+import network.superblock.runtime.clock.WallClock;
 import network.superblock.runtime.clock.WrongClock;
 import network.superblock.runtime.kafka.KeyRing;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.settings.SettingsAutoConfiguration;
+import network.superblock.runtime.tracing.TracingAutoConfiguration;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
@@ -43,8 +48,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -188,7 +195,9 @@ final class TestNetwork implements AutoCloseable {
   /** The topics as {@code sender} writes and reads them. */
   TopicClients topicsOf(Sender sender) {
     var context = open.getOrDefault(sender, null);
-    return (context == null ? start(Participant.class, sender, Map.of()) : context)
+    return (context == null
+            ? start(Participant.class, sender, Map.of("spring.main.web-application-type", "none"))
+            : context)
         .getBean(TopicClients.class);
   }
 
@@ -245,10 +254,21 @@ final class TestNetwork implements AutoCloseable {
   @Import({SlotServiceApplication.class, Registry.class, WrongClock.class})
   static class Publisher {}
 
+  /** Has only what reads and writes the topics, because a whole service starts slowly. */
   @Configuration(proxyBeanMethods = false)
-  @EnableAutoConfiguration
-  @Import(Registry.class)
-  static class Participant {}
+  @ImportAutoConfiguration({
+    KafkaAutoConfiguration.class,
+    SettingsAutoConfiguration.class,
+    TracingAutoConfiguration.class
+  })
+  @Import({Registry.class, WallClock.class, SimpleMeterRegistry.class})
+  static class Participant {
+
+    @Bean
+    ServiceStop serviceStop() {
+      return (what, failure) -> LoggerFactory.getLogger(Participant.class).error(what, failure);
+    }
+  }
 
   /** What L1 would say, for the tests that have none. */
   @Configuration(proxyBeanMethods = false)

@@ -94,11 +94,13 @@ final class SettlementDriver {
     }
   }
 
-  /** Finds out with one call that there is nothing to send and that L1 has no news for us. */
+  /** Finds out with at most one call that there is nothing to send and that L1 has no news. */
   private boolean isIdle() {
     if (!(health.status() instanceof Working working) || working.missing() > 0) return false;
     var view = previous.orElseThrow();
-    return isAllFinal ? l1.head().equals(view.head()) : l1.latestBlock().equals(view.latest());
+    if (!isAllFinal) return l1.latestBlock().equals(view.latest());
+    // Only a rollback can be news now, and L1 takes minutes to finalize one.
+    return pollsToSkip.get() != POLLS_PER_IDLE_LOOK / 2 || l1.head().equals(view.head());
   }
 
   private void compare() {

@@ -27,6 +27,10 @@ public final class DevnetProcess implements AutoCloseable {
           "-XX:TieredStopAtLevel=1",
           "-Xms128m",
           "-Xmx640m",
+          "-XX:CompileThresholdScaling=0.25",
+          "-XX:G1ConcRefinementThreads=0",
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UseTransparentHugePages",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 

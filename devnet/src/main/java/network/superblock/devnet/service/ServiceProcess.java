@@ -26,6 +26,12 @@ public final class ServiceProcess implements ServiceHost.Running {
           "-XX:TieredStopAtLevel=1",
           "-Xmx320m",
           "-XX:G1HeapRegionSize=4m",
+          // These lower the cost of a service that wakes a few times a second. The last needs
+          // Linux.
+          "-XX:CompileThresholdScaling=0.25",
+          "-XX:G1ConcRefinementThreads=0",
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UseTransparentHugePages",
           "-XX:+ExitOnOutOfMemoryError",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");

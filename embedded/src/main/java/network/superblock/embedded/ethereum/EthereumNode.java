@@ -22,7 +22,7 @@ public final class EthereumNode implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(EthereumNode.class);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration PORT_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration BACKUP_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration BACKUP_INTERVAL = Duration.ofSeconds(6);
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long LONGEST_PAUSE_MILLIS = 5_000;
 

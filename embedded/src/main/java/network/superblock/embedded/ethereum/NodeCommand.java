@@ -8,6 +8,6 @@ sealed interface NodeCommand permits AnvilCommand, GethCommand {
   /** Prepares the files for a start, which may follow a kill, and returns the command line. */
   List<String> prepare() throws IOException;
 
-  /** Runs every two seconds while the node is up. */
+  /** Runs every few seconds while the node is up. */
   default void backUp() {}
 }

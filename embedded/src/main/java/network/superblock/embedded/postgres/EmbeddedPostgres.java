@@ -28,6 +28,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
           "fsync", "on",
           "synchronous_commit", "on",
           "full_page_writes", "on",
+          "checkpoint_timeout", "30min",
           "listen_addresses", "127.0.0.1",
           // A kill would leave a socket and its lock behind in a shared directory.
           "unix_socket_directories", "",

@@ -114,7 +114,8 @@ final class KafkaBridge implements Activity {
     var writer = clients.writer(PURPOSE);
     known.forEach((sdk, ids) -> {
       var copier = new GossipToKafka(sdk, ids, writer, () -> readToEnd(reader), meters);
-      var thread = Thread.ofVirtual().name("gossip-to-kafka").start(() -> copier.run(serviceStop));
+      var thread =
+          Thread.ofPlatform().daemon().name("gossip-to-kafka").start(() -> copier.run(serviceStop));
       closers.add(() -> Threads.stop(thread));
     });
     closers.add(writer::close);

@@ -37,7 +37,7 @@ public sealed interface LeaderFilter {
     if (!writer.equals(new Leader(claim.term(), claim.leader()))) return false;
     return switch (this) {
       case Leaderless _ -> true;
-      // The logs of earlier builds repeat the claim as a heartbeat.
+      // The leader repeats its claim before each slot.
       case LedBy(var leader) -> claim.term().compareTo(leader.term()) > 0 || writer.equals(leader);
     };
   }

@@ -45,11 +45,11 @@ final class BundleScheduler {
   private record Account(ChainId chain, Address signer) {}
 
   private final SlotRules rules;
-  private final BundleSizes sizes;
+  private final BundleHistory pastBundles;
 
-  BundleScheduler(SlotRules rules, BundleSizes sizes) {
+  BundleScheduler(SlotRules rules, BundleHistory pastBundles) {
     this.rules = rules;
-    this.sizes = sizes;
+    this.pastBundles = pastBundles;
   }
 
   /** Returns the bundles to start, in this order. */
@@ -68,7 +68,7 @@ final class BundleScheduler {
       var chains = offer.xt().chains();
       if (Collections.disjoint(taken, chains)
           && Collections.disjoint(passedOver, accountsOf(offer))) {
-        starting.add(fill(offers.subList(i, offers.size()), passedOver, s.run().offers()));
+        starting.add(fill(offers.subList(i, offers.size()), passedOver, s.run(), now));
         room -= starting.getLast().size();
         taken.addAll(chains);
       } else {
@@ -106,7 +106,8 @@ final class BundleScheduler {
   /**
    * Bundles the first offer with later ones for the same rollups, and keeps each wallet's order.
    */
-  private Bundle fill(List<XtOffer> offers, Set<Account> earlier, WaitingOffers history) {
+  private Bundle fill(List<XtOffer> offers, Set<Account> earlier, SlotRun run, Instant now) {
+    var history = run.offers();
 
     var first = offers.getFirst();
     var mode = modeOf(first, history);
@@ -116,7 +117,9 @@ final class BundleScheduler {
     // ever.
     var putOffs = history.putOffsOf(first);
     var largest =
-        mode == Mode.IN_TURN ? Math.min(TURNS, rules.maxBundleSize()) : sizes.limitOf(chains);
+        mode == Mode.IN_TURN
+            ? Math.min(TURNS, rules.maxBundleSize())
+            : pastBundles.limitOf(chains, run.slot(), now);
     var limit = Math.max(1, largest >> Math.clamp(putOffs - 1, 0, 10));
     var xts = new ArrayList<XtRequest>();
     var passedOver = new HashSet<>(earlier);
@@ -137,7 +140,7 @@ final class BundleScheduler {
   }
 
   private Mode modeOf(XtOffer offer, WaitingOffers history) {
-    if (sizes.hasConflicted(offer.id())) return Mode.IN_TURN;
+    if (pastBundles.hasConflicted(offer.id())) return Mode.IN_TURN;
     return history.runsAlone(offer) ? Mode.ALONE : Mode.TOGETHER;
   }
 
@@ -147,7 +150,7 @@ final class BundleScheduler {
     var rollup = ledger.rollups().get(chain);
     return rollup != null
         && rollup.membership() == Membership.ACTIVE
-        && !sizes.isFull(chain, rollup)
+        && !pastBundles.isFull(chain, rollup)
         && !RollupLedgers.owes(rollup, ledger.sealed())
         && rollup.head().timestamp().plus(rules.schedule().duration()).isAfter(now)
         && (!run.leftOut().contains(chain) || ledger.countUnsettledXts() < rules.maxUnsettled());

@@ -127,12 +127,19 @@ public final class Publisher {
   private void goOn(Instant now) {
     leader.ifPresent(l -> {
       l.pass(now);
-      unwritten.addAll(l.takeRecords());
+      l.takeRecords().forEach(this::write);
     });
     // While an append is open or due, its answer shows whether this replica still leads.
     if (!isAppending && unwritten.isEmpty()) apply(new LeadershipEvent.Ticked(), now);
     if (!isAppending && !unwritten.isEmpty()) append();
     wake(now);
+  }
+
+  /** A reader that starts after retention has deleted the first claim needs it again. */
+  private void write(SlotRecord record) {
+    if (record instanceof SlotRecord.Opens)
+      unwritten.add(new SlotRecord.LeaderClaim(standing.term(), replicas.replica()));
+    unwritten.add(record);
   }
 
   private void append() {

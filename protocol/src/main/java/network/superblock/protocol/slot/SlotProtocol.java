@@ -48,13 +48,13 @@ import network.superblock.protocol.slot.SlotState.StartingSlot;
 final class SlotProtocol {
 
   private final SlotRules rules;
-  private final BundleSizes sizes;
+  private final BundleHistory pastBundles;
   private final BundleScheduler scheduler;
 
   SlotProtocol(SlotRules rules) {
     this.rules = rules;
-    this.sizes = new BundleSizes(rules);
-    this.scheduler = new BundleScheduler(rules, sizes);
+    this.pastBundles = new BundleHistory(rules);
+    this.scheduler = new BundleScheduler(rules, pastBundles);
   }
 
   private record When(SlotState state, SlotEvent event) {}
@@ -144,7 +144,7 @@ final class SlotProtocol {
         var instance = s.run().nextInstance();
         for (var bundle : scheduler.startable(s, now)) {
           next = write(next, new StartSc(instance, bundle));
-          sizes.started(instance, now);
+          pastBundles.started(instance, now);
           instance = new InstanceId(instance.slot(), instance.sequence().next());
         }
         yield next;
@@ -189,7 +189,7 @@ final class SlotProtocol {
   private Step<SlotState, SlotRecord> decide(
       Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
     var instance = ((InSlot) step.state()).instance(id);
-    sizes.decided(instance.start(), decision, step.state().ledger(), now);
+    pastBundles.decided(instance.start(), decision, step.state().ledger(), now);
     return write(step, new Decided(id, instance.voting().xts(), decision));
   }
 

@@ -47,7 +47,7 @@ class LeaderFilterTest {
   }
 
   @Test
-  void acceptsTheLeadersRepeatedClaimAsItsHeartbeat() {
+  void acceptsTheLeadersRepeatedClaim() {
     read(A1, claim(A1)).read(A1, claim(A1)).read(A1, seal(1));
     assertThat(accepted).containsExactly(claim(A1), claim(A1), seal(1));
   }

@@ -123,6 +123,31 @@ class BundlesTest {
   }
 
   @Test
+  void theSizeStaysWhereItWasForAWhileAfterItHasOverfilledABlock() {
+    offerMany(90);
+    commit();
+    assertThat(commit()).hasSize(24);
+
+    assertThat(refuse(new VoteRefusal(VoteRefusal.Cause.BLOCK_FULL, ""), List.of())).hasSize(16);
+    commit();
+    assertThat(commit()).as("after fast commits").hasSize(16);
+  }
+
+  @Test
+  void aBundleShrinksToWhatCanBeDecidedBeforeTheSeal() {
+    offerMany(90);
+    leader.at(leader.now().plusMillis(1));
+    assertThat(commit()).hasSize(16);
+    for (var i = 0; i < 3; i++) {
+      leader.at(leader.now().plusMillis(1800));
+      assertThat(commit()).hasSize(16);
+    }
+
+    leader.at(leader.now().plusMillis(1600));
+    assertThat(commit()).as("0.75 s are left, and an xT takes 0.1 s").hasSize(7);
+  }
+
+  @Test
   void aRetryTakesNoNewcomer() {
     var xts = offerMany(3);
     commit();

@@ -70,7 +70,7 @@ final class Fixtures {
         SCHEDULE,
         Duration.ofMillis(250),
         maxConcurrentInstances,
-        16,
+        32,
         Duration.ofSeconds(30),
         100,
         maxUnsettled,

@@ -79,6 +79,22 @@ class PublisherTest {
   }
 
   @Test
+  void repeatsItsClaimBeforeEachSlotAndWritesNoHeartbeatIntoTheLog() {
+    world.start("one");
+    world.run(Duration.ofSeconds(2));
+    var follower = world.start("two");
+    world.log.clear();
+
+    world.run(SCHEDULE.duration());
+
+    assertThat(world.logged(LeaderClaim.class))
+        .containsExactly(new LeaderClaim(new Term(1), "one"));
+    assertThat(world.log.subList(world.log.size() - 2, world.log.size()))
+        .hasExactlyElementsOfTypes(LeaderClaim.class, StartSlot.class);
+    assertThat(follower.publisher.standing()).isInstanceOf(Following.class);
+  }
+
+  @Test
   void measuresTheScpTimerOnItsOwnClock() {
     voting();
     world.run(SCHEDULE.scpTimer().minusMillis(200));

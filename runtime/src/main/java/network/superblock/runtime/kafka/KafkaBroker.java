@@ -36,11 +36,13 @@ final class KafkaBroker implements Dependency, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
   private static final int PROBE_SECONDS = 3;
+  private static final Duration RECENTLY = Duration.ofSeconds(1);
 
   private final ClientSettings settings;
   private final TopicProperties topics;
   private @Nullable Admin admin;
   private boolean closed;
+  private volatile long recordReadAt = System.nanoTime() - RECENTLY.toNanos();
 
   KafkaBroker(ClientSettings settings, TopicProperties topics) {
     this.settings = settings;
@@ -72,7 +74,13 @@ final class KafkaBroker implements Dependency, AutoCloseable {
 
   @Override
   public void probe() throws Exception {
+    if (System.nanoTime() - recordReadAt < RECENTLY.toNanos()) return;
     admin().describeCluster().clusterId().get(PROBE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** A record that was just read shows that Kafka answers, which saves the next probe. */
+  void noteRecordRead() {
+    recordReadAt = System.nanoTime();
   }
 
   List<TopicPartition> partitionsOf(Collection<Topic> wanted) {

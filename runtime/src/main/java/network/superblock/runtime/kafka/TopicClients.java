@@ -179,7 +179,12 @@ public final class TopicClients {
     var consumers = new QuickClosingConsumers(consumer);
     consumers.addListener(new MicrometerConsumerListener<>(meters));
     var name = settings.clientId(purpose);
-    return new TopicReader(name, range, consumers, decode, receiver, serviceStop).start();
+    var noting =
+        decode.andThen(received -> {
+          broker.noteRecordRead();
+          return received;
+        });
+    return new TopicReader(name, range, consumers, noting, receiver, serviceStop).start();
   }
 
   /** Kafka's ACLs follow the same table. This check finds a mistake in tests, which have none. */

@@ -33,7 +33,7 @@ public record L1Properties(
     String registry,
     @Nullable String settlement,
     @DefaultValue("0") @PositiveOrZero long deployedAt,
-    @DefaultValue("6s") @DurationMin(nanos = 1) Duration poll,
+    @DefaultValue("12s") @DurationMin(nanos = 1) Duration poll,
     @DefaultValue("5s") @DurationMin(nanos = 1) Duration timeout,
     @DefaultValue("10000") @Positive long logRange) {
 

@@ -92,9 +92,7 @@ public final class BlockBuilder {
     try {
       switch (order) {
         case ClientOrder.Build(_, var top, Pool.Empty _) when !top.isEmpty() -> client.endTrial();
-        case ClientOrder.Adopt(var block) -> {
-          var _ = parent(new BlockRef(block.number(), block.hash()));
-        }
+        case ClientOrder.Adopt(var block) -> noteParent(payload(block));
         case ClientOrder.Build _, ClientOrder.GoBack _, ClientOrder.ReadBlock _ -> {}
       }
     } catch (UnavailableException | JsonRpcException _) {
@@ -256,6 +254,17 @@ public final class BlockBuilder {
     } catch (MalformedRlpException e) {
       throw new IllegalArgumentException("not a block: " + block.hash(), e);
     }
+  }
+
+  /** A block without transactions leaves the nonce as it was, so the client need not be asked. */
+  private void noteParent(Payload adopted) {
+    var header = adopted.header();
+    var known = lastParent;
+    if (known != null
+        && known.block().hash().equals(header.parentHash())
+        && adopted.block().transactions().isEmpty())
+      lastParent = new Parent(header.ref(), known.nonce(), header.nextBaseFee());
+    var _ = parent(header.ref());
   }
 
   /** Asks the client only once for each head. */

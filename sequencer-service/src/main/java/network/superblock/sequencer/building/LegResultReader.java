@@ -16,7 +16,6 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.wire.transaction.TransactionDecoder;
-import network.superblock.wire.transaction.TransactionDecoding;
 
 /** Reads the results of a block's xTs from its call traces and receipts. */
 final class LegResultReader {
@@ -68,15 +67,8 @@ final class LegResultReader {
     return written;
   }
 
-  private long gasLimitOf(TopXt xt) {
-    var decoder = new TransactionDecoder(mailbox.chain());
-    return xt.leg().transactions().stream()
-        .map(decoder::decode)
-        .mapToLong(decoded ->
-            decoded instanceof TransactionDecoding.Decoded(var signed)
-                ? signed.body().gasLimit()
-                : 0)
-        .sum();
+  private static long gasLimitOf(TopXt xt) {
+    return xt.leg().transactions().stream().mapToLong(TransactionDecoder::gasLimitOf).sum();
   }
 
   private static long gasBefore(List<Receipt> receipts, int index) {

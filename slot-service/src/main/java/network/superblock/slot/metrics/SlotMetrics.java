@@ -70,7 +70,7 @@ final class SlotMetrics implements SlotObserver {
 
   /** Updates the gauges, also for records from before the replica's start. */
   private void stand(SlotEntry read) {
-    if (read.record() instanceof LeaderClaim claim) term.set(claim.term().value());
+    term.set(read.leader().term().value());
     if (read.record() instanceof Opens opens) {
       slot.set(opens.slot().value());
       superblock.set(opens.opening().ledger().number().value());

@@ -113,11 +113,12 @@ public final class RecentSlotReports implements SlotObserver {
 
   private synchronized boolean enter(SlotEntry entry, SlotState state) {
     var at = entry.timestamp();
+    var writer = new LeaderClaim(entry.leader().term(), entry.leader().replica());
+    var isNewLeader = !writer.equals(leader);
+    leader = writer;
     switch (entry.record()) {
-      case LeaderClaim claim -> {
-        var changed = !claim.equals(leader);
-        leader = claim;
-        return changed;
+      case LeaderClaim _ -> {
+        return isNewLeader;
       }
       case SlotRecord.Opens opens -> {
         sheets.put(opens.slot(), new Sheet(opens.opening(), at));

@@ -50,6 +50,8 @@ public final class RawTopics implements AutoCloseable {
             Map.<String, Object>of(
                 ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
                 bootstrapServers,
+                ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                20,
                 ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
                 LARGEST),
             new ByteArrayDeserializer(),

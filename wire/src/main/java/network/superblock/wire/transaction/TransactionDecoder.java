@@ -56,6 +56,20 @@ public final class TransactionDecoder {
     }
   }
 
+  /** Reads only the gas limit, which is much cheaper than decoding. Returns 0 for other bytes. */
+  public static long gasLimitOf(Bytes raw) {
+    try {
+      var isTyped = !raw.isEmpty() && raw.get(0) >= 0;
+      var rlp = isTyped ? raw.slice(1, raw.size()) : raw;
+      var fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
+      // Typed transactions begin with the chain, and those after EIP-2930 have two prices.
+      var index = !isTyped ? 2 : raw.get(0) == TransactionFields.ACCESS_LIST ? 3 : 4;
+      return index < fields.size() ? fields.string(index).toLong() : 0;
+    } catch (MalformedRlpException _) {
+      return 0;
+    }
+  }
+
   private TransactionDecoding legacy(Bytes raw) throws MalformedRlpException {
     var fields = RlpDecoder.decode(raw, RlpLimits.TRANSACTION).asList().sized(9, 9);
     var body = TransactionFields.readLegacy(fields);

@@ -36,6 +36,7 @@ class TransactionSenderTest {
       Bytes raw = SignedTransaction.sign(body, KEY, new ChainId(77_777)).raw();
 
       assertThat(TransactionSender.of(raw)).contains(KEY.address());
+      assertThat(TransactionDecoder.gasLimitOf(raw)).isEqualTo(21_000);
     }
   }
 

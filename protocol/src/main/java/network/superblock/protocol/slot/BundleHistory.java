@@ -13,6 +13,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.Decision;
@@ -26,26 +27,48 @@ import network.superblock.protocol.message.VoteRefusal;
  * conflict. This only affects speed, so it is not in the log, and a new leader learns it again. See
  * docs/protocol.md, "Bundles".
  */
-final class BundleSizes {
+final class BundleHistory {
 
   private static final int FIRST_SIZE = 16;
   private static final int GROUPS_KEPT = 10_000;
   private static final int CONFLICTS_KEPT = 10_000;
 
+  /** The limit of a group stays this long after its growth has overfilled a block. */
+  private static final Duration GROWTH_PAUSE = Duration.ofSeconds(30);
+
+  /**
+   * What a group of rollups has managed so far.
+   *
+   * @param committed the size of its last bundle that committed
+   * @param timePerXt how long each xT of that bundle took
+   */
+  private record Pace(int limit, Instant growsFrom, int committed, Duration timePerXt) {
+    static final Pace UNKNOWN = new Pace(FIRST_SIZE, Instant.MIN, 0, Duration.ZERO);
+
+    Pace limitedTo(int next) {
+      return new Pace(next, growsFrom, committed, timePerXt);
+    }
+  }
+
   private final SlotRules rules;
-  private final SequencedMap<Set<ChainId>, Integer> limits = new LinkedHashMap<>();
+  private final SequencedMap<Set<ChainId>, Pace> paces = new LinkedHashMap<>();
   private final Map<InstanceId, Instant> starts = new HashMap<>();
   private final SequencedSet<XtId> conflicted = new LinkedHashSet<>();
 
   /** For each rollup whose draft was found full, the last bundle of that draft. */
   private final Map<ChainId, InstanceId> fullDrafts = new HashMap<>();
 
-  BundleSizes(SlotRules rules) {
+  BundleHistory(SlotRules rules) {
     this.rules = rules;
   }
 
-  int limitOf(Set<ChainId> group) {
-    return Math.min(limits.getOrDefault(group, FIRST_SIZE), rules.maxBundleSize());
+  /** Returns the largest bundle for these rollups that is likely to be decided before the seal. */
+  int limitOf(Set<ChainId> group, Slot slot, Instant now) {
+    var pace = paces.getOrDefault(group, Pace.UNKNOWN);
+    var limit = Math.min(pace.limit(), rules.maxBundleSize());
+    if (!pace.timePerXt().isPositive()) return limit;
+    var left = Duration.between(now, rules.schedule().cutoverOf(slot).minus(rules.sealGrace()));
+    return Math.clamp(left.dividedBy(pace.timePerXt()), 1, limit);
   }
 
   /** Whether the rollup has no room for xTs until its next block. */
@@ -67,10 +90,15 @@ final class BundleSizes {
     noteConflicts(start.bundle(), decision);
     if (startedAt == null || notesFullDraft(decision, ledger) || start.bundle().inTurn()) return;
     var group = start.bundle().chains();
-    limits.putLast(
+    var pace = paces.getOrDefault(group, Pace.UNKNOWN);
+    var size = start.bundle().size();
+    paces.putLast(
         group,
-        next(limitOf(group), start.bundle().size(), decision, Duration.between(startedAt, now)));
-    if (limits.size() > GROUPS_KEPT) limits.pollFirstEntry();
+        switch (decision) {
+          case Decision.Commit _ -> afterCommit(pace, size, Duration.between(startedAt, now), now);
+          case Decision.Abort abort -> afterAbort(pace, size, abort, now);
+        });
+    if (paces.size() > GROUPS_KEPT) paces.pollFirstEntry();
   }
 
   /** If a bundle fails in turn, its xTs run alone, so that bad ones cannot hold up the others. */
@@ -91,19 +119,26 @@ final class BundleSizes {
     return !draft.isEmpty();
   }
 
-  private int next(int limit, int size, Decision decision, Duration took) {
+  private Pace afterCommit(Pace pace, int size, Duration took, Instant now) {
     var timer = rules.schedule().scpTimer();
-    return switch (decision) {
-      case Decision.Commit _ when took.compareTo(timer.dividedBy(2)) < 0 ->
-          Math.max(limit, size + Math.ceilDiv(size, 2));
-      case Decision.Commit _
-          when took.compareTo(timer.multipliedBy(3).dividedBy(4)) > 0 && size > 1 ->
-          Math.max(size * 3 / 4, limit / 2);
-      case Decision.Abort(AbortReason.CutOff _, _) -> limit;
-      // Halving also finds an xT that spoils bundles without being blamed: in the end it runs
-      // alone.
-      case Decision.Abort abort when abort.blamed().isEmpty() && size > 1 -> size / 2;
-      case Decision.Commit _, Decision.Abort _ -> limit;
-    };
+    var limit = Math.min(pace.limit(), rules.maxBundleSize());
+    if (took.compareTo(timer.dividedBy(2)) < 0 && !now.isBefore(pace.growsFrom()))
+      limit = Math.max(limit, size + Math.ceilDiv(size, 2));
+    if (took.compareTo(timer.multipliedBy(3).dividedBy(4)) > 0 && size > 1)
+      limit = Math.max(size * 3 / 4, limit / 2);
+    return new Pace(limit, pace.growsFrom(), size, took.dividedBy(size));
+  }
+
+  private static Pace afterAbort(Pace pace, int size, Decision.Abort abort, Instant now) {
+    if (abort.reason() instanceof AbortReason.CutOff || !abort.blamed().isEmpty() || size == 1)
+      return pace;
+    var committed = pace.committed();
+    if (abort.reason() instanceof AbortReason.VotedDown(_, var why)
+        && why.cause() == VoteRefusal.Cause.BLOCK_FULL
+        && committed >= Math.max(FIRST_SIZE, size / 2)
+        && committed < size)
+      return new Pace(committed, now.plus(GROWTH_PAUSE), committed, pace.timePerXt());
+    // Halving also finds an xT that spoils bundles without being blamed: in the end it runs alone.
+    return pace.limitedTo(size / 2);
   }
 }
