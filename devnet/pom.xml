@@ -118,6 +118,7 @@
             </goals>
             <configuration>
               <forkCount>1</forkCount>
+              <tempDir>surefire-packaged</tempDir>
               <includes combine.self="override">
                 <include>**/CrashSuite.java</include>
                 <include>**/*IT.java</include>

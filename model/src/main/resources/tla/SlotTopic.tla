@@ -76,9 +76,8 @@ ReadAgain(x) ==
   /\ UNCHANGED <<log, leader, losses>>
 
 (* Kafka comes back without its last records. The block store had read them:  *)
-(* without its verdicts nothing is decided 1. A leader that was replaced      *)
-(* knows it by now: others claim only after it has been silent for a time,    *)
-(* and it measures the same time itself.                                      *)
+(* without its verdicts nothing is decided 1. The model assumes that a leader *)
+(* that was replaced has read its successor's claim by now.                   *)
 Leads(p) == Fold(log).leads = [term |-> leader[p].term, by |-> p]
 
 Lose ==

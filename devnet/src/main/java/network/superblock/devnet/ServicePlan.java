@@ -53,6 +53,7 @@ public final class ServicePlan {
     for (var rollup : facts.rollups()) services.add(gateway(rollup));
     for (var node : infrastructure.chains().rollups()) services.add(sequencer(node));
     // The publisher starts last, so that all rollups take part in its first slot.
+    // It reads the registry twice a slot, because the devnet's L1 is final within seconds.
     var slots =
         publisher(PublisherRole.SLOT_SERVICE).with("superblock.l1.poll", facts.slot().dividedBy(2));
     services.add(

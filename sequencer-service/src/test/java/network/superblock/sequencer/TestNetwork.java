@@ -228,7 +228,6 @@ final class TestNetwork implements AutoCloseable {
   }
 
   /** Has only what reads and writes the topics, because a whole service starts slowly. */
-  @Configuration(proxyBeanMethods = false)
   @ImportAutoConfiguration({
     KafkaAutoConfiguration.class,
     SettingsAutoConfiguration.class,

@@ -3,11 +3,15 @@ package network.superblock.slot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
+import network.superblock.wire.Topic;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -17,7 +21,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 class PublisherTest {
 
   @Test
-  void buildsSuperblocksAndGoesOnWhenTheLeaderIsGone() {
+  void buildsSuperblocksAndGoesOnWhenTheLeaderIsGone() throws Exception {
     try (var network = new TestNetwork(Instant.now());
         var participants = new Participants(network)) {
       var first = network.publisher("one");
@@ -36,6 +40,8 @@ class PublisherTest {
               "superblock_slot_state_seconds_count",
               "superblock_xts_outstanding",
               "kafka_consumer_fetch_manager_records_lag_max");
+      staysLeaderWithoutTheHeartbeatTopic(network, participants);
+
       network.stopPublisher("one");
       participants.awaitBuilt(2);
 
@@ -57,6 +63,21 @@ class PublisherTest {
                   .satisfies(
                       start -> assertThat(((StartSlot) start).slot()).isGreaterThan(seal.slot())));
     }
+  }
+
+  private static void staysLeaderWithoutTheHeartbeatTopic(
+      TestNetwork network, Participants participants) throws Exception {
+    try (var admin = Admin.create(Map.of("bootstrap.servers", network.bootstrapServers()))) {
+      admin.deleteTopics(List.of(Topic.HEARTBEAT.topicName())).all().get();
+    }
+    var before = participants.all(LeaderClaim.class).size();
+    participants.awaitBuilt(2);
+
+    var claims = participants.all(LeaderClaim.class);
+    assertThat(claims.subList(before, claims.size()))
+        .as("more claims than slots, because the heartbeats are in the log")
+        .hasSizeGreaterThan(2)
+        .allMatch(claim -> claim.leader().equals("one"));
   }
 
   private static String get(ConfigurableApplicationContext service, String path) {

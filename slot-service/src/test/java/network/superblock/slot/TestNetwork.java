@@ -255,7 +255,6 @@ final class TestNetwork implements AutoCloseable {
   static class Publisher {}
 
   /** Has only what reads and writes the topics, because a whole service starts slowly. */
-  @Configuration(proxyBeanMethods = false)
   @ImportAutoConfiguration({
     KafkaAutoConfiguration.class,
     SettingsAutoConfiguration.class,

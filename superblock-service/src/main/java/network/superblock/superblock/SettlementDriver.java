@@ -100,7 +100,8 @@ final class SettlementDriver {
     var view = previous.orElseThrow();
     if (!isAllFinal) return l1.latestBlock().equals(view.latest());
     // Only a rollback can be news now, and L1 takes minutes to finalize one.
-    return pollsToSkip.get() != POLLS_PER_IDLE_LOOK / 2 || l1.head().equals(view.head());
+    var isHeadCheckDue = pollsToSkip.get() == POLLS_PER_IDLE_LOOK / 2;
+    return !isHeadCheckDue || l1.head().equals(view.head());
   }
 
   private void compare() {

@@ -6,6 +6,7 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.slot.Rollups;
 import network.superblock.runtime.kafka.KeyRing;
 import network.superblock.runtime.kafka.TopicsAutoConfiguration;
+import network.superblock.runtime.lifecycle.DependencyWatch;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import network.superblock.slot.SlotServiceApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,8 +20,12 @@ import org.springframework.context.annotation.Import;
 class BenchedSlotService {
 
   static ConfigurableApplicationContext start(String kafka, SlotSchedule schedule) {
-    return ServiceApplication.start(
-        BenchedSlotService.class, SlotServiceApplication.NAME, settings(kafka, schedule));
+    var service =
+        ServiceApplication.start(
+            BenchedSlotService.class, SlotServiceApplication.NAME, settings(kafka, schedule));
+    // The service creates the topics.
+    service.getBean(DependencyWatch.class).opened().toCompletableFuture().join();
+    return service;
   }
 
   private static Map<String, ?> settings(String kafka, SlotSchedule schedule) {

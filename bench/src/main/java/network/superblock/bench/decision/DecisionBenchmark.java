@@ -42,29 +42,34 @@ public final class DecisionBenchmark implements Benchmark {
   private static final Duration SLOT = Duration.ofMinutes(20);
 
   private final Semaphore room = new Semaphore(STANDING_OFFERS);
-  private final CompletableFuture<Slot> slot = new CompletableFuture<>();
 
   @Override
   public void run(Effort effort, Results results) throws Exception {
+    // One slot holds too few xTs for the compiler to finish, so a first network warms it up.
+    results.tell("  warms up");
+    var _ = measure(effort);
+    measure(effort).forEach(results::add);
+  }
+
+  private List<Measurement> measure(Effort effort) throws Exception {
+    var slot = new CompletableFuture<Slot>();
     // An offer names its slot. One long slot lets us sign all offers before the measurement.
     var genesis = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     var schedule = new SlotSchedule(genesis, SLOT, SLOT.dividedBy(2), Duration.ofSeconds(3));
     try (var broker = EmbeddedKafka.start(KafkaOptions.temporary());
         var _ = BenchedSlotService.start(broker.bootstrapServers(), schedule);
         var rollups = new ScriptedRollups(broker.bootstrapServers());
-        var _ = readLog(broker.bootstrapServers(), rollups)) {
+        var _ = readLog(broker.bootstrapServers(), rollups, slot)) {
       var open = slot.get(1, TimeUnit.MINUTES);
-      results.tell("  warms up");
       decide(offers(open, effort.of(XTS), rollups), rollups);
       var offers = offers(open, effort.of(XTS), rollups);
       var processor = Processor.millis();
       var begin = System.nanoTime();
       decide(offers, rollups);
       var rate = offers.size() * 1e9 / (System.nanoTime() - begin);
-      results.add(
+      return List.of(
           Measurement.of("decision.rate", "scripted sequencers, decided xTs, 1 pair", rate, "/s")
-              .against(Target.atLeast(5_000)));
-      results.add(
+              .against(Target.atLeast(5_000)),
           Measurement.of(
               "decision.processor",
               "  processor time for each, with Kafka and the script",
@@ -73,7 +78,7 @@ public final class DecisionBenchmark implements Benchmark {
     }
   }
 
-  private Listening readLog(String kafka, ScriptedRollups rollups) {
+  private Listening readLog(String kafka, ScriptedRollups rollups, CompletableFuture<Slot> slot) {
     var consumer = Clients.consumerFromEnd(kafka, "log", List.of(Topic.SLOT.topicName()));
     consumer.seekToBeginning(consumer.assignment());
     return Listening.start(
@@ -81,11 +86,11 @@ public final class DecisionBenchmark implements Benchmark {
         "log",
         record -> {
           if (MessageCodec.decode(Bytes.of(record.value())) instanceof Decoding.Decoded decoded)
-            read(decoded.message(), rollups);
+            read(decoded.message(), rollups, slot);
         });
   }
 
-  private void read(ProtocolMessage record, ScriptedRollups rollups) {
+  private void read(ProtocolMessage record, ScriptedRollups rollups, CompletableFuture<Slot> slot) {
     switch (record) {
       case SlotRecord.Opens opens -> {
         rollups.makeBlocks();

@@ -46,7 +46,7 @@ final class KafkaBridge implements Activity {
   private static final Set<Topic> TOPICS = Set.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST);
   private static final String PURPOSE = "preconfirmations";
 
-  /** A gateway that restarts reads and publishes up to this many records again. */
+  /** After a restart, the gateway reads and publishes the unsaved records again. */
   private static final int MAX_UNSAVED_RECORDS = 32;
 
   private final GatewayNode gateway;

@@ -39,7 +39,7 @@ final class BundleHistory {
   /**
    * What a group of rollups has managed so far.
    *
-   * @param committed the size of its last bundle that committed
+   * @param committed the size of its last large bundle that committed
    * @param timePerXt how long each xT of that bundle took
    */
   private record Pace(int limit, Instant growsFrom, int committed, Duration timePerXt) {
@@ -126,6 +126,8 @@ final class BundleHistory {
       limit = Math.max(limit, size + Math.ceilDiv(size, 2));
     if (took.compareTo(timer.multipliedBy(3).dividedBy(4)) > 0 && size > 1)
       limit = Math.max(size * 3 / 4, limit / 2);
+    // A small bundle spends most of its time on round trips, so it says little about a large one.
+    if (size < FIRST_SIZE) return pace.limitedTo(limit);
     return new Pace(limit, pace.growsFrom(), size, took.dividedBy(size));
   }
 
@@ -135,7 +137,7 @@ final class BundleHistory {
     var committed = pace.committed();
     if (abort.reason() instanceof AbortReason.VotedDown(_, var why)
         && why.cause() == VoteRefusal.Cause.BLOCK_FULL
-        && committed >= Math.max(FIRST_SIZE, size / 2)
+        && committed >= size / 2
         && committed < size)
       return new Pace(committed, now.plus(GROWTH_PAUSE), committed, pace.timePerXt());
     // Halving also finds an xT that spoils bundles without being blamed: in the end it runs alone.

@@ -129,7 +129,7 @@ public final class Publisher {
       l.pass(now);
       l.takeRecords().forEach(this::write);
     });
-    // While an append is open or due, its answer shows whether this replica still leads.
+    // A leader with records to write needs no heartbeat.
     if (!isAppending && unwritten.isEmpty()) apply(new LeadershipEvent.Ticked(), now);
     if (!isAppending && !unwritten.isEmpty()) append();
     wake(now);

@@ -21,7 +21,7 @@ public sealed interface PublisherEffect {
     }
   }
 
-  /** Append the claim to the heartbeat topic, and answer as for an {@link Append}. */
+  /** Append the claim to the heartbeat topic, or else to the log. Answer as for {@link Append}. */
   record SendHeartbeat(SlotRecord.LeaderClaim claim) implements PublisherEffect {}
 
   /**

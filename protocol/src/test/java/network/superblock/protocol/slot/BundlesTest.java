@@ -125,8 +125,11 @@ class BundlesTest {
   @Test
   void theSizeStaysWhereItWasForAWhileAfterItHasOverfilledABlock() {
     offerMany(90);
+    var first = running.instance();
     commit();
+    var second = running.instance();
     assertThat(commit()).hasSize(24);
+    leader.when(Fixtures.accepted(A, 2, leader.now(), first, second));
 
     assertThat(refuse(new VoteRefusal(VoteRefusal.Cause.BLOCK_FULL, ""), List.of())).hasSize(16);
     commit();

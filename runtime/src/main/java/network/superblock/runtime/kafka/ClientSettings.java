@@ -62,14 +62,17 @@ final class ClientSettings {
     return settings;
   }
 
-  Map<String, Object> consumer(String purpose) {
+  /**
+   * A fetch returns at once when a record comes, so a long wait only saves empty fetches. With
+   * several partitions it could hold up one whose leader has just changed.
+   */
+  Map<String, Object> consumer(String purpose, int partitions) {
     var settings = common(properties.buildConsumerProperties(), purpose);
     settings.put(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-    // A fetch returns at once when a record comes. This wait outlasts one block time.
-    settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 1100);
+    settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, partitions == 1 ? 6000 : 1100);
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * LARGEST_RECORD);
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, LARGEST_RECORD);
     return settings;

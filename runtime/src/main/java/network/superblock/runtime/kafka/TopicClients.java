@@ -22,7 +22,6 @@ import network.superblock.wire.envelope.SenderKeys;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.TopicPartition;
@@ -39,8 +38,7 @@ public final class TopicClients {
   private static final Map<String, ?> NO_RESET = Map.of("auto.offset.reset", "none");
   private static final Map<String, ?> FROM_OLDEST = Map.of("auto.offset.reset", "earliest");
 
-  // With several partitions, a long wait could hold up one whose leader has just changed.
-  private static final int SINGLE_PARTITION_WAIT_MILLIS = 6000;
+  private static final Map<String, ?> FROM_NEWEST = Map.of("auto.offset.reset", "latest");
 
   private final EnvelopeSigner signer;
   private final ClientSettings settings;
@@ -92,6 +90,13 @@ public final class TopicClients {
     return read(purpose, broker.range(broker.partitionsOf(topics), from), receiver);
   }
 
+  /** Reads the heartbeats from now on. It never goes back to old ones. */
+  public TopicReader readHeartbeats(Receiver receiver) {
+    var range = broker.range(broker.partitionsOf(Set.of(Topic.HEARTBEAT)), ReadFrom.end());
+    return start(
+        "heartbeats", range, FROM_NEWEST, record -> decoder.decode(record, keys), receiver);
+  }
+
   TopicReader read(String purpose, OffsetRange range, Receiver receiver) {
     return start(purpose, range, FROM_OLDEST, record -> decoder.decode(record, keys), receiver);
   }
@@ -133,9 +138,8 @@ public final class TopicClients {
 
   /** Opens a plain consumer of the slot topic, which neither verifies nor drops records. */
   public Consumer<byte[], byte[]> openSlotTopic(String purpose) {
-    var raw = settings.consumer(purpose);
+    var raw = settings.consumer(purpose, 1);
     raw.putAll(NO_RESET);
-    raw.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, SINGLE_PARTITION_WAIT_MILLIS);
     var consumer = new QuickClosingConsumers(raw).createConsumer();
     consumer.assign(List.of(KafkaBroker.SLOTS));
     return consumer;
@@ -172,10 +176,8 @@ public final class TopicClients {
       Map<String, ?> overrides,
       Function<ConsumerRecord<byte[], byte[]>, Optional<Received>> decode,
       Receiver receiver) {
-    var consumer = settings.consumer(purpose);
+    var consumer = settings.consumer(purpose, range.from().size());
     consumer.putAll(overrides);
-    if (range.from().size() == 1)
-      consumer.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, SINGLE_PARTITION_WAIT_MILLIS);
     var consumers = new QuickClosingConsumers(consumer);
     consumers.addListener(new MicrometerConsumerListener<>(meters));
     var name = settings.clientId(purpose);

@@ -202,7 +202,7 @@ final class TestNetwork implements AutoCloseable {
 
   /** Everything in a topic, as stock tools see it. */
   List<ConsumerRecord<byte[], byte[]>> dump(String topic) {
-    var settings = new HashMap<>(settings(new Sender.Sequencer(A), Map.of()).consumer("dump"));
+    var settings = new HashMap<>(settings(new Sender.Sequencer(A), Map.of()).consumer("dump", 2));
     try (var consumer = new KafkaConsumer<byte[], byte[]>(settings)) {
       var partitions =
           consumer.partitionsFor(topic).stream()

@@ -205,7 +205,7 @@ class TopicAccessTest {
   }
 
   private static KafkaConsumer<byte[], byte[]> consumer(String user, Optional<String> group) {
-    var settings = new HashMap<>(settings(user).consumer("test"));
+    var settings = new HashMap<>(settings(user).consumer("test", 2));
     settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     group.ifPresent(name -> settings.put(ConsumerConfig.GROUP_ID_CONFIG, name));
     return new KafkaConsumer<>(settings);

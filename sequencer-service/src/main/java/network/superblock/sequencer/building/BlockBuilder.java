@@ -95,7 +95,7 @@ public final class BlockBuilder {
         case ClientOrder.Adopt(var block) -> noteParent(payload(block));
         case ClientOrder.Build _, ClientOrder.GoBack _, ClientOrder.ReadBlock _ -> {}
       }
-    } catch (UnavailableException | JsonRpcException _) {
+    } catch (UnavailableException | JsonRpcException | IllegalArgumentException _) {
       // The next order fails too, and reports it.
     }
   }

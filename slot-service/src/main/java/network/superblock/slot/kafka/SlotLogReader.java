@@ -7,7 +7,6 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.kafka.ReadFrom;
 import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.kafka.SharedSlotPlace;
 import network.superblock.runtime.kafka.SlotEntry;
@@ -51,7 +50,7 @@ public final class SlotLogReader implements Activity {
   @Override
   public synchronized void start() {
     var shared = clients.sharedSlotPlace(PURPOSE);
-    readers.add(clients.read("heartbeats", Set.of(Topic.HEARTBEAT), ReadFrom.end(), this::hear));
+    readers.add(clients.readHeartbeats(this::hear));
     readers.add(readFrom(shared.read().orElse(SlotPlace.BEGINNING), shared));
   }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.SlotRecord;
@@ -18,7 +19,10 @@ import network.superblock.wire.Topic;
  */
 public final class SlotLogWriter implements AutoCloseable {
 
+  private static final Duration HEARTBEAT_PATIENCE = Duration.ofMillis(300);
+
   private final TopicClients clients;
+  private final TopicWriter heartbeats;
   private final Duration deliveryTimeout;
   private final LongSupplier read;
   private Optional<TopicWriter> open = Optional.empty();
@@ -32,6 +36,7 @@ public final class SlotLogWriter implements AutoCloseable {
    */
   public SlotLogWriter(TopicClients clients, Duration deliveryTimeout, LongSupplier read) {
     this.clients = clients;
+    this.heartbeats = clients.writer("heartbeats", deliveryTimeout);
     this.deliveryTimeout = deliveryTimeout;
     this.read = read;
   }
@@ -44,29 +49,40 @@ public final class SlotLogWriter implements AutoCloseable {
   public CompletableFuture<?> append(Term term, List<SlotRecord> records) {
     var batch = records.stream().map(record -> new Outgoing(Topic.SLOT, term, record)).toList();
     var known = read.getAsLong();
-    // This is checked once a term and after a heartbeat. Otherwise the new offset shows a loss.
+    // The log's end is checked once a term. After that, the offset of a new record shows a loss.
     var appended =
         begins(term)
             ? CompletableFuture.runAsync(
-                    () -> clients.requireSlotsUpTo(known), task -> Thread.ofVirtual().start(task))
+                    () -> clients.requireSlotsUpTo(known), Thread::startVirtualThread)
                 .thenCompose(_ -> writer().append(batch))
             : writer().append(batch);
-    return closingOnFailure(
-        appended.thenAccept(places -> requireAfter(known, places.getFirst().offset())));
+    return appended
+        .thenAccept(places -> requireAfter(known, places.getFirst().offset()))
+        .whenComplete((_, failure) -> {
+          if (failure != null) closeLog();
+        });
   }
 
-  /** Appends a heartbeat to its own topic. A failure has the same effect as for the log. */
+  /**
+   * Appends a heartbeat to its own topic. If Kafka is slow to acknowledge it, the heartbeat goes to
+   * the log instead, so that only the log decides whether the leadership ends.
+   */
   public CompletableFuture<?> sendHeartbeat(SlotRecord.LeaderClaim claim) {
+    var heartbeat = new Outgoing(Topic.HEARTBEAT, claim.term(), claim);
+    // An append blocks while Kafka does not know the topic.
+    return CompletableFuture.completedFuture(heartbeat)
+        .thenComposeAsync(heartbeats::append, Thread::startVirtualThread)
+        .orTimeout(HEARTBEAT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .<Object>thenApply(place -> place)
+        .exceptionallyCompose(_ -> appendAfterCheck(claim).thenApply(_ -> claim));
+  }
+
+  /** Kafka may have restarted and lost records, so the log's end is checked again. */
+  private CompletableFuture<?> appendAfterCheck(SlotRecord.LeaderClaim claim) {
     synchronized (this) {
       writing = Optional.empty();
     }
-    return closingOnFailure(writer().append(new Outgoing(Topic.HEARTBEAT, claim.term(), claim)));
-  }
-
-  private CompletableFuture<?> closingOnFailure(CompletableFuture<?> appended) {
-    return appended.whenComplete((_, failure) -> {
-      if (failure != null) close();
-    });
+    return append(claim.term(), List.of(claim));
   }
 
   private synchronized boolean begins(Term term) {
@@ -89,6 +105,11 @@ public final class SlotLogWriter implements AutoCloseable {
 
   @Override
   public void close() {
+    closeLog();
+    heartbeats.close();
+  }
+
+  private void closeLog() {
     Optional<TopicWriter> failed;
     synchronized (this) {
       failed = open;
