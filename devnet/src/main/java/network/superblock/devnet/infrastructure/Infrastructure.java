@@ -50,8 +50,9 @@ public final class Infrastructure {
     this.kafkaOptions = distance.isZero() ? direct : withDelayedListener(direct, distance);
     this.postgresOptions =
         PostgresOptions.keptIn(data.resolve("postgres")).on(ports.of(Use.POSTGRES));
-    // Closing the executor waits for all three starts, even if one fails.
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    // Closing the executor waits for all three starts, even if one fails. Virtual threads could
+    // deadlock here, because one that initializes a class keeps its carrier while it waits.
+    try (var threads = Executors.newCachedThreadPool()) {
       var broker = supplyAsync(this::startKafka, threads);
       var server = supplyAsync(this::startPostgres, threads);
       var nodes = supplyAsync(() -> new Chains(data, facts, ports, l1Interval, shutdown), threads);

@@ -57,7 +57,7 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
   @Override
   public synchronized void start() {
     if (isRunning()) return;
-    thread = Thread.ofVirtual().name(name() + "-watch").start(this::run);
+    thread = Thread.ofPlatform().daemon().name(name() + "-watch").start(this::run);
   }
 
   @Override

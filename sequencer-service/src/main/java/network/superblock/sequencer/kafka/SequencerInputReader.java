@@ -71,7 +71,7 @@ public final class SequencerInputReader implements AutoCloseable {
     this.inbox = inbox;
     this.preconfirmer = preconfirmer;
     this.historyStart = clock.instant();
-    this.thread = Thread.ofVirtual().name("rollup-topics").start(this::run);
+    this.thread = Thread.ofPlatform().daemon().name("rollup-topics").start(this::run);
   }
 
   @Override

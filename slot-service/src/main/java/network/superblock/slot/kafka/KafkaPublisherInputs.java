@@ -40,7 +40,10 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     stop();
     reading =
         Optional.of(
-            Thread.ofVirtual().name("inputs-of-term-" + term).start(() -> read(term, from)));
+            Thread.ofPlatform()
+                .daemon()
+                .name("inputs-of-term-" + term)
+                .start(() -> read(term, from)));
   }
 
   public synchronized void stop() {
