@@ -95,8 +95,8 @@ final class PublisherLoop {
               claim.term(),
               journal.sendHeartbeat(claim),
               () -> new SlotInput.Told(new PublisherInput.Appended()));
-      case PublisherEffect.ReadInputs(var term, var from) -> inputs.start(term, from);
-      case PublisherEffect.StopInputs _ -> inputs.stop();
+      case PublisherEffect.ReadInputs(var term, var from) -> inputs.lead(term, from);
+      case PublisherEffect.StopInputs _ -> inputs.follow();
       case PublisherEffect.WakeAt(var at) -> {
         alarm = at;
         later.at(at, new SlotInput.AlarmRang(at));

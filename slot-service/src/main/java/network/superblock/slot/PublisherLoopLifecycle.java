@@ -86,6 +86,7 @@ final class PublisherLoopLifecycle implements Activity {
             failure.ifPresent(
                 cause -> serviceStop.because("The publisher could not go on", cause)));
     try {
+      inputs.follow();
       feed.start();
       running = Optional.of(now);
     } catch (RuntimeException e) {

@@ -28,6 +28,7 @@ public final class DevnetProcess implements AutoCloseable {
           "-Xms128m",
           "-Xmx640m",
           "-XX:CompileThresholdScaling=0.25",
+          "-XX:ReservedCodeCacheSize=240m",
           "-XX:G1ConcRefinementThreads=0",
           "-XX:+IgnoreUnrecognizedVMOptions",
           "-XX:+UseTransparentHugePages",

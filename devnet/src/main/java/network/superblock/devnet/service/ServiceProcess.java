@@ -29,6 +29,7 @@ public final class ServiceProcess implements ServiceHost.Running {
           // These lower the cost of a service that wakes a few times a second. The last needs
           // Linux.
           "-XX:CompileThresholdScaling=0.25",
+          "-XX:ReservedCodeCacheSize=240m",
           "-XX:G1ConcRefinementThreads=0",
           "-XX:+IgnoreUnrecognizedVMOptions",
           "-XX:+UseTransparentHugePages",

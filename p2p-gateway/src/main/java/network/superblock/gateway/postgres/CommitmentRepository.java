@@ -200,10 +200,10 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
 
   @Query(
       """
-      INSERT INTO seen_message VALUES (:chain, :id, :until)
-      ON CONFLICT (chain_id, id) DO UPDATE SET until = :until
+      INSERT INTO seen_message SELECT :chain, id, until FROM jsonb_populate_recordset(NULL::seen_message, :rows)
+      ON CONFLICT (chain_id, id) DO UPDATE SET until = excluded.until
       """)
-  Mono<Void> markSeen(ChainId chain, Hash32 id, Instant until);
+  Mono<Void> markSeen(ChainId chain, JsonRows rows);
 
   @Query("SELECT * FROM seen_message WHERE chain_id = :chain ORDER BY until DESC LIMIT :most")
   Flux<SeenRow> seen(ChainId chain, int most);

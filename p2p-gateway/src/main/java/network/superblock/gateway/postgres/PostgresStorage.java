@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,12 +50,16 @@ public final class PostgresStorage implements PreconfirmationStorage {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_SEEN = 20_000;
 
+  /** A restart forgets fewer messages than this. The node validates them again if they return. */
+  static final int SEEN_PER_STATEMENT = 16;
+
   private final CommitmentRepository commitments;
   private final TxListRepository lists;
   private final PendingRepository pending;
   private final ChainId chain;
   private final SdkConfig.Caches limits;
   private final Map<Hash32, Instant> seen = Collections.synchronizedMap(new LruMap<>(MAX_SEEN));
+  private final Map<Hash32, CommitmentRepository.SeenRow> unsavedSeen = new HashMap<>();
   private volatile @Nullable ChainCache cache;
 
   /** The storage's lock guards these fields. */
@@ -237,9 +242,13 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public void markSeen(MessageId id, Instant until) {
-    run(commitments.markSeen(chain, id.hash(), until));
+  public synchronized void markSeen(MessageId id, Instant until) {
     seen.put(id.hash(), until);
+    unsavedSeen.put(id.hash(), new CommitmentRepository.SeenRow(id.hash(), until));
+    if (unsavedSeen.size() < SEEN_PER_STATEMENT) return;
+    var rows = new JsonRows(List.copyOf(unsavedSeen.values()));
+    unsavedSeen.clear();
+    run(commitments.markSeen(chain, rows));
   }
 
   @Override

@@ -51,6 +51,8 @@ class PostgresStorageTest extends Section6StorageContract {
     before.storeTxList(txList(1), now);
     var message = MessageId.of("topic", ByteString.copyFromUtf8("payload"));
     before.markSeen(message, now.plusSeconds(120));
+    for (var i = 1; i < PostgresStorage.SEEN_PER_STATEMENT; i++)
+      before.markSeen(MessageId.of("topic " + i, ByteString.EMPTY), now.plusSeconds(120));
     var orphan = known(chain(3).getLast());
     before.addPending(new PendingCommitment(orphan, Missing.PARENT, "peer", now));
     var after = open(chain);

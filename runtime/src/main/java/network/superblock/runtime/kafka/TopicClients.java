@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.InputOffsets;
@@ -90,9 +91,11 @@ public final class TopicClients {
     return read(purpose, broker.range(broker.partitionsOf(topics), from), receiver);
   }
 
-  /** Reads the heartbeats from now on. It never goes back to old ones. */
+  /** Reads the heartbeats from now on. It does not wait for Kafka, so it works in an outage too. */
   public TopicReader readHeartbeats(Receiver receiver) {
-    var range = broker.range(broker.partitionsOf(Set.of(Topic.HEARTBEAT)), ReadFrom.end());
+    // Kafka moves a reader that is beyond the end to the end.
+    var beyond = new TreeMap<>(Map.of(Topic.HEARTBEAT.topicName() + "-0", Long.MAX_VALUE));
+    var range = new OffsetRange(beyond, new TreeMap<>());
     return start(
         "heartbeats", range, FROM_NEWEST, record -> decoder.decode(record, keys), receiver);
   }

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.slot.PublisherInput;
@@ -18,8 +19,8 @@ import network.superblock.slot.SlotInput;
 import network.superblock.wire.Topic;
 
 /**
- * Reads the input topics for the leader, with one thread for each leadership. Opening and closing a
- * reader can block, and the publisher's loop must not.
+ * Reads the input topics while this replica leads, and the leader's heartbeats while it does not.
+ * Opening and closing a reader can block, so each reader gets a thread of its own.
  */
 public final class KafkaPublisherInputs implements AutoCloseable {
 
@@ -29,46 +30,48 @@ public final class KafkaPublisherInputs implements AutoCloseable {
   private final TopicClients clients;
   private final Inbox<SlotInput> inbox;
   private Optional<Thread> reading = Optional.empty();
+  private boolean isClosed;
 
   public KafkaPublisherInputs(TopicClients clients, Inbox<SlotInput> inbox) {
     this.clients = clients;
     this.inbox = inbox;
   }
 
-  /** Reads for this term from now on, and for no other. */
-  public synchronized void start(Term term, InputOffsets from) {
-    stop();
-    reading =
-        Optional.of(
-            Thread.ofPlatform()
-                .daemon()
-                .name("inputs-of-term-" + term)
-                .start(() -> read(term, from)));
+  /** Reads the inputs for this term from now on, and nothing else. */
+  public void lead(Term term, InputOffsets from) {
+    switchTo(
+        "inputs", () -> clients.read("inputs", TOPICS, ReadFrom.offsets(from), new ToInbox(term)));
   }
 
-  public synchronized void stop() {
-    reading.ifPresent(Thread::interrupt);
-    reading = Optional.empty();
+  /** Reads the heartbeats from now on, and nothing else. */
+  public void follow() {
+    switchTo("heartbeats", () -> clients.readHeartbeats(this::hear));
   }
 
   @Override
-  public void close() {
-    stop();
+  public synchronized void close() {
+    isClosed = true;
+    reading.ifPresent(Thread::interrupt);
   }
 
-  private void read(Term term, InputOffsets from) {
-    try (var _ = open(term, from)) {
+  private synchronized void switchTo(String what, Callable<TopicReader> opening) {
+    if (isClosed) return;
+    reading.ifPresent(Thread::interrupt);
+    reading = Optional.of(Thread.ofPlatform().daemon().name(what).start(() -> read(what, opening)));
+  }
+
+  private static void read(String what, Callable<TopicReader> opening) {
+    try (var _ = BackOff.DEFAULT.retry("reading the " + what, opening)) {
       Thread.currentThread().join();
     } catch (InterruptedException _) {
-      // The leadership is over.
+      // The replica's role has changed.
       Thread.currentThread().interrupt();
     }
   }
 
-  private TopicReader open(Term term, InputOffsets from) throws InterruptedException {
-    return BackOff.DEFAULT.retry(
-        "reading the inputs",
-        () -> clients.read("inputs", TOPICS, ReadFrom.offsets(from), new ToInbox(term)));
+  private void hear(List<Received> heartbeats) throws InterruptedException {
+    for (var heartbeat : heartbeats)
+      inbox.put(new SlotInput.Told(new PublisherInput.HeartbeatRead(heartbeat.term())));
   }
 
   private final class ToInbox implements Receiver {

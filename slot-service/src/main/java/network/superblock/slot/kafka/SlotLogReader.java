@@ -1,13 +1,12 @@
 package network.superblock.slot.kafka;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.kafka.Received;
 import network.superblock.runtime.kafka.SharedSlotPlace;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotPlace;
@@ -21,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the slot topic and the leader's heartbeats to the publisher. It starts a few slots back, or
- * at the oldest record if it finds no stored place.
+ * Feeds the slot topic to the publisher. It starts a few slots back, or at the oldest record if it
+ * finds no stored place.
  */
 public final class SlotLogReader implements Activity {
 
@@ -32,7 +31,7 @@ public final class SlotLogReader implements Activity {
   private final TopicClients clients;
   private final Inbox<SlotInput> inbox;
   private final int slots;
-  private final List<TopicReader> readers = new ArrayList<>();
+  private Optional<TopicReader> reader = Optional.empty();
   private volatile long read;
 
   /** A starting replica reads the last {@code slots} slots again. */
@@ -50,13 +49,7 @@ public final class SlotLogReader implements Activity {
   @Override
   public synchronized void start() {
     var shared = clients.sharedSlotPlace(PURPOSE);
-    readers.add(clients.readHeartbeats(this::hear));
-    readers.add(readFrom(shared.read().orElse(SlotPlace.BEGINNING), shared));
-  }
-
-  private void hear(List<Received> heartbeats) throws InterruptedException {
-    for (var heartbeat : heartbeats)
-      inbox.put(new SlotInput.Told(new PublisherInput.HeartbeatRead(heartbeat.term())));
+    reader = Optional.of(readFrom(shared.read().orElse(SlotPlace.BEGINNING), shared));
   }
 
   private TopicReader readFrom(SlotPlace from, SharedSlotPlace shared) {
@@ -78,8 +71,8 @@ public final class SlotLogReader implements Activity {
 
   @Override
   public synchronized void stop() {
-    readers.forEach(TopicReader::close);
-    readers.clear();
+    reader.ifPresent(TopicReader::close);
+    reader = Optional.empty();
   }
 
   private final class ToInbox implements SlotReceiver {
