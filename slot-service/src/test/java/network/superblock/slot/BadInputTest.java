@@ -24,6 +24,8 @@ class BadInputTest {
   private static final List<String> READ =
       Stream.of(Topic.values())
           .filter(topic -> topic.readers().contains(Role.SLOT_SERVICE))
+          // A leader does not read heartbeats.
+          .filter(topic -> topic != Topic.HEARTBEAT)
           .map(Topic::topicName)
           .toList();
 
