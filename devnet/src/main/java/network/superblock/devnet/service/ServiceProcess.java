@@ -26,8 +26,7 @@ public final class ServiceProcess implements ServiceHost.Running {
           "-XX:TieredStopAtLevel=1",
           "-Xmx320m",
           "-XX:G1HeapRegionSize=4m",
-          // These lower the cost of a service that wakes a few times a second. The last needs
-          // Linux.
+          // These five flags lower the cost of an idle service. Huge pages need Linux.
           "-XX:CompileThresholdScaling=0.25",
           "-XX:ReservedCodeCacheSize=240m",
           "-XX:G1ConcRefinementThreads=0",

@@ -37,7 +37,7 @@ final class BundleHistory {
   private static final Duration GROWTH_PAUSE = Duration.ofSeconds(30);
 
   /**
-   * What a group of rollups has managed so far.
+   * Holds the size limit of a group of rollups and the speed of its last large bundle.
    *
    * @param committed the size of its last large bundle that committed
    * @param timePerXt how long each xT of that bundle took

@@ -30,7 +30,7 @@ public sealed interface PublisherEffect {
    */
   record ReadInputs(Term term, InputOffsets from) implements PublisherEffect {}
 
-  /** Read the inputs no further. */
+  /** Read the inputs no further, and read the heartbeats again. */
   record StopInputs() implements PublisherEffect {}
 
   /** Send {@link PublisherInput.TimePassed} at this time. It replaces an earlier request. */
