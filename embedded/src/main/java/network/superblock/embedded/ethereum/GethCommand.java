@@ -32,6 +32,9 @@ record GethCommand(
         "--miner.gaslimit=" + Genesis.GAS_LIMIT,
         // This limits the time to fill a block. The default would take two block times.
         "--miner.recommit=200ms",
+        // A log index and prefetching cost processor time, and a small chain needs neither.
+        "--history.logs.disable",
+        "--cache.noprefetch",
         "--nodiscover",
         "--maxpeers=0",
         "--nat=none",
