@@ -158,6 +158,7 @@
                 <include>network/superblock/runtime/kafka/Impostor.class</include>
                 <include>network/superblock/runtime/jsonrpc/TestNodes.class</include>
                 <include>network/superblock/runtime/postgres/TestRepositories.class</include>
+                <include>network/superblock/runtime/failpoint/HeldPoint.class</include>
                 <include>network/superblock/runtime/clock/ManualClock*.class</include>
               </includes>
             </configuration>

@@ -65,7 +65,7 @@ public final class BenchCommand implements Callable<Integer> {
   private void measure(Suite each, Results results) {
     results.tell(each.toString());
     try {
-      each.benchmark().run(brief ? Effort.SHORT : Effort.FULL, results);
+      each.benchmark().run(brief ? RunFraction.SHORT : RunFraction.FULL, results);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       results.failed(each.toString(), e);

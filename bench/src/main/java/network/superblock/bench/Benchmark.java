@@ -11,5 +11,5 @@ public interface Benchmark {
    *
    * @throws Exception if it cannot be finished; what it started is closed
    */
-  void run(Effort effort, Results results) throws Exception;
+  void run(RunFraction fraction, Results results) throws Exception;
 }

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(120)
 class SmokeTest {
 
-  private static final Effort TINY = new Effort(0.02);
+  private static final RunFraction TINY = new RunFraction(0.02);
 
   @TempDir private Path directory;
 

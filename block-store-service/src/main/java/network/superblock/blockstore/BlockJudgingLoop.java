@@ -23,8 +23,8 @@ import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.block.ChainEffect;
 import network.superblock.protocol.block.ChainEffect.Adopt;
 import network.superblock.protocol.block.ChainEffect.Execute;
+import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.block.ChainEffect.ReadOn;
-import network.superblock.protocol.block.ChainEffect.Tell;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.ReadUpTo;
 import network.superblock.protocol.block.ChainInput.Sent;
@@ -229,7 +229,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     for (var each : steps) {
       chains.put(each.before().chain(), each.step().state());
       for (var effect : each.step().effects())
-        if (effect instanceof Tell(var block, var verdict)) {
+        if (effect instanceof PublishVerdict(var block, var verdict)) {
           var earlier = acceptedBefore(verdict);
           if (earlier.isPresent()) repeated.add(earlier.get());
           else unstored.add(new Judgement(block, verdict));
@@ -284,7 +284,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     for (var input : step.inputs())
       if (input instanceof Sent sent) readAt.putIfAbsent(sent.block().hash(), sent.at());
     for (var effect : step.step().effects())
-      if (effect instanceof Tell(var block, _) && readAt.containsKey(block.hash()))
+      if (effect instanceof PublishVerdict(var block, _) && readAt.containsKey(block.hash()))
         metrics.told(readAt.get(block.hash()));
   }
 
@@ -323,7 +323,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   private void carryOut(ChainId chain, ChainEffect effect) {
 
     switch (effect) {
-      case Tell _ -> {}
+      case PublishVerdict _ -> {}
       case Execute(var block) -> clients.execute(block, result -> answer(chain, result));
       case Adopt(var block) -> {
         // One fork choice adopts all earlier blocks too, so catching up needs only a few.

@@ -15,11 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import network.superblock.blockstore.postgres.BlockQueries;
+import network.superblock.blockstore.postgres.ChainAndBlockStore;
 import network.superblock.protocol.Vectors;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
@@ -128,6 +131,9 @@ class BlockApiTest {
     try {
       store.restartWithRetention("0");
       included(A);
+      var inAYear = Instant.now().plus(Duration.ofDays(365));
+      var retention = store.bean(BlockStoreProperties.class).retention();
+      assertThat(store.bean(ChainAndBlockStore.class).prune(retention, inAYear)).isZero();
       assertThat(bytes(old).statusCode()).isEqualTo(200);
 
       store.restartWithRetention("1ms");
@@ -198,6 +204,11 @@ class BlockApiTest {
     store.submit(block);
     assertThat(store.verdicts.on(block)).isInstanceOf(Accepted.class);
     publisher.settle(rollup);
+    // News from L1 comes by another topic, and could overtake the superblock.
+    var path = "/chains/" + rollup.chain() + "/blocks/" + block.hash();
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(() -> assertThat(get(path)).contains("\"standing\":\"INCLUDED\""));
     return block;
   }
 

@@ -43,8 +43,11 @@ class ReadOnlyPostgresTest {
 
       setReadOnly(database, "on");
       service.awaitAway("postgres");
-      assertThat(service.get("/actuator/health/readiness").body())
-          .contains("default_transaction_read_only");
+      await()
+          .atMost(LONG)
+          .untilAsserted(() ->
+              assertThat(service.get("/actuator/health/readiness").body())
+                  .contains("default_transaction_read_only"));
       publisher.open();
       var block = rollup.moveOn("meanwhile");
       network.sequencerOf(rollup).write(Topic.BLOCK, block);

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import network.superblock.embedded.junit.SharedPostgres;
+import network.superblock.embedded.junit.WrongClock;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.runtime.clock.WrongClock;
 import network.superblock.wire.Topic;
 import org.springframework.context.ConfigurableApplicationContext;
 

@@ -17,6 +17,7 @@ import network.superblock.contracts.RollupDeployment;
 import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
+import network.superblock.embedded.junit.RecordedMetrics;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.embedded.junit.SharedPostgres;
 import network.superblock.protocol.Address;
@@ -132,6 +133,7 @@ class VerifyingClientTest {
           .untilAsserted(() ->
               assertThat(waiting.get("/actuator/prometheus").body())
                   .containsPattern("superblock_verifying_client_silent.*77777.* 1.0"));
+      RecordedMetrics.assertRaises("VerifyingClientSilent", waiting.base());
       assertThat(waiting.get(HEALTH).body()).contains("the registry demands a verifying client");
       alone.close();
 
@@ -149,11 +151,12 @@ class VerifyingClientTest {
       assertThat(verdicts.on(lie))
           .asInstanceOf(type(Rejected.class))
           .returns("invalid_execution", Rejected::reason);
+      var service = RunningService.on(port(verified));
+      RecordedMetrics.assertRaises("ExecutionDisputed", service.base());
 
       verifier.node().stop();
       var third = adopt(client);
       sequencer.write(Topic.BLOCK, third);
-      var service = RunningService.on(port(verified));
       await()
           .atMost(Duration.ofSeconds(60))
           .until(() -> !service.get(HEALTH).body().contains("\"77777\":\"answers\""));

@@ -9,6 +9,7 @@ import network.superblock.blockstore.postgres.ChainAndBlockStore;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.runtime.failpoint.HeldPoint;
+import network.superblock.runtime.postgres.LeaderElection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +47,8 @@ class WriteAheadTest {
     var block = A.moveOn("told");
     store.submit(block);
     var accepted = store.verdicts.on(block);
+    // The leader's next tick would delete the row.
+    store.bean(LeaderElection.class).stop();
     store
         .bean(DatabaseClient.class)
         .sql("INSERT INTO untold (message) SELECT verdict FROM block WHERE hash = $1")

@@ -3,6 +3,7 @@ package network.superblock.blockstore;
 import static network.superblock.blockstore.TestStore.A;
 import static network.superblock.blockstore.TestStore.PARTNER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -49,8 +50,14 @@ class WrongClockTest {
       assertThat(store.verdicts.on(block)).isInstanceOf(Accepted.class);
 
       // Whoever is behind finds that all others are ahead.
-      var ahead = replica.getBean(MeterRegistry.class).find("superblock.clock.ahead").timers();
-      assertThat(ahead.isEmpty()).isEqualTo(secondsAhead > 0);
+      var ahead = replica.getBean(MeterRegistry.class).find("superblock.clock.ahead");
+      // A record that is read late does not show it, so more are written until one does.
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(() -> {
+            if (secondsAhead < 0 && ahead.timers().isEmpty()) publisher.open();
+            assertThat(ahead.timers().isEmpty()).isEqualTo(secondsAhead > 0);
+          });
     }
   }
 }

@@ -32,7 +32,7 @@ class OpenApiController {
        "components": {"securitySchemes": {"apiKey": {"type": "http", "scheme": "bearer"}}}}
       """;
 
-  private record Part(String name, String json, UnaryOperator<String> route) {}
+  private record ServiceDocument(String name, String json, UnaryOperator<String> route) {}
 
   private final List<Upstream> services;
   private final WebClient client;
@@ -53,13 +53,13 @@ class OpenApiController {
         .collect(() -> JsonMapper.shared().readTree(EMPTY), OpenApiController::add);
   }
 
-  private Mono<Part> read(String name, URI url, UnaryOperator<String> route) {
+  private Mono<ServiceDocument> read(String name, URI url, UnaryOperator<String> route) {
     return client
         .get()
         .uri(url.resolve("/v3/api-docs"))
         .retrieve()
         .bodyToMono(String.class)
-        .map(json -> new Part(name, json, route))
+        .map(json -> new ServiceDocument(name, json, route))
         .timeout(TIMEOUT)
         .onErrorComplete();
   }
@@ -71,7 +71,7 @@ class OpenApiController {
   }
 
   /** Adds the service's name to its schemas and operations, because services reuse names. */
-  private static void add(JsonNode whole, Part part) {
+  private static void add(JsonNode whole, ServiceDocument part) {
     var prefix = part.name() + ".";
     var own = JsonMapper.shared().readTree(part.json().replace(SCHEMAS, SCHEMAS + prefix));
     for (var schema : own.at("/components/schemas").properties())

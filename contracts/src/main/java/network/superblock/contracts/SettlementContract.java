@@ -23,7 +23,7 @@ public final class SettlementContract {
   public record Head(SuperblockNumber number, Hash32 hash, Slot slot) {}
 
   /** The contract stores these fields of each superblock. */
-  public record Stored(Hash32 hash, Hash32 blocksRoot, Slot slot) {}
+  public record StoredFields(Hash32 hash, Hash32 blocksRoot, Slot slot) {}
 
   private SettlementContract() {}
 
@@ -61,9 +61,9 @@ public final class SettlementContract {
   }
 
   /** A superblock that is not rolled back; the call reverts for any other. */
-  public static ContractCall<Stored> superblock(SuperblockNumber number) {
+  public static ContractCall<StoredFields> superblock(SuperblockNumber number) {
     return SETTLEMENT.query(
-        v -> new Stored(v.word(), v.word(), v.slot()), "superblock", number.value());
+        v -> new StoredFields(v.word(), v.word(), v.slot()), "superblock", number.value());
   }
 
   public static ContractCall<Long> rollBackCount() {

@@ -71,7 +71,8 @@ class SettlementTest {
 
     assertThat(head()).isEqualTo(head(2, second.hash(), 9));
     assertThat(l1.read(settlement, SettlementContract.superblock(first.number())))
-        .isEqualTo(new SettlementContract.Stored(first.hash(), first.blocksRoot(), first.slot()));
+        .isEqualTo(
+            new SettlementContract.StoredFields(first.hash(), first.blocksRoot(), first.slot()));
     assertThat(SettlementLog.of(logs.getFirst()))
         .contains(new SettlementLog.Published(first.header(), first.hash()));
   }

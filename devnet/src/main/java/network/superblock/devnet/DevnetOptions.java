@@ -19,9 +19,10 @@ public final class DevnetOptions {
    * @param port the console's port
    * @param freePorts whether the other parts take free ports instead of their usual ones
    */
-  public record Listening(String host, Port port, boolean freePorts) {
-    public static final Listening FIXED = new Listening("127.0.0.1", Port.fixed(8080), false);
-    public static final Listening FREE = new Listening("127.0.0.1", Port.FREE, true);
+  public record ListenAddress(String host, Port port, boolean freePorts) {
+    public static final ListenAddress FIXED =
+        new ListenAddress("127.0.0.1", Port.fixed(8080), false);
+    public static final ListenAddress FREE = new ListenAddress("127.0.0.1", Port.FREE, true);
   }
 
   /** Says whether the services share this JVM. */
@@ -40,7 +41,7 @@ public final class DevnetOptions {
   Duration l1Interval = Duration.ofSeconds(2);
   Optional<Integer> maxBundleSize = Optional.empty();
   Duration distance = Duration.ZERO;
-  Listening listening = Listening.FIXED;
+  ListenAddress listening = ListenAddress.FIXED;
   Hosting hosting = Hosting.ONE_JVM;
   Optional<URI> traces = Optional.empty();
 
@@ -90,7 +91,7 @@ public final class DevnetOptions {
     return this;
   }
 
-  public DevnetOptions on(Listening value) {
+  public DevnetOptions on(ListenAddress value) {
     listening = value;
     return this;
   }

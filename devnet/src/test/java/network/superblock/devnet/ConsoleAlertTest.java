@@ -1,16 +1,17 @@
 package network.superblock.devnet;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.superblock.console.ConsoleApplication;
+import network.superblock.embedded.junit.RecordedMetrics;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Plays the alert rules on the metrics of a real console, before and after it stops. */
 @Timeout(300)
@@ -19,7 +20,8 @@ class ConsoleAlertTest {
   private static final String ABOUT_CONSOLE = "service='console'";
 
   @Test
-  void aDeadConsoleRaisesAnAlert(@TempDir Path directory) throws Exception {
+  void aDeadConsoleRaisesAnAlert() {
+    assumeTrue(RecordedMetrics.HAS_PROMTOOL, "LEFT OUT: promtool is not on the PATH");
     var settings = new HashMap<>(Map.of("server.port", "0"));
     for (var service : List.of("slot", "xt-queue", "block-store", "superblock"))
       settings.put("console." + service + "-service", "http://127.0.0.1:1");
@@ -35,6 +37,6 @@ class ConsoleAlertTest {
     }
     metrics.scrape(14);
     metrics.expectAmong(ABOUT_CONSOLE, "{alertname='ServiceDown'}");
-    metrics.verify(directory);
+    metrics.verify();
   }
 }

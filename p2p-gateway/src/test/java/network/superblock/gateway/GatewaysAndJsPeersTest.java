@@ -71,6 +71,8 @@ class GatewaysAndJsPeersTest {
     until("an answer, see " + log, () -> killed.client().head() == 0);
     for (var peer : List.of(middle, right)) until("a mesh", () -> hasInMeshes(peer, id));
     until("the gateways' mesh", () -> hasInMeshes(steady, id));
+    // A list that catch-up fetches before gossip brings it is not forwarded.
+    until("the end of its catch-up", () -> isSynced(killed.client()));
 
     assertThat(steadyClient.publish(block(1), 0).statusCode()).isEqualTo(202);
     for (var peer : List.of(left, middle, right)) heardBy(peer, 1);
@@ -110,6 +112,7 @@ class GatewaysAndJsPeersTest {
 
     // It is known under the identity that it had before.
     until("the last one's mesh", () -> hasInMeshes(right, id));
+    until("the gateways' new mesh", () -> hasInMeshes(steady, id));
     says(right, 8);
     until("live again", () -> restarted.client().head() == 8 && steadyClient.head() == 8);
     heardBy(left, 8);
@@ -144,6 +147,10 @@ class GatewaysAndJsPeersTest {
     var host = BridgeScene.node(gateway).node().orElseThrow().host();
     var mesh = host.gossip().stats().toCompletableFuture().join().mesh();
     return mesh.size() == 2 && mesh.values().stream().allMatch(all -> all.contains(other));
+  }
+
+  private static boolean isSynced(GatewayClient gateway) {
+    return gateway.get("/actuator/health/readiness").body().contains("\"synced\":true");
   }
 
   private static void says(JsPeer peer, int number) {

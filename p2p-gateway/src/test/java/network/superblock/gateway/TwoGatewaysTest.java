@@ -65,6 +65,8 @@ class TwoGatewaysTest {
     var b = start("b", databaseB, Optional.of(address));
     var topic = "/taiko/" + CHAIN + "/0/preconfirmationCommitments";
     eventually("the mesh", () -> isMeshed(a, topic) && isMeshed(b, topic));
+    var lists = sdk(a).config().protocols().txListTopic();
+    eventually("the mesh of lists", () -> isMeshed(a, lists) && isMeshed(b, lists));
 
     var blocks = Promises.chain(6);
     for (var i = 0; i < 3; i++)

@@ -101,9 +101,11 @@ final class CatchUpDriver {
       if (peer.description().filter(d -> d.protocols().contains(name)).isPresent())
         now.add(peer.id());
     }
-    for (var peer : now) if (!present.contains(peer)) post(() -> new CatchUpEvent.PeerJoined(peer));
-    for (var peer : present) if (!now.contains(peer)) post(() -> new CatchUpEvent.PeerLeft(peer));
+    // Catch-up may fetch lists from a peer as soon as it hears of it.
+    var before = present;
     present = now;
+    for (var peer : now) if (!before.contains(peer)) post(() -> new CatchUpEvent.PeerJoined(peer));
+    for (var peer : before) if (!now.contains(peer)) post(() -> new CatchUpEvent.PeerLeft(peer));
   }
 
   void banned(PeerId peer) {

@@ -18,12 +18,12 @@ final class RequestPacer {
    */
   private static final int LATER = 10;
 
-  private final SdkConfig.Pace pace;
+  private final SdkConfig.RequestRate pace;
   private final Map<PeerProtocol, Deque<Long>> starts = new LruMap<>(MOST);
 
   private record PeerProtocol(PeerId peer, String protocol) {}
 
-  RequestPacer(SdkConfig.Pace pace) {
+  RequestPacer(SdkConfig.RequestRate pace) {
     this.pace = pace;
   }
 

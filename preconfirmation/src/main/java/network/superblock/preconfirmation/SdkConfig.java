@@ -22,7 +22,7 @@ public record SdkConfig(
     Caches caches,
     Timeouts timeouts,
     Rules rules,
-    Pace pace,
+    RequestRate pace,
     int maxCommitmentsPerPage,
     boolean metrics,
     StorageKind storage) {
@@ -125,8 +125,8 @@ public record SdkConfig(
    * @param asked stays below the peer's limit, since the peer silently drops the rest
    * @param served to a peer
    */
-  public record Pace(int asked, int served, Duration window) {
-    public Pace {
+  public record RequestRate(int asked, int served, Duration window) {
+    public RequestRate {
       require(asked > 0 && served > 0 && window.isPositive(), "somebody must be asked");
     }
   }
@@ -157,8 +157,13 @@ public record SdkConfig(
             /* longestBackOff= */ Duration.ofSeconds(30),
             /* publishRetry= */ Duration.ofMillis(500),
             /* publishAttempts= */ 3);
-    public Rules rules = new Rules(false, /* executorSlotGrace= */ Duration.ofSeconds(1), false);
-    public Pace pace = new Pace(/* asked= */ 6, /* served= */ 8, Duration.ofSeconds(10));
+    public Rules rules =
+        new Rules(
+            /* gossipsubValidationSoftFail= */ false,
+            /* executorSlotGrace= */ Duration.ofSeconds(1),
+            /* sameNumberAfterEop= */ false);
+    public RequestRate pace =
+        new RequestRate(/* asked= */ 6, /* served= */ 8, Duration.ofSeconds(10));
     public int maxCommitmentsPerPage = CommitmentsPage.MAX_COMMITMENTS;
     public boolean metrics = true;
     public StorageKind storage = StorageKind.MEMORY;

@@ -150,6 +150,7 @@ class BadPeersTest {
     assertThat(behind.headNumber()).isZero();
     honest.sdk().publish(block).join();
     eventually("the genuine one goes through", () -> behind.headNumber() == 1);
+    eventually("its span", () -> !behind.metrics().spans("p2p.message").isEmpty());
     assertThat(behind.metrics().spans("p2p.message"))
         .extracting(span -> span.get("hash"))
         .containsExactly(MessageId.of(PROTOCOLS.commitmentTopic(), block.encode()).toString());

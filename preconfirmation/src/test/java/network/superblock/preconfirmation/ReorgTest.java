@@ -38,6 +38,7 @@ class ReorgTest {
               time.compareTo(fourth) < 0 ? BEFORE.turnOf(time, end) : new Turn.Impossible();
       b.sdk().execute(new SdkCommand.NoticeReorg(UInt256.of(2))).join();
       eventually("the fall", () -> b.events(SdkEvent.HeadChanged.class).size() > 5);
+      eventually("the notice", () -> !b.events(SdkEvent.ReorgNoticed.class).isEmpty());
       assertThat(b.events(SdkEvent.ReorgNoticed.class))
           .containsExactly(new SdkEvent.ReorgNoticed(UInt256.of(2)));
       schedule = BEFORE;

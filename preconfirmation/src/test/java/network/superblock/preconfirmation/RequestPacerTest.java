@@ -14,7 +14,8 @@ class RequestPacerTest {
   private static final Duration WINDOW = Duration.ofSeconds(10);
   private static final int ALLOWED = 8;
 
-  private final RequestPacer pacer = new RequestPacer(new SdkConfig.Pace(6, ALLOWED, WINDOW));
+  private final RequestPacer pacer =
+      new RequestPacer(new SdkConfig.RequestRate(6, ALLOWED, WINDOW));
 
   @Test
   void noPeerGetsMoreThanItAllowsWhateverTheWayTakes() {

@@ -59,7 +59,7 @@ class RustPeerTest {
       TestNode.start(
           TestNode.config(it -> {
             it.maxCommitmentsPerPage = PAGE;
-            it.pace = new SdkConfig.Pace(1000, 8, WINDOW);
+            it.pace = new SdkConfig.RequestRate(1000, 8, WINDOW);
           }));
 
   @AfterEach

@@ -46,7 +46,9 @@ final class TestNode implements AutoCloseable {
     this.sdk =
         new PreconfirmationSdk(
             node, config, storage, lookahead, LinkRule.DEFAULT, clock, metrics.sdk);
-    Thread.ofVirtual().start(this::listen);
+    var listener = Thread.ofPlatform().daemon().start(this::listen);
+    // It subscribes on its own thread, and would miss the events before its first wait.
+    eventually("the listener", () -> listener.getState() == Thread.State.TIMED_WAITING);
     eventually("a tip", this::isConfirmed);
   }
 
@@ -102,7 +104,7 @@ final class TestNode implements AutoCloseable {
             Duration.ofSeconds(1),
             Duration.ofMillis(50),
             3);
-    settings.pace = new SdkConfig.Pace(1000, 2000, Duration.ofSeconds(10));
+    settings.pace = new SdkConfig.RequestRate(1000, 2000, Duration.ofSeconds(10));
     change.accept(settings);
     return settings.build(Samples.CHAIN, Samples.SLASHER);
   }

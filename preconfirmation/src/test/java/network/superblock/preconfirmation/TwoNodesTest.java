@@ -101,6 +101,11 @@ class TwoNodesTest {
     assertThat(b.sdk().storage().commitments(UInt256.ZERO, 100))
         .extracting(KnownCommitment::signed)
         .containsExactlyElementsOf(blocks);
+    eventually(
+        "the event that it is live",
+        () ->
+            b.events(SdkEvent.SyncChanged.class).stream()
+                .anyMatch(event -> event.status() instanceof HeadSyncStatus.Live));
     assertThat(b.events(SdkEvent.SyncChanged.class))
         .extracting(event -> event.status().getClass().getSimpleName())
         .containsSubsequence("Discovering", "Syncing", "Live");

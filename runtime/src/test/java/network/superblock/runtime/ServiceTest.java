@@ -117,6 +117,7 @@ class ServiceTest {
     assertThat(unready.statusCode()).isEqualTo(503);
     for (var missing : List.of("kafka", "postgres", "l1"))
       await()
+          .atMost(SOON)
           .untilAsserted(() ->
               assertThat(
                       health(service).at("/components/" + missing + "/details/reason").asString())
@@ -139,7 +140,10 @@ class ServiceTest {
     await()
         .atMost(SOON)
         .until(() -> get(service, "/actuator/health/readiness").statusCode() == 503);
-    assertThat(health(service).at("/components/kafka/status").asString()).isEqualTo("UP");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(health(service).at("/components/kafka/status").asString()).isEqualTo("UP"));
     closing(EmbeddedPostgres.start(PostgresOptions.keptIn(directory).on(postgresPort)));
     awaitReady(service);
     assertThat(database.sql("SELECT text FROM note").mapValue(String.class).one().block())

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.Map;
+import network.superblock.embedded.junit.RecordedMetrics;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,7 @@ class OutageTest {
     try {
       awaitLocalBlocks(rollup, sequencer);
       assertThat(sequencer.report().path("blocksKeptBack").asLong()).isPositive();
+      RecordedMetrics.assertRaises("BlocksKeptBack", sequencer.base());
     } finally {
       network.startKafka();
     }

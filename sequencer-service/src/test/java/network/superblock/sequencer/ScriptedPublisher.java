@@ -117,8 +117,8 @@ final class ScriptedPublisher implements AutoCloseable {
       state = step.state();
       var told =
           step.effects().stream()
-              .filter(ChainEffect.Tell.class::isInstance)
-              .map(effect -> ((ChainEffect.Tell) effect).verdict())
+              .filter(ChainEffect.PublishVerdict.class::isInstance)
+              .map(effect -> ((ChainEffect.PublishVerdict) effect).verdict())
               .toList();
       verdicts.addAll(told);
       return told;

@@ -27,14 +27,14 @@ final class PublisherLoop {
   private static final Logger log = LoggerFactory.getLogger(PublisherLoop.class);
 
   /** Gives the loop an input when its time has come; never blocks. */
-  interface Later {
+  interface InputScheduler {
     void at(Instant instant, SlotInput input);
   }
 
   private final Publisher publisher;
   private final SlotLogWriter journal;
   private final KafkaPublisherInputs inputs;
-  private final Later later;
+  private final InputScheduler later;
   private final InstantSource clock;
   private final List<SlotObserver> observers;
   private Instant alarm = Instant.MAX;
@@ -43,7 +43,7 @@ final class PublisherLoop {
       Publisher publisher,
       SlotLogWriter journal,
       KafkaPublisherInputs inputs,
-      Later later,
+      InputScheduler later,
       InstantSource clock,
       List<SlotObserver> observers) {
     this.publisher = publisher;
@@ -65,11 +65,11 @@ final class PublisherLoop {
           observers.forEach(observer -> observer.written(records, took));
           take(new PublisherInput.Appended());
         }
-        case SlotInput.AlarmRang(var at) -> {
+        case SlotInput.TimerFired(var at) -> {
           // The inbox cannot cancel a timer, so an alarm that was replaced is ignored here.
           if (at.equals(alarm)) take(new PublisherInput.TimePassed());
         }
-        case SlotInput.Told(var told) -> {
+        case SlotInput.OtherInput(var told) -> {
           if (told instanceof PublisherInput.InputRead read)
             observers.forEach(observer -> observer.received(read.message()));
           take(told);
@@ -94,12 +94,12 @@ final class PublisherLoop {
           answer(
               claim.term(),
               journal.sendHeartbeat(claim),
-              () -> new SlotInput.Told(new PublisherInput.Appended()));
+              () -> new SlotInput.OtherInput(new PublisherInput.Appended()));
       case PublisherEffect.ReadInputs(var term, var from) -> inputs.lead(term, from);
       case PublisherEffect.StopInputs _ -> inputs.follow();
       case PublisherEffect.WakeAt(var at) -> {
         alarm = at;
-        later.at(at, new SlotInput.AlarmRang(at));
+        later.at(at, new SlotInput.TimerFired(at));
       }
     }
   }
@@ -126,7 +126,7 @@ final class PublisherLoop {
           var answer =
               failure == null
                   ? success.get()
-                  : new SlotInput.Told(new PublisherInput.AppendFailed());
+                  : new SlotInput.OtherInput(new PublisherInput.AppendFailed());
           later.at(clock.instant(), answer);
         });
   }

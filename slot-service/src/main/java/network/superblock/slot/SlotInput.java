@@ -17,8 +17,8 @@ public sealed interface SlotInput {
   record Acknowledged(List<SlotRecord> records, Duration took) implements SlotInput {}
 
   /** The alarm rings that was set to {@code at}. */
-  record AlarmRang(Instant at) implements SlotInput {}
+  record TimerFired(Instant at) implements SlotInput {}
 
   /** Any other input of the publisher. */
-  record Told(PublisherInput input) implements SlotInput {}
+  record OtherInput(PublisherInput input) implements SlotInput {}
 }

@@ -242,10 +242,11 @@ final class Participants implements AutoCloseable {
         .extracting(closed -> closed.slot().value())
         .isSorted()
         .doesNotHaveDuplicates();
-    assertThat(built())
+    var built = built();
+    assertThat(built)
         .as("superblock numbers without a gap")
         .extracting(closed -> ((Outcome.Built) closed.outcome()).number().value())
-        .containsExactlyElementsOf(LongStream.rangeClosed(1, built().size()).boxed().toList());
+        .containsExactlyElementsOf(LongStream.rangeClosed(1, built.size()).boxed().toList());
     assertThat(failures).isEmpty();
   }
 

@@ -1,6 +1,8 @@
 package network.superblock.slot;
 
+import static network.superblock.slot.Participants.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
 import java.util.List;
@@ -26,12 +28,16 @@ class PublisherTest {
         var participants = new Participants(network)) {
       var first = network.publisher("one");
       participants.awaitBuilt(2);
-      var second = network.publisher("two");
+      // With the default, a short pause of the machine would make the second replica take over.
+      var second = network.publisher("two", Map.of("superblock.slot.silence", "5s"));
       participants.awaitBuilt(1);
 
-      assertThat(get(second, "/api/v1/slots/current"))
-          .contains("\"leader\":\"one\"")
-          .contains("\"FOLLOWING\"");
+      await()
+          .atMost(LONG)
+          .untilAsserted(() ->
+              assertThat(get(second, "/api/v1/slots/current"))
+                  .contains("\"leader\":\"one\"")
+                  .contains("\"FOLLOWING\""));
       assertThat(get(first, "/actuator/prometheus"))
           .contains(
               "superblock_scp_first_vote_seconds_count",
@@ -54,7 +60,11 @@ class PublisherTest {
             assertThat(built.heads()).hasSize(2);
             assertThat(built.xts()).hasSizeGreaterThanOrEqualTo(1);
           });
-      assertThat(participants.all(RequestSeal.class))
+      // The records of a batch are read one by one, so the last batch may not be whole yet.
+      var seals = participants.all(RequestSeal.class);
+      var sealed = seals.getLast().slot();
+      await().atMost(LONG).until(() -> participants.opening().slot().isAfter(sealed));
+      assertThat(seals)
           .as("no time without a slot: the next one starts in the batch that seals this one")
           .allSatisfy(seal ->
               assertThat(participants.batchOf(seal))
@@ -71,12 +81,16 @@ class PublisherTest {
       admin.deleteTopics(List.of(Topic.HEARTBEAT.topicName())).all().get();
     }
     var before = participants.all(LeaderClaim.class).size();
-    participants.awaitBuilt(2);
+    var slots = participants.all(StartSlot.class).size();
+    await("more claims than slots, because the heartbeats are in the log")
+        .atMost(LONG)
+        .until(() ->
+            participants.all(LeaderClaim.class).size() - before
+                > participants.all(StartSlot.class).size() - slots + 4);
+    participants.awaitBuilt(1);
 
     var claims = participants.all(LeaderClaim.class);
     assertThat(claims.subList(before, claims.size()))
-        .as("more claims than slots, because the heartbeats are in the log")
-        .hasSizeGreaterThan(2)
         .allMatch(claim -> claim.leader().equals("one"));
   }
 

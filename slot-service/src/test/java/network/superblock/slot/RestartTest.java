@@ -28,7 +28,7 @@ import network.superblock.runtime.inbox.InboxOptions;
 import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.slot.SlotInput.EntryRead;
-import network.superblock.slot.SlotInput.Told;
+import network.superblock.slot.SlotInput.OtherInput;
 import network.superblock.slot.kafka.SlotLogReader;
 import network.superblock.wire.Topic;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,8 @@ class RestartTest {
       var second = network.topicsOf(TestNetwork.slots("two"));
 
       assertThat(readAtStart(first))
-          .containsExactly(new Told(new LogIsWhole()), new Told(new LogCaughtUp(new Term(0))));
+          .containsExactly(
+              new OtherInput(new LogIsWhole()), new OtherInput(new LogCaughtUp(new Term(0))));
 
       write(first, ONE, new LeaderClaim(ONE, "one"), opening(1), seal(1));
       try (var running = new Feed(first)) {
@@ -61,7 +62,7 @@ class RestartTest {
       write(first, ONE, new LeaderClaim(ONE, "one"), opening(3));
       var read = readAtStart(second);
       assertThat(records(read)).containsExactly(opening(2), seal(2));
-      assertThat(read).last().isEqualTo(new Told(new LogCaughtUp(TWO)));
+      assertThat(read).last().isEqualTo(new OtherInput(new LogCaughtUp(TWO)));
 
       network.forgetSlots();
       write(second, TWO, new LeaderClaim(TWO, "two"), opening(3), seal(3));
@@ -89,7 +90,7 @@ class RestartTest {
     }
 
     private static boolean isCaughtUp(SlotInput input) {
-      return input instanceof Told(LogCaughtUp _);
+      return input instanceof OtherInput(LogCaughtUp _);
     }
 
     @Override

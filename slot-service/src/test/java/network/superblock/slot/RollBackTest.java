@@ -62,7 +62,8 @@ class RollBackTest {
                   .as("no chain goes back")
                   .isGreaterThanOrEqualTo(head.number()));
 
-      participants.awaitBuilt(1);
+      // Only one more superblock comes, and it may be there already.
+      await().atMost(LONG).until(() -> participants.built().size() > built.size());
       var again = outcome(participants.built().getLast());
       assertThat(again.number()).isEqualTo(GENESIS.number().next());
       assertThat(again.parentHash()).isEqualTo(GENESIS.hash());

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
+import java.util.Optional;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.runtime.failpoint.HeldPoint;
+import network.superblock.runtime.kafka.SlotEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,11 +33,9 @@ class TakeOverTest {
         await()
             .atMost(LONG)
             .until(() -> participants.all(LeaderClaim.class).getLast().leader().equals("two"));
-        var last = participants.all(Decided.class).getLast();
-        await()
-            .atMost(LONG)
-            .until(() -> participants.all(SlotClosed.class).getLast().slot().equals(last.slot()));
-        var closed = participants.all(SlotClosed.class).getLast();
+        var last = lastDecisionOf("one", participants);
+        await().atMost(LONG).until(() -> closingOf(last, participants).isPresent());
+        var closed = closingOf(last, participants).orElseThrow();
         assertThat(closed.leftOut()).isEmpty();
         if (last.decision().isCommit())
           assertThat(((Outcome.Built) closed.outcome()).xts()).containsKey(last.instance());
@@ -43,5 +43,21 @@ class TakeOverTest {
       participants.awaitBuilt(1);
       participants.assertThatNothingContradicts();
     }
+  }
+
+  private static Decided lastDecisionOf(String leader, Participants participants) {
+    return participants.log.stream()
+        .filter(entry -> entry.leader().replica().equals(leader))
+        .map(SlotEntry::record)
+        .filter(Decided.class::isInstance)
+        .map(Decided.class::cast)
+        .toList()
+        .getLast();
+  }
+
+  private static Optional<SlotClosed> closingOf(Decided decided, Participants participants) {
+    return participants.all(SlotClosed.class).stream()
+        .filter(closed -> closed.slot().equals(decided.slot()))
+        .findFirst();
   }
 }

@@ -12,6 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import network.superblock.embedded.Polling;
 import network.superblock.embedded.junit.RunningService;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Decision.AbortReason.VotedDown;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
@@ -68,18 +70,22 @@ class WriteAheadTest {
     participants.awaitRest();
     var against = votesAgainst(leader);
     participants.changeTheirMind = true;
-    participants.haveXts = true;
+    StartSc start;
     try (var held = HeldPoint.at("slot.acknowledged.StartSc")) {
+      participants.haveXts = true;
       assertThat(held.isReachedWithin(LONG)).isTrue();
       if (!Polling.until(GATHERING, () -> votesAgainst(leader) > against)) return false;
+      start = participants.all(StartSc.class).getLast();
     } finally {
       participants.changeTheirMind = false;
     }
-    var start = participants.all(StartSc.class).getLast();
     await()
         .atMost(LONG)
         .until(() -> !decisionsOn(start, participants.all(Decided.class)).isEmpty());
-    assertThat(participants.batchOf(participants.all(Decided.class).getLast()))
+    var decided = (Decided) decisionsOn(start, participants.all(Decided.class)).getFirst();
+    // The timer or the other votes may have decided before the withdrawal came.
+    if (!(decided.decision() instanceof Decision.Abort(VotedDown _, _))) return false;
+    assertThat(participants.batchOf(decided))
         .anyMatch(record ->
             record instanceof VoteReleased released
                 && released.instance().equals(start.instance()));

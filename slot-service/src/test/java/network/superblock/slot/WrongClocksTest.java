@@ -8,6 +8,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import network.superblock.embedded.junit.RecordedMetrics;
+import network.superblock.embedded.junit.RunningService;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,12 +29,17 @@ class WrongClocksTest {
       participants.awaitBuilt(2);
       var behind = network.publisher("two", WRONG.negated());
       await().atMost(LONG).until(() -> aheadOf(behind, "slot-service/one") > 3_500);
+      var port = behind.getEnvironment().getRequiredProperty("local.server.port");
+      RecordedMetrics.assertRaises("ClocksDisagree", RunningService.on(port).base());
 
       network.stopPublisher("one");
       participants.awaitBuilt(2);
       assertThat(participants.all(LeaderClaim.class).getLast().leader()).isEqualTo("two");
       // Now it reads what others write, whose clocks are right.
-      assertThat(aheadOf(behind, "sequencer/77777")).isBetween(1_000.0, 2_500.0);
+      await()
+          .atMost(LONG)
+          .untilAsserted(
+              () -> assertThat(aheadOf(behind, "sequencer/77777")).isBetween(1_000.0, 2_500.0));
       participants.assertThatNothingContradicts();
     }
   }

@@ -84,7 +84,8 @@ final class PublicationSender {
   private Optional<PublishingStatus> publish(
       Publish publish, List<SuperblockHeader> headers, L1View view) {
     var estimate = l1.estimate(headers, view.latest());
-    if (estimate instanceof GasAnswer.Takes(var needed) && needed <= gas.max() * headers.size()) {
+    if (estimate instanceof GasAnswer.Estimated(var needed)
+        && needed <= gas.max() * headers.size()) {
       var gasLimit = gas.limitFor(needed, headers.size());
       var attempt =
           new StoredAttempt(
@@ -106,7 +107,7 @@ final class PublicationSender {
     metrics.sending(Sending.REVERTING);
     var reason =
         switch (estimate) {
-          case GasAnswer.Takes(var needed) ->
+          case GasAnswer.Estimated(var needed) ->
               "it takes %s gas, %s are allowed".formatted(needed, gas.max());
           case GasAnswer.Reverts(var revert) -> "the contract refuses it: " + revert.text();
         };

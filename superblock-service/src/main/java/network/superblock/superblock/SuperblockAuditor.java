@@ -3,7 +3,7 @@ package network.superblock.superblock;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import network.superblock.contracts.SettlementContract.Stored;
+import network.superblock.contracts.SettlementContract.StoredFields;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.superblock.assembly.PublishedCheck;
 import network.superblock.superblock.l1.SettlementReader;
@@ -79,7 +79,7 @@ final class SuperblockAuditor {
     switch (await(superblocks.find(number))) {
       case Lookup.Nothing _ -> {}
       case Lookup.Damaged(var reason) -> found(number, Optional.of(reason));
-      case Lookup.Whole kept -> {
+      case Lookup.Found kept -> {
         // The contract no longer holds superblocks above a rollback that is not final.
         if (!kept.onL1() || number.compareTo(view.head().number()) <= 0)
           found(number, faultOf(kept, view));
@@ -87,11 +87,13 @@ final class SuperblockAuditor {
     }
   }
 
-  private Optional<String> faultOf(Lookup.Whole kept, L1View view) {
+  private Optional<String> faultOf(Lookup.Found kept, L1View view) {
     var number = kept.superblock().header().number();
     var parent = await(settlement.hashOf(new SuperblockNumber(number.value() - 1)));
     var onL1 =
-        kept.onL1() ? Optional.of(l1.superblock(number, view.latest())) : Optional.<Stored>empty();
+        kept.onL1()
+            ? Optional.of(l1.superblock(number, view.latest()))
+            : Optional.<StoredFields>empty();
     return PublishedCheck.fault(kept.superblock(), parent, onL1);
   }
 

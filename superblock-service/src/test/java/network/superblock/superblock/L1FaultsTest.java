@@ -15,6 +15,7 @@ import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.junit.CutLine;
 import network.superblock.embedded.junit.LaggingBalancer;
+import network.superblock.embedded.junit.RecordedMetrics;
 import network.superblock.embedded.junit.TestSigner;
 import network.superblock.superblock.l1.TestL1;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +65,7 @@ class L1FaultsTest {
       assertThat(reorgs()).as("after an old head and a restart").isEqualTo(reorgs);
       assertThat(network.superblock(number).get("status").asString()).isEqualTo("INCLUDED");
       assertThat(network.metric("superblock_publishing_stuck", "")).isEqualTo(1);
+      RecordedMetrics.assertRaises("PublishingStuck", network.uri("/"));
 
       var turn = new AtomicInteger();
       balancer.lagFor(
@@ -96,13 +98,18 @@ class L1FaultsTest {
               .formatted(lagging.url(), otherChain.rpc(), line.port(), l1.node().rpc());
       restart(Map.of("superblock.l1.url", urls, "superblock.l1.chain-id", TestL1.CHAIN.value()));
       awaitUsable(0, 0, 1, 1);
-      var heads = byEndpoint("superblock_l1_endpoint_head");
-      assertThat(heads.getLast() - heads.getFirst()).isEqualTo(3);
-      assertThat(heads.get(1)).as("the head of another chain is not compared").isEqualTo(-1);
+      await()
+          .atMost(SOON)
+          .untilAsserted(() -> {
+            var heads = byEndpoint("superblock_l1_endpoint_head");
+            assertThat(heads.getLast() - heads.getFirst()).isEqualTo(3);
+            assertThat(heads.get(1)).as("the head of another chain is not compared").isEqualTo(-1);
+          });
 
       line.cut();
       network.mineUntil(network.build().number(), "FINALIZED");
       awaitUsable(0, 0, 0, 1);
+      RecordedMetrics.assertRaises("L1EndpointLeftOut", network.uri("/"));
 
       line.mend();
       lagging.lagFor(_ -> false);
@@ -137,6 +144,7 @@ class L1FaultsTest {
   void warnsOnceOfHighFeesAndThenSendsTheBacklogInOneTransaction(CapturedOutput log) {
     l1.nextBaseFee(300 * GWEI);
     l1.mine(1);
+    network.awaitNewestBlock();
     var numbers = Stream.generate(() -> network.build().number()).limit(5).toList();
     network.awaitStatus(numbers.getLast(), "QUEUED");
     for (var fee : List.of(4001, 4002, 4003)) {

@@ -212,6 +212,8 @@ class OutageTest {
     }
 
     private void mineUntilFinal(long number) {
+      // A transaction that is mined before it is recorded as sent is never told as published.
+      awaitStatus(number, "SENT");
       await()
           .atMost(LONG)
           .until(
@@ -259,6 +261,8 @@ class OutageTest {
         "superblock.postgres.url",
         "postgresql://127.0.0.1:" + toPostgres.port() + "/" + database.name());
     settings.put("superblock.l1.url", "http://127.0.0.1:" + toL1.port());
+    // The test mines faster than the service looks, and a replacement would be told as well.
+    settings.put("superblock.publishing.replace-after", 1000);
     settings.putAll(
         Map.of(
             "superblock.l1.registry",

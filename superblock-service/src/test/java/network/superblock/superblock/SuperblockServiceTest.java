@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.embedded.junit.RecordedMetrics;
+import network.superblock.embedded.junit.WrongClock;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.ChainId;
@@ -29,9 +31,9 @@ import network.superblock.protocol.message.SuperblockStatus.Finalized;
 import network.superblock.protocol.message.SuperblockStatus.Included;
 import network.superblock.protocol.message.SuperblockStatus.Published;
 import network.superblock.protocol.message.SuperblockStatus.Reorged;
-import network.superblock.runtime.clock.WrongClock;
 import network.superblock.superblock.assembly.SlotScript;
 import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
+import network.superblock.superblock.postgres.AnnouncementStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -44,6 +46,7 @@ class SuperblockServiceTest {
 
   @Test
   void carriesASuperblockToFinality() {
+    network.awaitNewestBlock();
     var written = network.build();
     var number = number(written);
     network.awaitStatus(number, "SENT");
@@ -135,6 +138,7 @@ class SuperblockServiceTest {
 
   @Test
   void publishesAgainWhatAReorgTookAway() {
+    network.awaitNewestBlock();
     var number = number(network.build());
     network.awaitStatus(number, "SENT");
     network.l1.mine(1);
@@ -145,6 +149,9 @@ class SuperblockServiceTest {
         .atMost(SOON)
         .untilAsserted(() -> assertThat(told(number)).hasAtLeastOneElementOfType(Reorged.class));
     network.awaitStatus(number, "SENT");
+    // The status comes before L1 has the transaction again. A block without it makes it overdue.
+    var sent = network.superblock(number).at("/l1/transaction").asString();
+    await().atMost(SOON).until(() -> network.l1.knows(sent.substring(2)));
     network.mineUntil(number, "FINALIZED");
     await()
         .atMost(SOON)
@@ -166,6 +173,7 @@ class SuperblockServiceTest {
     var lastValid = network.build();
     var second = network.build();
     network.mineUntil(number(second), "FINALIZED");
+    network.awaitNewestBlock();
     var third = network.build();
     network.awaitStatus(number(third), "SENT");
     var sent = network.superblock(number(third)).at("/l1/transaction").asString();
@@ -196,7 +204,9 @@ class SuperblockServiceTest {
     awaitTold(SettlementEvent.RollBackSeen.class, network.script.rollBacks() + 1);
     var held = network.build();
     network.awaitStatus(number(held), "QUEUED");
-    assertThat(network.json("/api/v1/settlement").get("status").asString()).isEqualTo("HELD");
+    await()
+        .atMost(SOON)
+        .until(() -> network.json("/api/v1/settlement").get("status").asString(), "HELD"::equals);
     network.l1.mine(3);
     var first = awaitRollBack(held);
     assertThat(first.lastValid()).isEqualTo(state);
@@ -286,10 +296,11 @@ class SuperblockServiceTest {
           assertThat(health.path("status").asString("")).isEqualTo("DOWN");
           assertThat(health.at("/details/lastValid").asLong()).isEqualTo(lastValid);
           assertThat(health.at("/details/reason").asString("")).contains(reason);
+          assertThat(network.metric("superblock_publishing_halted", "")).isEqualTo(1);
+          assertThat(network.metric("superblock_publishing_last_valid_number", ""))
+              .isEqualTo((double) lastValid);
         });
-    assertThat(network.metric("superblock_publishing_halted", "")).isEqualTo(1);
-    assertThat(network.metric("superblock_publishing_last_valid_number", ""))
-        .isEqualTo((double) lastValid);
+    RecordedMetrics.assertRaises("PublishingHalted", network.uri("/"));
   }
 
   /** The settlement authority's way out: back to before what is doubted. */
@@ -310,8 +321,12 @@ class SuperblockServiceTest {
 
   @Test
   void goesOnAfterARestart() {
+    network.awaitNewestBlock();
     var first = network.build();
     network.awaitStatus(number(first), "SENT");
+    // A stop in the middle of an announcement makes the next process repeat it.
+    var announcements = network.service().getBean(AnnouncementStore.class);
+    await().atMost(SOON).until(() -> announcements.open(1).next().blockOptional().isEmpty());
     network.stopService();
     network.l1.mine(1);
     var second = network.build();
@@ -333,7 +348,13 @@ class SuperblockServiceTest {
     network.mineUntil(number(network.build()), "FINALIZED");
     network.stopService();
     network.startService(Map.of(WrongClock.AHEAD, Duration.ofSeconds(-2)));
-    network.mineUntil(number(network.build()), "FINALIZED");
+    // A record that is read late does not show the difference, so more follow until one does.
+    await()
+        .atMost(SOON)
+        .until(() -> {
+          network.mineUntil(number(network.build()), "FINALIZED");
+          return network.metric("superblock_clock_ahead_seconds_max", "") > 0;
+        });
     for (var sender : List.of(PublisherTopics.LEADER.id()))
       assertThat(network.metric("superblock_clock_ahead_seconds_max", sender))
           .isPositive()

@@ -21,11 +21,11 @@ import java.util.Optional;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.embedded.junit.SharedPostgres;
+import network.superblock.embedded.junit.WrongClock;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
-import network.superblock.runtime.clock.WrongClock;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import network.superblock.superblock.assembly.SlotScript;
 import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
@@ -170,6 +170,15 @@ final class TestNetwork implements AutoCloseable {
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /**
+   * Waits until the service has seen L1's newest block. A transaction that it signs at an older one
+   * may be overdue at once, and is then replaced.
+   */
+  void awaitNewestBlock() {
+    long newest = Long.decode((String) l1.call("eth_blockNumber"));
+    await().atMost(SOON).until(() -> (long) metric("superblock_l1_block_number", "") == newest);
   }
 
   /** Mines until the superblock is that far. */

@@ -40,6 +40,7 @@ class WriteAheadTest {
 
   @Test
   void whatWasSentAndNotRecordedIsKnownAgain() throws Exception {
+    network.awaitNewestBlock();
     try (var held = HeldPoint.at("superblock.publication-sent")) {
       var written = network.build();
       assertThat(held.isReachedWithin(SOON)).isTrue();

@@ -29,16 +29,16 @@ final class FieldCounter {
 
   private void count(CodedInputStream in, Descriptor type, int depth) throws IOException {
     if (depth > MAX_DEPTH) throw new IllegalArgumentException("nested deeper than " + MAX_DEPTH);
-    for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+    for (var tag = in.readTag(); tag != 0; tag = in.readTag()) {
       if (++fields > MAX_FIELDS)
         throw new IllegalArgumentException("more than " + MAX_FIELDS + " fields");
       var field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-      boolean nested =
+      var nested =
           field != null
               && field.getJavaType() == JavaType.MESSAGE
               && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
       if (nested) {
-        int outer = in.pushLimit(in.readRawVarint32());
+        var outer = in.pushLimit(in.readRawVarint32());
         count(in, field.getMessageType(), depth + 1);
         in.popLimit(outer);
       } else if (!in.skipField(tag)) {

@@ -107,7 +107,7 @@ final class Scalars {
   }
 
   static ByteString write(ChainId chain) {
-    int size = (Long.SIZE - Long.numberOfLeadingZeros(chain.value()) + 7) / 8;
+    var size = (Long.SIZE - Long.numberOfLeadingZeros(chain.value()) + 7) / 8;
     var minimal = new byte[size];
     for (var i = 0; i < size; i++) minimal[i] = (byte) (chain.value() >>> (8 * (size - 1 - i)));
     return UnsafeByteOperations.unsafeWrap(minimal);
@@ -117,7 +117,7 @@ final class Scalars {
     require(!value.isEmpty(), field, "is missing");
     require(value.size() <= Long.BYTES, field, "exceeds 63 bits");
     require(value.byteAt(0) != 0, field, "has a leading zero");
-    long chain = 0;
+    var chain = 0L;
     for (var i = 0; i < value.size(); i++) chain = (chain << 8) | (value.byteAt(i) & 0xff);
     require(chain > 0, field, "exceeds 63 bits");
     return new ChainId(chain);
@@ -182,7 +182,7 @@ final class Scalars {
   static String detail(String text) {
     var utf8 = text.getBytes(UTF_8);
     if (utf8.length <= MAX_DETAIL) return new String(utf8, UTF_8);
-    int end = MAX_DETAIL;
+    var end = MAX_DETAIL;
     while ((utf8[end] & 0xc0) == 0x80) end--;
     return new String(utf8, 0, end, UTF_8);
   }

@@ -62,7 +62,7 @@ public sealed interface Sender {
    * @throws IllegalArgumentException if {@code id} is not a canonical sender id
    */
   static Sender parse(String id) {
-    int slash = id.indexOf('/');
+    var slash = id.indexOf('/');
     if (slash < 0 || id.length() > 128) throw notASender(id);
     var role = Role.named(id.substring(0, slash)).orElseThrow(() -> notASender(id));
     var name = id.substring(slash + 1);

@@ -13,7 +13,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.queue.OfferWindow;
-import network.superblock.protocol.queue.OfferWindow.Candidate;
+import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.kafka.Outgoing;
 import network.superblock.runtime.kafka.TopicWriter;
@@ -85,7 +85,7 @@ final class OfferWriter {
   }
 
   private void withdraw(Slot slot, boolean all) {
-    var wanted = list(store.toWithdraw(slot, all).map(Candidate::id));
+    var wanted = list(store.toWithdraw(slot, all).map(WaitingXt::id));
     var fresh =
         wanted.stream().filter(withdrawn::add).map(xt -> new XtWithdrawal(slot, xt)).toList();
     write(fresh);
@@ -99,7 +99,7 @@ final class OfferWriter {
     var chosen = window.fill(list(store.candidates(room, now, maxPerChain)), now);
     if (chosen.isEmpty()) return;
     var marked =
-        list(store.mark(JsonRows.of(chosen, Candidate::id), open.slot(), now, lease.epoch()));
+        list(store.mark(JsonRows.of(chosen, WaitingXt::id), open.slot(), now, lease.epoch()));
     // A user may have withdrawn a chosen xT in the meantime.
     chosen.forEach(candidate -> window.remove(candidate.id()));
     marked.forEach(row -> window.add(row.offer().id(), row.offer().xt().chains()));

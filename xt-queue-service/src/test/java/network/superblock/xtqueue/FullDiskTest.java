@@ -11,6 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.embedded.junit.SmallDatabase;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,7 @@ class FullDiskTest {
 
   private static ListAppender<ILoggingEvent> log() {
     var lines = new ListAppender<ILoggingEvent>();
+    lines.list = new CopyOnWriteArrayList<>();
     lines.start();
     ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).addAppender(lines);
     return lines;

@@ -30,6 +30,8 @@ class LeavingTest {
   void whatStandsNotOfferedExpiresByItself() {
     var xt = new Wallet(6).xt(A, C);
     scene.submit(xt, "PT5S");
+    // The clock moves only once, so the leader must know by then that xTs wait. An offer shows it.
+    scene.awaitOffer(scene.submitted(606));
     scene.network.clock.advance(Duration.ofSeconds(5));
     scene.awaitStatus(xt.id(), "EXPIRED");
   }

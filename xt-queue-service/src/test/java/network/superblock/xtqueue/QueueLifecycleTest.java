@@ -202,8 +202,11 @@ class QueueLifecycleTest {
     var slot = publisher.slot();
     publisher.awaitStart(xt);
     publisher.timeOut();
+    // The next start clears the reason.
+    await()
+        .atMost(QueueScene.LONG)
+        .until(() -> client.xt(xt).at("/reason/kind").asString(""), "TIMEOUT"::equals);
     publisher.awaitStart(xt);
-    assertThat(client.xt(xt).at("/reason/kind").asString()).isEqualTo("TIMEOUT");
     publisher.votesFor(xt);
     publisher.makeBlocks();
     scene.awaitStatus(xt, "INCLUDED");
@@ -229,7 +232,9 @@ class QueueLifecycleTest {
     publisher.timeOut();
     scene.awaitStatus(xt, "EXHAUSTED");
     assertThat(client.xt(xt).get("attempts").asInt()).isEqualTo(3);
-    assertThat(scene.metric("superblock_queue_events_total", "event=\"exhausted\"")).isPositive();
+    await()
+        .atMost(QueueScene.LONG)
+        .until(() -> scene.metric("superblock_queue_events_total", "event=\"exhausted\"") > 0);
     assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
     assertThat(penaltiesOf(5)).isZero();
 

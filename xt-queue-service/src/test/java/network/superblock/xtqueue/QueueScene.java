@@ -11,6 +11,7 @@ import java.util.Map;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.xtqueue.postgres.QueueStore;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** One queue at work and its publisher, for all tests of the JVM; each goes on in a new slot. */
@@ -53,6 +54,9 @@ final class QueueScene {
     // What stood offered is withdrawn when the next slot starts.
     publisher.nextSlot();
     await().atMost(LONG).until(() -> isEmpty("WITHDRAWING"));
+    // The next test must not see offers or events of the old slot.
+    var store = context.getBean(QueueStore.class);
+    await().atMost(LONG).until(() -> store.openSlot().slot(), publisher.slot()::equals);
   }
 
   private boolean isEmpty(String status) {
@@ -74,6 +78,8 @@ final class QueueScene {
   void settle(XtId xt) {
     publisher.commitAll(List.of(xt));
     publisher.makeBlocks();
+    // Verdicts come by another topic, so the end of the slot could overtake them.
+    awaitStatus(xt, "INCLUDED");
     publisher.nextSlot();
     awaitStatus(xt, "SETTLED");
   }

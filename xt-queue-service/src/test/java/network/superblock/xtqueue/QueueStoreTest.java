@@ -41,7 +41,7 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.queue.OfferWindow.Candidate;
+import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.runtime.postgres.JsonRows;
 import network.superblock.runtime.postgres.LeaderElection;
 import network.superblock.runtime.postgres.TopicPositions.Lease;
@@ -94,7 +94,7 @@ class QueueStoreTest {
         store.admit(
             IntStream.range(i * BATCH, (i + 1) * BATCH).mapToObj(n -> request(n, now)).toList());
         var found = offers.candidates(new JsonRows(List.of(Wallet.A, Wallet.B)), now, BATCH);
-        var ids = new JsonRows(found.map(Candidate::id).toStream().toList());
+        var ids = new JsonRows(found.map(WaitingXt::id).toStream().toList());
         assertThat(offers.mark(ids, SLOT, now, deposed.epoch()).toStream()).isEmpty();
         var marked =
             offers

@@ -84,10 +84,10 @@ class QueueViewTest {
   void isMeasured() {
     scene.submitted(14);
     assertThat(scene.metric("superblock_queue_admissions_total", "result=\"queued\"")).isPositive();
-    assertThat(scene.metric("superblock_queue_leads", "")).isEqualTo(1);
+    await().atMost(LONG).until(() -> scene.metric("superblock_queue_leads", "") == 1);
     await().atMost(LONG).until(() -> scene.metric("superblock_queue_depth", "") > 0);
     await().atMost(LONG).until(() -> scene.metric("superblock_queue_oldest_seconds", "") >= 0);
-    assertThat(scene.metric("superblock_inbox_step_seconds_count", "inbox=\"admission\""))
-        .isPositive();
+    var steps = "superblock_inbox_step_seconds_count";
+    await().atMost(LONG).until(() -> scene.metric(steps, "inbox=\"admission\"") > 0);
   }
 }

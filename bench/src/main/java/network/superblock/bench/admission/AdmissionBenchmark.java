@@ -7,10 +7,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.bench.Benchmark;
-import network.superblock.bench.Effort;
+import network.superblock.bench.RunFraction;
+import network.superblock.bench.report.CpuTime;
 import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
-import network.superblock.bench.report.Processor;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.embedded.kafka.EmbeddedKafka;
@@ -32,17 +32,17 @@ public final class AdmissionBenchmark implements Benchmark {
   private static final double PER_SECOND = 1000;
 
   @Override
-  public void run(Effort effort, Results results) throws Exception {
+  public void run(RunFraction fraction, Results results) throws Exception {
     try (var kafka = EmbeddedKafka.start(KafkaOptions.temporary());
         var postgres = EmbeddedPostgres.start(PostgresOptions.temporary());
         var queue = Queue.start(kafka.bootstrapServers(), postgres.createDatabase("bench"))) {
       var port = Integer.parseInt(queue.getEnvironment().getRequiredProperty("local.server.port"));
       results.tell("  signing");
-      var warmUp = requests(0, effort.of(WARM_UP));
-      var requests = requests(WALLETS, effort.of(REQUESTS));
+      var warmUp = requests(0, fraction.of(WARM_UP));
+      var requests = requests(WALLETS, fraction.of(REQUESTS));
       results.tell("  warming up");
       var _ = post(port, warmUp);
-      var processor = Processor.millis();
+      var processor = CpuTime.millis();
       var begin = System.nanoTime();
       var latencies = post(port, requests);
       var seconds = (System.nanoTime() - begin) / 1e9;
@@ -57,7 +57,7 @@ public final class AdmissionBenchmark implements Benchmark {
           Measurement.of(
               "admission.processor",
               "    of the JVM's processor time for each, client and service",
-              (Processor.millis() - processor) / requests.size(),
+              (CpuTime.millis() - processor) / requests.size(),
               "ms"));
       results.add(Measurement.of("admission.p50", "one admission, p50", latencies.median(), "ms"));
       results.add(

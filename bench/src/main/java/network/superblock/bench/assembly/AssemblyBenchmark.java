@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Set;
 import network.superblock.bench.Benchmark;
-import network.superblock.bench.Effort;
+import network.superblock.bench.RunFraction;
 import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
@@ -48,16 +48,16 @@ public final class AssemblyBenchmark implements Benchmark {
   private final EnvelopeSigner leader = new EnvelopeSigner(NETWORK, LEADER, key);
 
   @Override
-  public void run(Effort effort, Results results) {
-    var rollups = effort.of(ROLLUPS);
+  public void run(RunFraction fraction, Results results) {
+    var rollups = fraction.of(ROLLUPS);
     var network = new ManyRollups(rollups - rollups % 2);
     var settled = network.genesis();
     var all = new Latencies();
     var unsigned = new Latencies();
-    for (var i = 0; i < effort.of(WARM_UP); i++) settled = once(network, settled, all, unsigned);
+    for (var i = 0; i < fraction.of(WARM_UP); i++) settled = once(network, settled, all, unsigned);
     all.clear();
     unsigned.clear();
-    for (var i = 0; i < effort.of(SLOTS); i++) settled = once(network, settled, all, unsigned);
+    for (var i = 0; i < fraction.of(SLOTS); i++) settled = once(network, settled, all, unsigned);
     var of = "closing and assembling a slot of %,d rollups".formatted(settled.heads().size());
     results.add(
         Measurement.of("assembly.p50", of + ", p50", all.median(), "ms")

@@ -78,14 +78,14 @@ final class ManyRollups {
     var rules =
         new SlotRules(
             SCHEDULE,
-            Duration.ofMillis(250),
-            count,
-            16,
-            Duration.ofSeconds(30),
-            count,
-            10 * count,
-            Duration.ofMinutes(10),
-            25);
+            /* sealGrace= */ Duration.ofMillis(250),
+            /* maxConcurrentInstances= */ count,
+            /* maxBundleSize= */ 16,
+            /* reserveAfter= */ Duration.ofSeconds(30),
+            /* maxWaiting= */ count,
+            /* maxUnsettled= */ 10 * count,
+            /* settleAfter= */ Duration.ofMinutes(10),
+            /* patience= */ 25);
     publisher =
         new Publisher(
             rules,

@@ -10,11 +10,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import network.superblock.bench.Benchmark;
-import network.superblock.bench.Effort;
+import network.superblock.bench.RunFraction;
+import network.superblock.bench.kafka.BackgroundConsumer;
 import network.superblock.bench.kafka.Clients;
-import network.superblock.bench.kafka.Listening;
+import network.superblock.bench.report.CpuTime;
 import network.superblock.bench.report.Measurement;
-import network.superblock.bench.report.Processor;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.embedded.kafka.EmbeddedKafka;
@@ -44,14 +44,14 @@ public final class DecisionBenchmark implements Benchmark {
   private final Semaphore room = new Semaphore(STANDING_OFFERS);
 
   @Override
-  public void run(Effort effort, Results results) throws Exception {
+  public void run(RunFraction fraction, Results results) throws Exception {
     // One slot holds too few xTs for the compiler to finish, so a first network warms it up.
     results.tell("  warms up");
-    var _ = measure(effort);
-    measure(effort).forEach(results::add);
+    var _ = measure(fraction);
+    measure(fraction).forEach(results::add);
   }
 
-  private List<Measurement> measure(Effort effort) throws Exception {
+  private List<Measurement> measure(RunFraction fraction) throws Exception {
     var slot = new CompletableFuture<Slot>();
     // An offer names its slot. One long slot lets us sign all offers before the measurement.
     var genesis = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -61,9 +61,9 @@ public final class DecisionBenchmark implements Benchmark {
         var rollups = new ScriptedRollups(broker.bootstrapServers());
         var _ = readLog(broker.bootstrapServers(), rollups, slot)) {
       var open = slot.get(1, TimeUnit.MINUTES);
-      decide(offers(open, effort.of(XTS), rollups), rollups);
-      var offers = offers(open, effort.of(XTS), rollups);
-      var processor = Processor.millis();
+      decide(offers(open, fraction.of(XTS), rollups), rollups);
+      var offers = offers(open, fraction.of(XTS), rollups);
+      var processor = CpuTime.millis();
       var begin = System.nanoTime();
       decide(offers, rollups);
       var rate = offers.size() * 1e9 / (System.nanoTime() - begin);
@@ -73,15 +73,16 @@ public final class DecisionBenchmark implements Benchmark {
           Measurement.of(
               "decision.processor",
               "  processor time for each, with Kafka and the script",
-              (Processor.millis() - processor) / offers.size(),
+              (CpuTime.millis() - processor) / offers.size(),
               "ms"));
     }
   }
 
-  private Listening readLog(String kafka, ScriptedRollups rollups, CompletableFuture<Slot> slot) {
+  private BackgroundConsumer readLog(
+      String kafka, ScriptedRollups rollups, CompletableFuture<Slot> slot) {
     var consumer = Clients.consumerFromEnd(kafka, "log", List.of(Topic.SLOT.topicName()));
     consumer.seekToBeginning(consumer.assignment());
-    return Listening.start(
+    return BackgroundConsumer.start(
         consumer,
         "log",
         record -> {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.bench.kafka.BackgroundConsumer;
 import network.superblock.bench.kafka.Clients;
-import network.superblock.bench.kafka.Listening;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Decision;
@@ -18,11 +18,11 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** Reads the decisions on a network's slot topic. */
 public final class Decisions implements AutoCloseable {
   private final Map<XtId, CompletableFuture<Decision>> awaited = new ConcurrentHashMap<>();
-  private final Listening listening;
+  private final BackgroundConsumer listening;
 
   public Decisions(String kafka) {
     var consumer = Clients.consumerFromEnd(kafka, "decisions", List.of(Topic.SLOT.topicName()));
-    this.listening = Listening.start(consumer, "decisions", this::read);
+    this.listening = BackgroundConsumer.start(consumer, "decisions", this::read);
   }
 
   /** Completes when the xT is decided for good, also if it already is. */

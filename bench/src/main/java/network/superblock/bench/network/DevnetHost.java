@@ -7,7 +7,7 @@ import java.util.Optional;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.embedded.ForkedJvm;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,7 +37,7 @@ public final class DevnetHost {
     System.setProperty("superblock.logs", data.resolve("logs").toString());
     var options =
         DevnetOptions.keptIn(data)
-            .on(Listening.FREE)
+            .on(ListenAddress.FREE)
             .slot(Duration.parse(System.getProperty(SLOT, "PT12S")))
             .client(RollupClient.valueOf(System.getProperty(CLIENT, "ANVIL")))
             .distance(Duration.parse(System.getProperty(DISTANCE, "PT0S")))

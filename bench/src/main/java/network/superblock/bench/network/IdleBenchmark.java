@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.bench.Benchmark;
-import network.superblock.bench.Effort;
+import network.superblock.bench.RunFraction;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
@@ -21,31 +21,31 @@ public final class IdleBenchmark implements Benchmark {
   private static final double TARGET_MIB = 1.2 * 1024;
 
   @Override
-  public void run(Effort effort, Results results) throws Exception {
-    processorTime(effort, results);
-    memory(effort, results);
+  public void run(RunFraction fraction, Results results) throws Exception {
+    processorTime(fraction, results);
+    memory(fraction, results);
   }
 
-  private static void processorTime(Effort effort, Results results) throws Exception {
+  private static void processorTime(RunFraction fraction, Results results) throws Exception {
     var options = List.of("-D" + DevnetHost.HOSTING + "=PROCESSES");
     try (var devnet = DevnetProcess.start(options, results::tell)) {
-      Thread.sleep(effort.of(WARM_UP));
+      Thread.sleep(fraction.of(WARM_UP));
       var before = devnet.processorMillis();
-      Thread.sleep(effort.of(MEASURED));
+      Thread.sleep(fraction.of(MEASURED));
       var byKind = devnet.processorMillis();
       byKind.replaceAll((kind, millis) -> Math.max(0, millis - before.getOrDefault(kind, 0L)));
       results.tell("  processor ms: " + byKind);
       var used = byKind.values().stream().mapToLong(Long::longValue).sum();
-      var percent = 100.0 * used / effort.of(MEASURED).toMillis();
+      var percent = 100.0 * used / fraction.of(MEASURED).toMillis();
       results.add(
           Measurement.of("idle.processor", "idle devnet, all processes, of one core", percent, "%")
               .against(Target.atMost(TARGET_PERCENT)));
     }
   }
 
-  private static void memory(Effort effort, Results results) throws Exception {
+  private static void memory(RunFraction fraction, Results results) throws Exception {
     try (var devnet = DevnetProcess.start(List.of(), results::tell)) {
-      Thread.sleep(effort.of(MEASURED));
+      Thread.sleep(fraction.of(MEASURED));
       var used = mebibytes(devnet.handle());
       for (var process : family(postgres(devnet)).toList()) used += mebibytes(process);
       results.add(

@@ -2,7 +2,7 @@ package network.superblock.bench.preconfirmation;
 
 import java.time.Duration;
 import network.superblock.bench.Benchmark;
-import network.superblock.bench.Effort;
+import network.superblock.bench.RunFraction;
 import network.superblock.bench.report.Latencies;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
@@ -23,9 +23,9 @@ public final class GossipBenchmark implements Benchmark {
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   @Override
-  public void run(Effort effort, Results results) throws InterruptedException {
-    var warmUp = effort.of(WARM_UP);
-    var blocks = new CommitmentChain().next(warmUp + effort.of(MESSAGES));
+  public void run(RunFraction fraction, Results results) throws InterruptedException {
+    var warmUp = fraction.of(WARM_UP);
+    var blocks = new CommitmentChain().next(warmUp + fraction.of(MESSAGES));
     var latencies = new Latencies();
     try (var first = LocalNode.start(LocalNode.HOST, CommitmentChain.config());
         var middle = LocalNode.start(LocalNode.HOST, CommitmentChain.config());

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import network.superblock.bench.Benchmark;
-import network.superblock.bench.Effort;
+import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.report.Measurement;
@@ -33,9 +33,9 @@ public final class BundlesBenchmark implements Benchmark {
   }
 
   @Override
-  public void run(Effort effort, Results results) throws Exception {
-    var single = run(1, Optional.empty(), effort, results);
-    var bundled = run(256, Optional.of(single.lightLoad()), effort, results);
+  public void run(RunFraction fraction, Results results) throws Exception {
+    var single = run(1, Optional.empty(), fraction, results);
+    var bundled = run(256, Optional.of(single.lightLoad()), fraction, results);
     for (var workload : Workload.values()) {
       var what =
           "%s: %.1f xTs/s, in bundles of one %.1f"
@@ -53,7 +53,8 @@ public final class BundlesBenchmark implements Benchmark {
             .against(Target.atMost(1.3)));
   }
 
-  private static Run run(int size, Optional<Double> lightLoad, Effort effort, Results results)
+  private static Run run(
+      int size, Optional<Double> lightLoad, RunFraction fraction, Results results)
       throws Exception {
     var options =
         List.of(
@@ -63,12 +64,12 @@ public final class BundlesBenchmark implements Benchmark {
     try (var devnet = DevnetProcess.start(options, results::tell);
         var wallets = new XtWallets(devnet)) {
       results.tell("  warms up");
-      wallets.saturate(Workload.TRANSFER, effort.of(LOAD));
+      wallets.saturate(Workload.TRANSFER, fraction.of(LOAD));
       var rates = new EnumMap<Workload, Double>(Workload.class);
       for (var workload : Workload.values()) {
         var before = devnet.processorMillis();
         var begin = System.nanoTime();
-        var count = wallets.saturate(workload, effort.of(LOAD));
+        var count = wallets.saturate(workload, fraction.of(LOAD));
         rates.put(workload, count * 1e9 / (System.nanoTime() - begin));
         var costs = new StringJoiner(", ");
         devnet
@@ -85,7 +86,7 @@ public final class BundlesBenchmark implements Benchmark {
       // A tenth of the slower network's rate, so that neither network has a backlog.
       var light = lightLoad.orElse(requireNonNull(rates.get(Workload.PINGPONG)) / 10);
       return new Run(
-          rates, light, wallets.trickle(light, effort.of(LOAD.multipliedBy(2))).median());
+          rates, light, wallets.trickle(light, fraction.of(LOAD.multipliedBy(2))).median());
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.superblock.bench.Benchmark;
-import network.superblock.bench.Effort;
+import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.report.Latencies;
@@ -45,30 +45,30 @@ public final class RollupsBenchmark implements Benchmark {
   private static final double BLOCK_MILLIS = 1000;
 
   @Override
-  public void run(Effort effort, Results results) throws Exception {
+  public void run(RunFraction fraction, Results results) throws Exception {
     try (var devnet = DevnetProcess.start(onGeth(), results::tell);
-        var network = new Network(devnet)) {
+        var network = new MeasuredNetwork(devnet)) {
       results.tell("  warms up");
-      var _ = network.under(STEADY, effort, true);
+      var _ = network.under(STEADY, fraction, true);
       network.xts.forget();
       results.tell("  one xT at a time");
-      network.xts.send(effort.of(XTS));
+      network.xts.send(fraction.of(XTS));
       latencies(network.xts, results);
-      delays("without xTs", network.under(STEADY, effort, false), results);
-      delays("with xTs", network.under(STEADY, effort, true), results);
-      heavyLoad(devnet, network, effort, results);
+      delays("without xTs", network.under(STEADY, fraction, false), results);
+      delays("with xTs", network.under(STEADY, fraction, true), results);
+      heavyLoad(devnet, network, fraction, results);
       withdrawals(devnet, results);
     }
-    bareClient(effort, results);
-    farAway(effort, results);
-    withoutPublisher(effort, results);
+    bareClient(fraction, results);
+    farAway(fraction, results);
+    withoutPublisher(fraction, results);
   }
 
-  private static void farAway(Effort effort, Results results) throws Exception {
+  private static void farAway(RunFraction fraction, Results results) throws Exception {
     var distance = "-D" + DevnetHost.DISTANCE + "=PT0.04S";
     try (var devnet = DevnetProcess.start(onGeth(distance), results::tell);
-        var network = new Network(devnet)) {
-      network.xts.send(effort.of(FAR_XTS));
+        var network = new MeasuredNetwork(devnet)) {
+      network.xts.send(fraction.of(FAR_XTS));
       add(
           results,
           "far.included.p50",
@@ -85,23 +85,24 @@ public final class RollupsBenchmark implements Benchmark {
     return options;
   }
 
-  private static final class Network implements AutoCloseable {
+  private static final class MeasuredNetwork implements AutoCloseable {
 
     final Map<ChainId, HeadWatch> heads = new TreeMap<>();
     final RunningXts xts;
 
-    Network(DevnetProcess devnet) {
+    MeasuredNetwork(DevnetProcess devnet) {
       devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadWatch(chain, node)));
       this.xts = new RunningXts(devnet, heads);
     }
 
     /** How late the blocks are while people pay on both rollups. */
-    Latencies under(int perSecond, Effort effort, boolean withXts) throws InterruptedException {
+    Latencies under(int perSecond, RunFraction fraction, boolean withXts)
+        throws InterruptedException {
       var payments = new ArrayList<Payments>();
       for (var chain : heads.keySet())
-        payments.add(Payments.start(xts.sequencer(chain), perSecond, effort.of(LOAD)));
+        payments.add(Payments.start(xts.sequencer(chain), perSecond, fraction.of(LOAD)));
       var from = Instant.now();
-      whileXtsRun(withXts, effort.of(LOAD));
+      whileXtsRun(withXts, fraction.of(LOAD));
       payments.forEach(Payments::close);
       var delays = new Latencies();
       heads.values().forEach(each -> each.delaysSince(from, delays));
@@ -150,11 +151,11 @@ public final class RollupsBenchmark implements Benchmark {
   }
 
   private static void heavyLoad(
-      DevnetProcess devnet, Network network, Effort effort, Results results)
+      DevnetProcess devnet, MeasuredNetwork network, RunFraction fraction, Results results)
       throws InterruptedException {
     var rollup = Rollup.number(0);
     var heads = requireNonNull(network.heads.get(rollup.chain()));
-    var time = effort.of(LOAD);
+    var time = fraction.of(LOAD);
     var payments = Payments.start(network.xts.sequencer(rollup.chain()), HEAVY, time);
     var before = processorTime(devnet.handle(), "rollup-" + rollup.chain());
     try (payments) {
@@ -184,9 +185,10 @@ public final class RollupsBenchmark implements Benchmark {
   }
 
   /** Puts the same load on a client that is in no network. */
-  private static void bareClient(Effort effort, Results results) throws InterruptedException {
+  private static void bareClient(RunFraction fraction, Results results)
+      throws InterruptedException {
     try (var bare = BareClient.start(Rollup.number(0))) {
-      var time = effort.of(LOAD);
+      var time = fraction.of(LOAD);
       var payments = Payments.start(bare.users(), HEAVY, time);
       var before = processorTime(ProcessHandle.current(), "geth");
       Thread.sleep(time);
@@ -213,8 +215,8 @@ public final class RollupsBenchmark implements Benchmark {
 
   private static void withdrawals(DevnetProcess devnet, Results results)
       throws IOException, InterruptedException {
-    double votes = 0;
-    double withdrawn = 0;
+    var votes = 0.0;
+    var withdrawn = 0.0;
     for (var sequencer : devnet.sequencers().values()) {
       votes += counter(sequencer, "superblock_sequencer_votes_total", "ballot=\"commit\"");
       withdrawn += counter(sequencer, "superblock_sequencer_votes_withdrawn_total", "");
@@ -237,15 +239,15 @@ public final class RollupsBenchmark implements Benchmark {
     }
   }
 
-  private static void withoutPublisher(Effort effort, Results results) throws Exception {
+  private static void withoutPublisher(RunFraction fraction, Results results) throws Exception {
     var processes = "-D" + DevnetHost.HOSTING + "=PROCESSES";
     try (var devnet = DevnetProcess.start(onGeth(processes), results::tell);
-        var network = new Network(devnet)) {
+        var network = new MeasuredNetwork(devnet)) {
       network.xts.send(1);
       var from = Instant.now();
       var pid = Files.readString(devnet.data().resolve("processes/slot-service.pid")).strip();
       ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
-      Thread.sleep(effort.of(LOAD));
+      Thread.sleep(fraction.of(LOAD));
       var gap =
           network.heads.values().stream()
               .map(heads -> heads.longestGapSince(from))

@@ -56,9 +56,9 @@ final class XtWallets implements AutoCloseable {
   private final XtApi queue;
   private final Decisions decisions;
   private final Address numberedPing;
-  private final List<Wallet> wallets = Stream.generate(Wallet::new).limit(WALLETS).toList();
+  private final List<Account> wallets = Stream.generate(Account::new).limit(WALLETS).toList();
 
-  private static final class Wallet {
+  private static final class Account {
     final SigningKey key = SigningKey.generate(new SecureRandom());
     long nonce;
   }
@@ -115,7 +115,7 @@ final class XtWallets implements AutoCloseable {
   int saturate(Workload workload, Duration time) throws Exception {
     var end = Instant.now().plus(time);
     var committed = new AtomicInteger();
-    var tasks = new ArrayList<Callable<Wallet>>();
+    var tasks = new ArrayList<Callable<Account>>();
     for (var wallet : wallets)
       tasks.add(() -> {
         do {
@@ -133,7 +133,7 @@ final class XtWallets implements AutoCloseable {
     var random = new Random(1);
     var begin = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     var latencies = new Latencies();
-    var tasks = new ArrayList<Callable<Wallet>>();
+    var tasks = new ArrayList<Callable<Account>>();
     for (var wallet :
         wallets.subList(0, Math.clamp(Math.round(perSecond * time.toSeconds()), 1, WALLETS))) {
       var at = begin.plusMillis(random.nextLong(time.toMillis()));
@@ -149,20 +149,20 @@ final class XtWallets implements AutoCloseable {
     return latencies;
   }
 
-  private static void runAll(List<Callable<Wallet>> tasks) throws Exception {
+  private static void runAll(List<Callable<Account>> tasks) throws Exception {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (var task : threads.invokeAll(tasks)) task.get();
     }
   }
 
-  private void send(Wallet wallet, Workload workload) throws Exception {
+  private void send(Account wallet, Workload workload) throws Exception {
     var xt = request(wallet, workload);
     var decision = decisions.of(queue.submit(xt)).get(3, TimeUnit.MINUTES);
     if (!decision.isCommit()) throw new IllegalStateException("a good xT ended with " + decision);
     wallet.nonce++;
   }
 
-  private XtRequest request(Wallet wallet, Workload workload) {
+  private XtRequest request(Account wallet, Workload workload) {
     var session = AbiWord.of(wallet.nonce);
     if (workload == Workload.TRANSFER)
       return new XtRequest(
@@ -182,7 +182,7 @@ final class XtWallets implements AutoCloseable {
             leg(wallet, b, pong, PingPongContract.pong(a, ping, session, data).input())));
   }
 
-  private static TransactionRequest leg(Wallet wallet, ChainId chain, Address to, Bytes input) {
+  private static TransactionRequest leg(Account wallet, ChainId chain, Address to, Bytes input) {
     return new TransactionRequest(chain, List.of(sign(wallet.key, chain, wallet.nonce, to, input)));
   }
 

@@ -27,7 +27,7 @@ interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
       ORDER BY superblock, b.chain_id, b.number
       """;
 
-  record UntoldRow(BlockVerdict message) {}
+  record UnsentVerdictRow(BlockVerdict message) {}
 
   @Query("SELECT * FROM chain")
   Flux<ChainRow> chains();
@@ -39,7 +39,7 @@ interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
   Flux<WaitingBlockRow> waiting();
 
   @Query("SELECT message FROM untold ORDER BY id")
-  Flux<UntoldRow> untold();
+  Flux<UnsentVerdictRow> untold();
 
   /** Stores all small rows of a batch. Its verdicts replace those of the batch before. */
   @Query(

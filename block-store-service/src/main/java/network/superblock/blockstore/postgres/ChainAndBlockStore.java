@@ -81,7 +81,8 @@ public final class ChainAndBlockStore {
 
   /** Lists the verdicts that may not be in Kafka yet. */
   public List<BlockVerdict> untold() {
-    return result(rows.untold().map(ChainAndBlockStatements.UntoldRow::message).collectList());
+    return result(
+        rows.untold().map(ChainAndBlockStatements.UnsentVerdictRow::message).collectList());
   }
 
   /**

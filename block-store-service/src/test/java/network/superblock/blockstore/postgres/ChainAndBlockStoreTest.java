@@ -55,7 +55,7 @@ class ChainAndBlockStoreTest {
   private static final PostgresDatabase DATABASE =
       SharedPostgres.databaseOf(ChainAndBlockStoreTest.class);
   private final TestRepositories database = new TestRepositories(DATABASE, "block-store-service");
-  private final ChainAndBlockStore archive =
+  private final ChainAndBlockStore store =
       new ChainAndBlockStore(
           database.of(ChainAndBlockStatements.class),
           database.of(BlockQueries.class),
@@ -88,7 +88,7 @@ class ChainAndBlockStoreTest {
   @Test
   void findsEveryStateAgain() {
     var found = takeOver();
-    assertThat(archive.chains()).isEmpty();
+    assertThat(store.chains()).isEmpty();
     assertThat(found.position().slot()).isEqualTo(SlotPlace.BEGINNING);
 
     ChainState state = ChainState.unknown(CHAIN);
@@ -97,7 +97,7 @@ class ChainAndBlockStoreTest {
       state = next;
       // Each takeover begins an epoch, so this test goes on in it.
       found = takeOver();
-      assertThat(archive.chains()).containsExactly(entry(CHAIN, kept(next)));
+      assertThat(store.chains()).containsExactly(entry(CHAIN, kept(next)));
     }
   }
 
@@ -111,7 +111,7 @@ class ChainAndBlockStoreTest {
 
   private TopicPositions.Lease takeOver() {
     database.migrateTo("latest");
-    return archive.takeOver();
+    return store.takeOver();
   }
 
   private static ChainState kept(ChainState state) {
@@ -119,7 +119,7 @@ class ChainAndBlockStoreTest {
   }
 
   private void save(TopicPositions.Lease lease, ChainState before, ChainState after) {
-    archive.save(
+    store.save(
         lease,
         LogPosition.START,
         new ChainChanges(Map.of(CHAIN, before), List.of(after)),

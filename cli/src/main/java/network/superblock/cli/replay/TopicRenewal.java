@@ -2,6 +2,8 @@ package network.superblock.cli.replay;
 
 import static network.superblock.cli.topic.Broker.await;
 
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,8 +21,13 @@ import org.apache.kafka.common.errors.TopicExistsException;
 /** Empties a topic of one partition, which then begins again at offset 0. */
 record TopicRenewal(Admin admin, TopicPartition partition) implements AutoCloseable {
 
-  private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final int TRIES = 150;
+  /** The brokers take a moment to delete a topic. */
+  private static final RetryConfig UNTIL_DELETED =
+      RetryConfig.custom()
+          .maxAttempts(150)
+          .waitDuration(Duration.ofMillis(200))
+          .retryOnException(e -> e.getCause() instanceof TopicExistsException)
+          .build();
 
   static TopicRenewal of(Broker broker, TopicPartition partition) {
     return new TopicRenewal(Admin.create(broker.settings(Map.of())), partition);
@@ -39,24 +46,12 @@ record TopicRenewal(Admin admin, TopicPartition partition) implements AutoClosea
     for (var old : await(admin.describeTopics(List.of(name)).allTopicNames()).values())
       replicas = (short) old.partitions().getFirst().replicas().size();
     await(admin.deleteTopics(List.of(name)).all());
-    create(new NewTopic(name, 1, replicas).configs(settings));
-  }
-
-  /** The brokers take a moment to delete a topic. */
-  private void create(NewTopic topic) throws IOException {
-    for (var tries = 1; ; tries++) {
-      try {
-        await(admin.createTopics(List.of(topic)).all());
-        return;
-      } catch (IOException e) {
-        if (!(e.getCause() instanceof TopicExistsException) || tries == TRIES) throw e;
-      }
-      try {
-        Thread.sleep(PAUSE);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException(e);
-      }
+    var topic = new NewTopic(name, 1, replicas).configs(settings);
+    try {
+      Retry.of(name, UNTIL_DELETED)
+          .executeCallable(() -> await(admin.createTopics(List.of(topic)).all()));
+    } catch (Exception e) {
+      throw e instanceof IOException failure ? failure : new IOException(e);
     }
   }
 

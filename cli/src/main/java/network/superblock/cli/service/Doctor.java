@@ -89,7 +89,7 @@ public final class Doctor {
     } catch (RefusedException | UnreachableException e) {
       return List.of(Finding.bad("clocks", "cannot be read", e));
     }
-    long median = offsets.values().stream().sorted().toList().get(offsets.size() / 2);
+    var median = offsets.values().stream().sorted().toList().get(offsets.size() / 2);
     offsets.forEach((name, offset) -> {
       var off = Math.abs(offset - median);
       var what = "is %d ms %s the others".formatted(off, offset > median ? "ahead of" : "behind");

@@ -2,7 +2,7 @@ package network.superblock.devnet.cli;
 
 import java.time.Duration;
 import java.util.regex.Pattern;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.embedded.Port;
@@ -21,11 +21,11 @@ final class Converters {
   }
 
   /** The devnet calls its own console on loopback, so the host must include that interface. */
-  static Listening listening(String text) {
+  static ListenAddress listening(String text) {
     var match = Pattern.compile("(127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d{1,5})").matcher(text);
     if (!match.matches() || Integer.parseInt(match.group(2)) > 65_535)
       throw new TypeConversionException("write 127.0.0.1:<port> or 0.0.0.0:<port>");
-    return new Listening(match.group(1), new Port(Integer.parseInt(match.group(2))), false);
+    return new ListenAddress(match.group(1), new Port(Integer.parseInt(match.group(2))), false);
   }
 
   static Duration seconds(String text) {

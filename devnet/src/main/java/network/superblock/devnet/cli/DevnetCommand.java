@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.infrastructure.ShutdownSequence;
 import network.superblock.devnet.network.NetworkFacts;
@@ -43,7 +43,7 @@ final class DevnetCommand implements Callable<Integer> {
       names = "--listen",
       paramLabel = "<host:port>",
       description = "the network's address; use host 0.0.0.0 in a container (127.0.0.1:8080)")
-  private Listening listen = Listening.FIXED;
+  private ListenAddress listen = ListenAddress.FIXED;
 
   @Option(
       names = "--free-ports",
@@ -160,7 +160,7 @@ final class DevnetCommand implements Callable<Integer> {
     if (client != null) options.client(client);
     if (blockTime != null) options.blockTime(blockTime);
     if (traces != null) options.traces(traces);
-    return options.on(new Listening(listen.host(), listen.port(), freePorts));
+    return options.on(new ListenAddress(listen.host(), listen.port(), freePorts));
   }
 
   private static void stop(

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import network.superblock.cli.SuperblockCli;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.demo.Demo;
 import picocli.CommandLine;
 
@@ -28,7 +28,7 @@ public final class SuperblockCommand {
     requireNonNull(line.getSubcommands().get("devnet"))
         .registerConverter(Duration.class, Converters::seconds)
         .registerConverter(Integer.class, Converters::chainCount)
-        .registerConverter(Listening.class, Converters::listening);
+        .registerConverter(ListenAddress.class, Converters::listening);
     return line.registerConverter(Demo.class, Converters::demo);
   }
 }

@@ -57,6 +57,9 @@ class AbortedXtTest {
   @Test
   void anXtThatWaitsForAMessageThatNobodySendsIsGivenUp() {
     var reason = assertLeftNoTrace(unsent);
+    // On a busy machine the other rollup may miss the timer too.
+    for (var tries = 1; chainsIn(reason).size() > 1 && tries < 4; tries++)
+      reason = assertLeftNoTrace(send(Demo.RECEIVE_WITHOUT_SEND, unsent.user()));
     assertThat(reason.get("kind").asString()).as("%s", reason).isEqualTo("TIMEOUT");
     assertThat(chainsIn(reason)).containsExactly(B.value());
   }

@@ -2,12 +2,14 @@ package network.superblock.devnet.acceptance;
 
 import static network.superblock.devnet.acceptance.TestNetwork.A;
 import static network.superblock.devnet.acceptance.TestNetwork.B;
+import static network.superblock.devnet.acceptance.TestNetwork.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.acceptance.EventReader.Event;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
@@ -172,9 +174,13 @@ class CommittedXtTest {
     var number = RollupView.quantity(receipt.get("blockNumber"));
     assertThat(number.longValueExact())
         .isLessThanOrEqualTo(blockOf(superblock, chain).number().value());
-    var stored = network.storedBlock(chain, number);
+    // The block store may hear of the finality later than the queue.
+    var stored =
+        Await.within(LIMIT)
+            .until(
+                () -> network.storedBlock(chain, number),
+                block -> block.get("standing").asString().equals("FINALIZED"));
     assertThat(stored.get("hash")).isEqualTo(receipt.get("blockHash"));
-    assertThat(stored.get("standing").asString()).isEqualTo("FINALIZED");
     assertThat(stored.get("superblock").asLong()).isEqualTo(superblock.get("number").asLong());
   }
 

@@ -60,16 +60,17 @@ class ConsoleTest {
     var xt = submitted(page, TRIES);
     var row = "[data-key=\"" + xt.get("xtId").asString() + "\"]";
     assertThat(page.text(row + " .xt-own")).isEqualTo("your pingpong");
-    assertThat(page.text(row + " .xt-chains")).contains("77777", "88888");
+    awaitParts(page, row + " .xt-chains", "77777", "88888");
     assertThat(page.count(row + " .step[data-place=done]")).isEqualTo(7);
 
-    var log = page.text("#log");
-    assertThat(log).contains("77777 votes for xT", "88888 votes for xT");
-    assertThat(log).containsPattern("slot \\d+ seals 1 xT");
+    awaitParts(page, "#log", "77777 votes for xT", "88888 votes for xT");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(page.text("#log")).containsPattern("slot \\d+ seals 1 xT"));
     var superblock = xt.get("superblock").asString();
     await().atMost(SOON).until(() -> page.evaluate(finalCard(superblock)).asBoolean());
     assertThat(page.count(".lane")).isEqualTo(2);
-    assertThat(page.text(".lane")).contains("every 1 s");
+    awaitParts(page, ".lane", "every 1 s");
     await().atMost(SOON).until(() -> page.count(".peers tbody tr") == 2);
     pictures(page);
     assertThat(page.complaints()).isEmpty();
@@ -175,6 +176,11 @@ class ConsoleTest {
 
   private static void awaitText(Page page, String selector, String text) {
     await().atMost(LIMIT).until(() -> page.text(selector), text::equals);
+  }
+
+  /** The page hears from each service at that service's own pace. */
+  private static void awaitParts(Page page, String selector, String... parts) {
+    await().atMost(SOON).untilAsserted(() -> assertThat(page.text(selector)).contains(parts));
   }
 
   /** Submits until a vote was in time, as a slow machine may be too late for one. */

@@ -6,6 +6,7 @@ import static network.superblock.devnet.acceptance.RollupView.CONTRACTS;
 import static network.superblock.devnet.acceptance.RollupView.quantity;
 import static network.superblock.devnet.acceptance.TestNetwork.A;
 import static network.superblock.devnet.acceptance.TestNetwork.B;
+import static network.superblock.devnet.acceptance.TestNetwork.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
@@ -106,7 +108,12 @@ class ManyAtOnceTest {
           .doesNotHaveDuplicates()
           .allMatch(payment -> isOk(rollup, payment));
       for (var number : rollup.blocksOf(each.signed())) {
-        var stored = network.storedBlock(rollup.chain(), number);
+        // The block store may hear of the superblock later than the queue.
+        var stored =
+            Await.within(LIMIT)
+                .until(
+                    () -> network.storedBlock(rollup.chain(), number),
+                    block -> !block.get("standing").asString().equals("ACCEPTED"));
         assertThat(stored.get("hash")).isEqualTo(rollup.block(number).get("hash"));
         assertThat(stored.get("standing").asString()).isIn("INCLUDED", "FINALIZED");
       }

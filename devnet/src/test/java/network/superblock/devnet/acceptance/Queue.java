@@ -37,8 +37,11 @@ final class Queue implements AutoCloseable {
     return rest.post(XTS + "/simulate", XtApi.body(xt));
   }
 
+  /** The queue reads the registry by itself, so it may be the last to learn of a new rollup. */
   XtId submit(XtRequest xt) {
-    var answer = post(xt);
+    var answer =
+        Await.within(TestNetwork.LIMIT)
+            .until(() -> post(xt), it -> !it.body().path("type").asString("").endsWith("-chain"));
     assertThat(answer.status()).as("answer %s", answer.body()).isEqualTo(202);
     assertThat(answer.body().get("status").asString()).isEqualTo("QUEUED");
     assertThat(answer.body().get("xtId").asString()).isEqualTo(xt.id().toString());

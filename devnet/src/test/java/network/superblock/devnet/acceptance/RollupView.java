@@ -124,9 +124,12 @@ final class RollupView implements AutoCloseable {
     return node.call("eth_getBlockByNumber", hex(number), false);
   }
 
-  /** The receipt of a transaction that is in a block; empty for any other. */
+  /**
+   * The receipt of a transaction that is in a block; empty for any other. This asks the sequencer,
+   * because anvil itself also has receipts for a trial block.
+   */
   Optional<JsonNode> receipt(Bytes transaction) {
-    var receipt = node.call("eth_getTransactionReceipt", hashOf(transaction).toString());
+    var receipt = sequencer.call("eth_getTransactionReceipt", hashOf(transaction).toString());
     return Optional.of(receipt).filter(JsonNode::isObject);
   }
 

@@ -18,7 +18,7 @@ import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
@@ -91,7 +91,7 @@ final class TestNetwork implements AutoCloseable {
             .slot(SLOT)
             .chains(2)
             .l1Interval(L1_INTERVAL)
-            .on(Listening.FREE)
+            .on(ListenAddress.FREE)
             .traces(spans.endpoint());
     return new TestNetwork(data, spans, Devnet.start(options, System.out::println), logs);
   }

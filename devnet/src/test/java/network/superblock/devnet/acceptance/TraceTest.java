@@ -34,9 +34,17 @@ class TraceTest {
     var attempt = network.send(Demo.PINGPONG, USER);
     assertThat(attempt.end().get("status").asString()).isEqualTo("FINALIZED");
     var id = XtTracer.traceIdOf(attempt.request().id());
-    await().atMost(TestNetwork.LIMIT).untilAsserted(() -> assertIsWhole(network.spansOf(id)));
+    // Each service sends its spans at its own pace.
+    await()
+        .atMost(TestNetwork.LIMIT)
+        .untilAsserted(() -> {
+          var trace = network.spansOf(id);
+          assertIsWhole(trace);
+          assertHasEveryStep(trace);
+        });
+  }
 
-    var trace = network.spansOf(id);
+  private static void assertHasEveryStep(List<TracedSpan> trace) {
     var text = String.join("\n", TraceText.of(trace));
     assertThat(trace.stream().map(TracedSpan::replica))
         .as(text)

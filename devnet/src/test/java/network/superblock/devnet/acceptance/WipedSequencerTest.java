@@ -34,6 +34,9 @@ class WipedSequencerTest {
   void theClientGetsItsBlocksBackAndTheRollupTakesPartAgain() {
     Await.within(LIMIT).until(() -> rollup.height().intValue() > MANY);
     network.devnet().stop(SEQUENCER);
+    // The block store may lag, and it must have a block that the client will lose.
+    var kept = rollup.height().longValueExact() - MANY;
+    Await.within(LIMIT).until(() -> network.lastStoredBlock(A).get("number").asLong() > kept);
     var head = BigInteger.valueOf(network.lastStoredBlock(A).get("number").asLong());
     var blocks = hashesTo(head);
 

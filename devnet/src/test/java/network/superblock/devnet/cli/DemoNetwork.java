@@ -12,7 +12,7 @@ import java.time.Duration;
 import network.superblock.devnet.Await;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
@@ -33,7 +33,10 @@ record DemoNetwork(Devnet devnet, Path data) implements AutoCloseable {
   static DemoNetwork start(Path data) {
 
     var options =
-        DevnetOptions.keptIn(data).slot(SLOT).l1Interval(Duration.ofSeconds(1)).on(Listening.FREE);
+        DevnetOptions.keptIn(data)
+            .slot(SLOT)
+            .l1Interval(Duration.ofSeconds(1))
+            .on(ListenAddress.FREE);
     return new DemoNetwork(Devnet.start(options, System.out::println), data);
   }
 

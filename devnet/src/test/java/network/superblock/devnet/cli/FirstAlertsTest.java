@@ -11,13 +11,13 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.devnet.Devnet;
-import network.superblock.devnet.RecordedMetrics;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.junit.RawTopics;
+import network.superblock.embedded.junit.RecordedMetrics;
 import network.superblock.embedded.junit.RunningService;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -49,6 +49,7 @@ class FirstAlertsTest {
                   at.console(),
                   sequencer,
                   gateway,
+                  requireNonNull(at.gateways().get(at.sequencers().lastKey())),
                   at.slotService(),
                   at.xtQueueService(),
                   at.blockStoreService(),
@@ -110,7 +111,8 @@ class FirstAlertsTest {
           "{alertname='L1Away'}",
           "{alertname='DependencyAway',dependency='kafka'}",
           "{alertname='DependencyAway',dependency='postgres'}");
-      metrics.verify(data);
+      metrics.expectFired("GatewayLostItsPeers");
+      metrics.verify();
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
@@ -72,7 +72,7 @@ final class CrashNetwork implements AutoCloseable {
               .chains(2)
               .client(ON_GETH ? RollupClient.GETH : RollupClient.ANVIL)
               .l1Interval(Duration.ofSeconds(1))
-              .on(Listening.FREE)
+              .on(ListenAddress.FREE)
               .in(Hosting.PROCESSES_WITH_FAILPOINTS);
       var devnet = Devnet.start(options, System.out::println);
       return new CrashNetwork(data, devnet, startReplica(devnet));

@@ -112,9 +112,10 @@ class FailoverTest {
   }
 
   private void killAt(String point) {
-    var leader = leader();
-    awaitNewSlot(leader);
+    awaitNewSlot(leader());
     var payment = Payment.send(network);
+    // On a busy machine the other replica may have taken over meanwhile.
+    var leader = leader();
     network.arm(leader, point, "halt");
     var xt = submit();
     network.awaitReached(leader, point);
@@ -126,8 +127,10 @@ class FailoverTest {
 
   /** It stands before its append: what it writes when it wakes up is late and is ignored. */
   private void stopBefore(Class<? extends SlotRecord> record) {
+    awaitNewSlot(leader());
+    // On a busy machine the other replica may have taken over meanwhile.
     var leader = leader();
-    var term = awaitNewSlot(leader);
+    var term = new Term(current(leader).get("term").asLong());
     var point = "slot.decided." + record.getSimpleName();
     network.arm(leader, point, "pause");
     var xt = submit();
@@ -144,15 +147,14 @@ class FailoverTest {
     assertThat(settles(xt).late(term)).hasAtLeastOneElementOfType(record);
   }
 
-  /** Waits for a slot of which nearly all is left; the term in which it opens. */
-  private Term awaitNewSlot(String leader) {
+  /** Waits for a slot of which nearly all is left. */
+  private void awaitNewSlot(String leader) {
     var last = current(leader).at("/slot/slot").asLong();
     assertThat(
             Polling.until(
                 CrashNetwork.LIMIT, () -> current(leader).at("/slot/slot").asLong() > last))
         .as("a slot after %d opens", last)
         .isTrue();
-    return new Term(current(leader).get("term").asLong());
   }
 
   private XtRequest submit() {

@@ -26,6 +26,7 @@ import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Polling;
+import network.superblock.embedded.junit.RecordedMetrics;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRef;
@@ -90,7 +91,7 @@ class LostRecordsTest {
             network.signal("CONT", publisher);
             DataDirectory.delete(network.slotTopic());
             copy(old, network.slotTopic());
-            await().pollDelay(outage).until(() -> true);
+            await().pollDelay(outage).atMost(outage.plus(CrashNetwork.LIMIT)).until(() -> true);
           });
     } finally {
       network.signal("CONT", publisher);
@@ -120,6 +121,7 @@ class LostRecordsTest {
   /** The alert's gauge and the doctor name the loss until the command has repaired it. */
   private void repairs(Map<ChainClient, BlockRef> heads, String... command) {
     await().atMost(CrashNetwork.LIMIT).until(() -> lostRecordsGauge() > 0);
+    RecordedMetrics.assertRaises("SlotTopicLostRecords", at.blockStoreService());
     assertThat(doctor())
         .contains("BAD  sbcp.slot has lost its last", "then run superblock restore-log");
 

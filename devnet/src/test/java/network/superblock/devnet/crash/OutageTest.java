@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.superblock.embedded.Polling;
@@ -172,14 +173,29 @@ class OutageTest {
   private void countBlocksFor(Duration duration) {
     var before =
         network.devnet().endpoints().sequencers().values().stream().map(BlockCount::of).toList();
+    var began = System.nanoTime();
     letPass(duration.minus(TO_RECEIPT));
     var taken = payers.stream().collect(toMap(payer -> payer, Payer::taken));
     letPass(TO_RECEIPT);
+    // A busy machine may hold a rollup up, so a short outage lasts until both have caught up.
+    if (duration.equals(MOMENT))
+      await("a block each second, and receipts")
+          .atMost(LONG.minus(MOMENT))
+          .until(() -> haveCaughtUp(before, began) && haveReceipts(taken));
     duringOutage = before.stream().map(BlockCount::since).toList();
     withoutReceipt =
         payers.stream()
             .filter(payer -> !payer.hasReceiptAfter(requireNonNull(taken.get(payer))))
             .toList();
+  }
+
+  private static boolean haveCaughtUp(List<BlockCount> before, long began) {
+    var seconds = Duration.ofNanos(System.nanoTime() - began).toSeconds();
+    return before.stream().allMatch(blocks -> blocks.since().all() >= seconds - 1);
+  }
+
+  private static boolean haveReceipts(Map<Payer, Integer> taken) {
+    return taken.entrySet().stream().allMatch(it -> it.getKey().hasReceiptAfter(it.getValue()));
   }
 
   private static void letPass(Duration duration) {

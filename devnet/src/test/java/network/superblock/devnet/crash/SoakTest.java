@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class SoakTest {
   @Test
   void nothingGrowsUnderLoad(@TempDir Path data) throws Exception {
     RETENTIONS.forEach(setting -> System.setProperty(setting, "3m"));
-    var options = DevnetOptions.keptIn(data).slot(Duration.ofSeconds(2)).on(Listening.FREE);
+    var options = DevnetOptions.keptIn(data).slot(Duration.ofSeconds(2)).on(ListenAddress.FREE);
     try (var devnet = Devnet.start(options, _ -> {});
         var load = new SoakLoad(devnet.endpoints())) {
       var samples = new ArrayList<SoakSample>();

@@ -22,10 +22,10 @@ import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.embedded.junit.WrongClock;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.runtime.clock.WrongClock;
 import network.superblock.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,18 +95,23 @@ class WalletsOnAnvilTest extends WalletsTest {
     try {
       awaitEvent(submit(6), "SETTLED");
 
-      var at = devnet.endpoints();
-      var said =
-          superblock("doctor", "--url=" + at.console(), "--kafka=" + at.kafka(), "--l1=" + at.l1());
-      assertThat(said.lines().filter(line -> line.startsWith("BAD  clock")))
-          .as(said)
-          .singleElement()
-          .asString()
-          .contains(service, direction);
+      // The doctor cannot see a wrong clock in an answer that takes as long as the clock is off.
+      await().atMost(LIMIT).untilAsserted(() -> assertDoctorNames(service, direction));
     } finally {
       devnet.stop(service);
       devnet.restart(service);
     }
+  }
+
+  private void assertDoctorNames(String service, String direction) {
+    var at = devnet.endpoints();
+    var said =
+        superblock("doctor", "--url=" + at.console(), "--kafka=" + at.kafka(), "--l1=" + at.l1());
+    assertThat(said.lines().filter(line -> line.startsWith("BAD  clock")))
+        .as(said)
+        .singleElement()
+        .asString()
+        .contains(service, direction);
   }
 
   @Test

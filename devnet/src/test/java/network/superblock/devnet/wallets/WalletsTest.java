@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
-import network.superblock.devnet.DevnetOptions.Listening;
+import network.superblock.devnet.DevnetOptions.ListenAddress;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.rest.XtApi;
@@ -61,7 +61,7 @@ abstract class WalletsTest {
             .slot(Duration.ofSeconds(6))
             .client(client)
             .l1Interval(Duration.ofSeconds(1))
-            .on(Listening.FREE);
+            .on(ListenAddress.FREE);
     devnet = Devnet.start(options, System.out::println);
   }
 
@@ -109,9 +109,10 @@ abstract class WalletsTest {
                       new TransactionRequest(B, List.of(pay.apply(b, 0))))));
       await().atMost(LIMIT).until(() -> queue.report(xt).toString().contains("NONCE_TOO_HIGH"));
 
-      assertThat(b.nonceOf(user.address())).isEqualTo(1);
+      // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.
+      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nonceOf(user.address())).isEqualTo(1));
       var after = b.send(pay.apply(b, 1));
-      assertThat(b.nonceOf(user.address())).isEqualTo(2);
+      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nonceOf(user.address())).isEqualTo(2));
       a.send(pay.apply(a, 0));
 
       await().atMost(LIMIT).until(() -> b.blockOf(after).isPresent());

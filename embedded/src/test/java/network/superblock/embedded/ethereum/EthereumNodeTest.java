@@ -82,7 +82,7 @@ class EthereumNodeTest {
                   LIMIT,
                   () -> {
                     try {
-                      return rpc.height().compareTo("0x3") >= 0;
+                      return Long.decode(rpc.height()) >= 3;
                     } catch (IOException | InterruptedException e) {
                       throw new AssertionError(e);
                     }

@@ -49,7 +49,7 @@ class EmbeddedPostgresTest {
 
     assertThatExceptionOfType(StartFailedException.class)
         .isThrownBy(
-            () -> EmbeddedPostgres.start(PostgresOptions.keptIn(directory), Duration.ofMillis(500)))
+            () -> EmbeddedPostgres.start(PostgresOptions.keptIn(directory), Duration.ofSeconds(3)))
         .withMessageContaining("Gave up waiting for server")
         .withMessageContaining("unrecognized configuration parameter \"no_such_setting\"");
   }

@@ -173,8 +173,9 @@ class JsInteropTest {
     publish(forger, "scored", 21);
     eventually("the second is squared", () -> js.scoreOf(forger.peerId()) < -6);
     var honest = joinScored(SignaturePolicy.STRICT_SIGN);
-    for (var i = 0; i < 4; i++) publish(honest, "scored", 10 + i);
-    eventually("first deliveries count", () -> js.scoreOf(honest.peerId()) >= 2);
+    // Each earns a half, which may decay a little at any moment. Only all five give more than two.
+    for (var i = 0; i < 5; i++) publish(honest, "scored", 10 + i);
+    eventually("first deliveries count", () -> js.scoreOf(honest.peerId()) > 2);
   }
 
   private Libp2pHost joinScored(SignaturePolicy policy) {
@@ -194,6 +195,7 @@ class JsInteropTest {
     for (var peer : List.of(js, other)) {
       peer.run("subscribe", Map.of("topic", "held"));
       host.dial(peer.address()).toCompletableFuture().join();
+      eventually("our mesh", () -> isMeshed(host, "held", peer.id()));
       eventually("their mesh", () -> peer.hasInMesh("held", host.peerId()));
     }
     js.run("publish", Map.of("topic", "held", "size", 77));
@@ -228,6 +230,8 @@ class JsInteropTest {
         "middle", () -> isMeshed(middle, "five", js.id()) && isMeshed(middle, "five", other.id()));
     eventually(
         "last", () -> isMeshed(last, "five", other.id()) && other.hasInMesh("five", last.peerId()));
+    for (var peer : List.of(js, other))
+      eventually("their mesh", () -> peer.hasInMesh("five", middle.peerId()));
     publish(first, "five", COMMITMENT);
     assertThat(inboxes.get(2).await(COMMITMENT).author()).contains(first.peerId());
     assertThat(inboxes.get(1).await(COMMITMENT).source()).isEqualTo(js.id());

@@ -32,9 +32,9 @@ public record ScheduleSource(
   public static ScheduleSource at(URI address) {
     return new ScheduleSource(
         address,
-        Duration.ofSeconds(10),
-        Duration.ofMinutes(1),
-        Duration.ofSeconds(1),
-        Duration.ofSeconds(30));
+        /* answer= */ Duration.ofSeconds(10),
+        /* silence= */ Duration.ofMinutes(1),
+        /* firstPause= */ Duration.ofSeconds(1),
+        /* longestPause= */ Duration.ofSeconds(30));
   }
 }

@@ -39,8 +39,8 @@ public final class AbiReader {
    * @throws MalformedAbiException if its place or its length points beyond the encoding
    */
   public Bytes bytes(int index) throws MalformedAbiException {
-    int place = size(word(index));
-    int length = size(new Hash32(slice(place, AbiWord.SIZE)));
+    var place = size(word(index));
+    var length = size(new Hash32(slice(place, AbiWord.SIZE)));
     return slice((long) place + AbiWord.SIZE, length);
   }
 
@@ -62,7 +62,7 @@ public final class AbiReader {
    * @throws MalformedAbiException if no chain can have it
    */
   public static ChainId chain(Hash32 word) throws MalformedAbiException {
-    long value = number(word);
+    var value = number(word);
     if (value == 0) throw new MalformedAbiException("no chain has the id 0");
     return new ChainId(value);
   }
@@ -80,7 +80,7 @@ public final class AbiReader {
   }
 
   private int size(Hash32 word) throws MalformedAbiException {
-    long size = number(word);
+    var size = number(word);
     if (size > encoded.size()) throw new MalformedAbiException("an offset points beyond the end");
     return (int) size;
   }

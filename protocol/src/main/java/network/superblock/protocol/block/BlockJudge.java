@@ -15,8 +15,8 @@ import network.superblock.protocol.block.BundleProgress.Committed;
 import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainEffect.Adopt;
 import network.superblock.protocol.block.ChainEffect.Execute;
+import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.block.ChainEffect.ReadOn;
-import network.superblock.protocol.block.ChainEffect.Tell;
 import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.block.ChainInput.FoundInvalid;
@@ -163,7 +163,7 @@ public final class BlockJudge {
         var verdict =
             new BlockVerdict.Accepted(
                 chain.chain(), valid.head(), block.parentHash(), xts, rules.checkedBy());
-        var tell = new Tell(block, verdict);
+        var tell = new PublishVerdict(block, verdict);
         var longer = chain.extendedBy(valid.head());
         yield switch (rules.checkedBy()) {
           case EVIDENCE -> Step.to(longer, tell);
@@ -185,7 +185,7 @@ public final class BlockJudge {
             chain.chain(), instance, block.vote(), sent.block().hash(), digests, rules.checkedBy());
     return Step.to(
         chain.with(instance, new VotedOn(run.bundle(), new Candidate(sent, digests))),
-        new Tell(sent.block(), verdict));
+        new PublishVerdict(sent.block(), verdict));
   }
 
   private static Step<ChainState, ChainEffect> reject(
@@ -193,7 +193,7 @@ public final class BlockJudge {
     var block = sent.block();
     var ref = new BlockRef(block.number(), block.hash());
     var verdict = new BlockVerdict.Rejected(chain.chain(), ref, fault.label(), detail);
-    return Step.to(chain, new Tell(block, verdict));
+    return Step.to(chain, new PublishVerdict(block, verdict));
   }
 
   /** The last candidate block takes the place of the block that never came. */

@@ -14,7 +14,7 @@ public sealed interface ChainEffect {
   record Execute(L2Block block) implements ChainEffect {}
 
   /** Store the verdict, and the block if it is accepted; once that is durable, tell the verdict. */
-  record Tell(L2Block block, BlockVerdict verdict) implements ChainEffect {}
+  record PublishVerdict(L2Block block, BlockVerdict verdict) implements ChainEffect {}
 
   /** The verifying client makes the accepted block its head. */
   record Adopt(L2Block block) implements ChainEffect {}

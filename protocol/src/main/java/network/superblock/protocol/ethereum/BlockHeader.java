@@ -114,8 +114,8 @@ public record BlockHeader(
 
   /** The base fee of the next block. See EIP-1559. */
   public BigInteger nextBaseFee() {
-    long target = gasLimit / GAS_ELASTICITY;
-    long distance = gasUsed - target;
+    var target = gasLimit / GAS_ELASTICITY;
+    var distance = gasUsed - target;
     if (distance == 0) return baseFee;
     var change =
         baseFee
@@ -131,7 +131,7 @@ public record BlockHeader(
   }
 
   private static Instant timestamp(RlpString field) throws MalformedRlpException {
-    long seconds = field.toLong();
+    var seconds = field.toLong();
     if (seconds > LATEST_SECOND) throw new MalformedRlpException("no clock shows " + seconds);
     return Instant.ofEpochSecond(seconds);
   }

@@ -28,7 +28,7 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
   /** Decodes a block from its RLP. */
   public static EthereumBlock decode(Bytes rlp) throws MalformedRlpException {
     var parts = RlpDecoder.decode(rlp, RlpLimits.BLOCK).asList().sized(4, 4);
-    List<Bytes> transactions = new ArrayList<>();
+    var transactions = new ArrayList<Bytes>();
     for (var transaction : parts.list(1).items()) transactions.add(raw(transaction));
     if (!parts.list(2).isEmpty() || !parts.list(3).isEmpty())
       throw new MalformedRlpException("the block has ommers or withdrawals");

@@ -40,19 +40,19 @@ public record Receipt(
   /** Decodes a receipt as the receipts trie holds it (EIP-2718). */
   public static Receipt decode(Bytes encoded) throws MalformedRlpException {
     var typed = !encoded.isEmpty() && encoded.get(0) >= 0;
-    int type = typed ? encoded.get(0) : 0;
+    var type = typed ? encoded.get(0) : 0;
     var rlp = typed ? encoded.slice(1, encoded.size()) : encoded;
-    int most = type == DEPOSIT ? FIELDS + 2 : FIELDS;
+    var most = type == DEPOSIT ? FIELDS + 2 : FIELDS;
     var fields = RlpDecoder.decode(rlp, RlpLimits.BLOCK).asList().sized(FIELDS, most);
     var status = fields.string(0);
     if (!status.isEmpty() && !status.equals(SUCCESS))
       throw new MalformedRlpException("a receipt has the status " + status);
-    List<ContractLog> logs = new ArrayList<>();
+    var logs = new ArrayList<ContractLog>();
     for (var log : fields.list(3).items()) logs.add(log(log.asList().sized(3, 3)));
     if (status.isEmpty() && !logs.isEmpty())
       throw new MalformedRlpException("a failed transaction has logs");
-    List<Long> deposit = new ArrayList<>();
-    for (int i = FIELDS; i < fields.size(); i++) deposit.add(fields.string(i).toLong());
+    var deposit = new ArrayList<Long>();
+    for (var i = FIELDS; i < fields.size(); i++) deposit.add(fields.string(i).toLong());
     return new Receipt(
         type,
         !status.isEmpty(),
@@ -64,18 +64,18 @@ public record Receipt(
 
   /** The value in the receipts trie, whose root a header names. */
   public Bytes encoded() {
-    List<RlpItem> fields = new ArrayList<>();
+    var fields = new ArrayList<RlpItem>();
     fields.add(succeeded ? SUCCESS : RlpString.EMPTY);
     fields.add(RlpString.of(cumulativeGasUsed));
     fields.add(RlpString.of(logsBloom));
     fields.add(RlpList.of(logs.stream().map(Receipt::rlp).toList()));
-    for (long field : depositFields) fields.add(RlpString.of(field));
+    for (var field : depositFields) fields.add(RlpString.of(field));
     var rlp = RlpList.of(fields).encoded();
     return type == 0 ? rlp : Bytes.of((byte) type).concat(rlp);
   }
 
   private static ContractLog log(RlpList fields) throws MalformedRlpException {
-    List<Hash32> topics = new ArrayList<>();
+    var topics = new ArrayList<Hash32>();
     for (var topic : fields.list(1).sized(0, 4).items()) topics.add(topic.asString().toHash());
     return new ContractLog(fields.string(0).toAddress(), topics, fields.string(2).value());
   }

@@ -5,18 +5,18 @@ import java.time.Instant;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeadershipEffect.AppendClaim;
-import network.superblock.protocol.leadership.LeadershipEffect.Beat;
+import network.superblock.protocol.leadership.LeadershipEffect.BecomeLeader;
 import network.superblock.protocol.leadership.LeadershipEffect.StepDown;
-import network.superblock.protocol.leadership.LeadershipEffect.TakeOver;
+import network.superblock.protocol.leadership.LeadershipEffect.WriteHeartbeat;
 import network.superblock.protocol.leadership.LeadershipEvent.AppendFailed;
 import network.superblock.protocol.leadership.LeadershipEvent.ClaimRead;
 import network.superblock.protocol.leadership.LeadershipEvent.HeartbeatHeard;
 import network.superblock.protocol.leadership.LeadershipEvent.LeaderHeard;
 import network.superblock.protocol.leadership.LeadershipEvent.Ticked;
 import network.superblock.protocol.leadership.LeadershipEvent.Written;
-import network.superblock.protocol.leadership.LeadershipState.Claiming;
-import network.superblock.protocol.leadership.LeadershipState.Following;
-import network.superblock.protocol.leadership.LeadershipState.Leading;
+import network.superblock.protocol.leadership.LeadershipState.ClaimantState;
+import network.superblock.protocol.leadership.LeadershipState.FollowerState;
+import network.superblock.protocol.leadership.LeadershipState.LeaderState;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 
 /**
@@ -35,34 +35,35 @@ public final class Leadership {
 
   /** A replica that has read the log to its end. */
   public static LeadershipState caughtUp(Term term, Instant now) {
-    return new Following(term, now);
+    return new FollowerState(term, now);
   }
 
   public Step<LeadershipState, LeadershipEffect> on(
       LeadershipState state, LeadershipEvent event, Instant now) {
     return switch (new When(state, event)) {
-      case When(Following s, LeaderHeard _) -> Step.to(new Following(s.term(), now));
-      case When(Following s, HeartbeatHeard e) when e.term().compareTo(s.term()) >= 0 ->
-          Step.to(new Following(s.term(), now));
+      case When(FollowerState s, LeaderHeard _) -> Step.to(new FollowerState(s.term(), now));
+      case When(FollowerState s, HeartbeatHeard e) when e.term().compareTo(s.term()) >= 0 ->
+          Step.to(new FollowerState(s.term(), now));
       // If this is our own abandoned claim, we stay silent, and so its term ends.
-      case When(Following _, ClaimRead e) -> Step.to(new Following(e.claim().term(), now));
-      case When(Following s, Ticked _) when hasElapsed(s.heardAt(), rules.silence(), now) ->
+      case When(FollowerState _, ClaimRead e) -> Step.to(new FollowerState(e.claim().term(), now));
+      case When(FollowerState s, Ticked _) when hasElapsed(s.heardAt(), rules.silence(), now) ->
           claim(s, now);
 
-      case When(Claiming s, ClaimRead e) when isOurs(e.claim(), s.claimed()) ->
-          Step.to(new Leading(s.claimed(), now), new TakeOver());
-      case When(Claiming _, ClaimRead e) -> Step.to(new Following(e.claim().term(), now));
-      case When(Claiming s, AppendFailed _) -> Step.to(new Following(s.term(), now));
-      case When(Claiming s, Ticked _) when hasElapsed(s.claimedAt(), rules.silence(), now) ->
-          Step.to(new Following(s.term(), now));
+      case When(ClaimantState s, ClaimRead e) when isOurs(e.claim(), s.claimed()) ->
+          Step.to(new LeaderState(s.claimed(), now), new BecomeLeader());
+      case When(ClaimantState _, ClaimRead e) -> Step.to(new FollowerState(e.claim().term(), now));
+      case When(ClaimantState s, AppendFailed _) -> Step.to(new FollowerState(s.term(), now));
+      case When(ClaimantState s, Ticked _) when hasElapsed(s.claimedAt(), rules.silence(), now) ->
+          Step.to(new FollowerState(s.term(), now));
 
-      case When(Leading s, ClaimRead e) when isOurs(e.claim(), s.term()) -> Step.to(s);
-      case When(Leading _, ClaimRead e) ->
-          Step.to(new Following(e.claim().term(), now), new StepDown());
-      case When(Leading s, AppendFailed _) -> Step.to(new Following(s.term(), now), new StepDown());
-      case When(Leading s, Written _) -> Step.to(new Leading(s.term(), now));
-      case When(Leading s, Ticked _) when hasElapsed(s.wroteAt(), rules.heartbeat(), now) ->
-          Step.to(s, new Beat(new LeaderClaim(s.term(), rules.replica())));
+      case When(LeaderState s, ClaimRead e) when isOurs(e.claim(), s.term()) -> Step.to(s);
+      case When(LeaderState _, ClaimRead e) ->
+          Step.to(new FollowerState(e.claim().term(), now), new StepDown());
+      case When(LeaderState s, AppendFailed _) ->
+          Step.to(new FollowerState(s.term(), now), new StepDown());
+      case When(LeaderState s, Written _) -> Step.to(new LeaderState(s.term(), now));
+      case When(LeaderState s, Ticked _) when hasElapsed(s.wroteAt(), rules.heartbeat(), now) ->
+          Step.to(s, new WriteHeartbeat(new LeaderClaim(s.term(), rules.replica())));
 
       case When(_, LeaderHeard _),
           When(_, HeartbeatHeard _),
@@ -73,10 +74,11 @@ public final class Leadership {
     };
   }
 
-  private Step<LeadershipState, LeadershipEffect> claim(Following s, Instant now) {
+  private Step<LeadershipState, LeadershipEffect> claim(FollowerState s, Instant now) {
     var next = s.term().next();
     return Step.to(
-        new Claiming(s.term(), next, now), new AppendClaim(new LeaderClaim(next, rules.replica())));
+        new ClaimantState(s.term(), next, now),
+        new AppendClaim(new LeaderClaim(next, rules.replica())));
   }
 
   private boolean isOurs(LeaderClaim claim, Term term) {

@@ -9,10 +9,10 @@ public sealed interface LeadershipEffect {
   record AppendClaim(LeaderClaim claim) implements LeadershipEffect {}
 
   /** Show the other replicas that this leader is alive. */
-  record Beat(LeaderClaim claim) implements LeadershipEffect {}
+  record WriteHeartbeat(LeaderClaim claim) implements LeadershipEffect {}
 
   /** Continue the slot from the state of the log at the claim. */
-  record TakeOver() implements LeadershipEffect {}
+  record BecomeLeader() implements LeadershipEffect {}
 
   /** Stop writing. Records that were not read back from the log do not count. */
   record StepDown() implements LeadershipEffect {}

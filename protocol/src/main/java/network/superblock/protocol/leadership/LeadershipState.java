@@ -10,11 +10,11 @@ public sealed interface LeadershipState {
   Term term();
 
   /** Another replica leads, or none. */
-  record Following(Term term, Instant heardAt) implements LeadershipState {}
+  record FollowerState(Term term, Instant heardAt) implements LeadershipState {}
 
   /** This replica has claimed the next term and waits to read its claim in the log. */
-  record Claiming(Term term, Term claimed, Instant claimedAt) implements LeadershipState {}
+  record ClaimantState(Term term, Term claimed, Instant claimedAt) implements LeadershipState {}
 
   /** This replica's claim was the first of its term. */
-  record Leading(Term term, Instant wroteAt) implements LeadershipState {}
+  record LeaderState(Term term, Instant wroteAt) implements LeadershipState {}
 }

@@ -20,7 +20,7 @@ public final class MailboxFold {
 
   /** The root after the message of this key. */
   public static Hash32 fold(Hash32 root, MailboxKey key, Bytes data) {
-    int padding = Math.floorMod(-data.size(), AbiWord.SIZE);
+    var padding = Math.floorMod(-data.size(), AbiWord.SIZE);
     return Hash32.of(
         new Keccak256()
             .update(root.bytes())

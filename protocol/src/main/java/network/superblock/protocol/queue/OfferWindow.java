@@ -20,13 +20,13 @@ import network.superblock.protocol.XtId;
 public final class OfferWindow {
 
   /** A waiting xT that may run in the slot. */
-  public record Candidate(XtId id, long rank, SortedSet<ChainId> chains, Instant queuedAt) {
+  public record WaitingXt(XtId id, long rank, SortedSet<ChainId> chains, Instant queuedAt) {
 
     /** Orders by rank, then by id. */
-    public static final Comparator<Candidate> BY_RANK =
-        Comparator.comparingLong(Candidate::rank).thenComparing(Candidate::id);
+    public static final Comparator<WaitingXt> BY_RANK =
+        Comparator.comparingLong(WaitingXt::rank).thenComparing(WaitingXt::id);
 
-    public Candidate {
+    public WaitingXt {
       chains = Collections.unmodifiableSortedSet(new TreeSet<>(chains));
     }
   }
@@ -69,10 +69,10 @@ public final class OfferWindow {
   }
 
   /** Adds the candidates that fit, best rank first, and returns them. */
-  public List<Candidate> fill(Collection<Candidate> candidates, Instant now) {
-    var ordered = new TreeSet<>(Candidate.BY_RANK);
+  public List<WaitingXt> fill(Collection<WaitingXt> candidates, Instant now) {
+    var ordered = new TreeSet<>(WaitingXt.BY_RANK);
     ordered.addAll(candidates);
-    var chosen = new ArrayList<Candidate>();
+    var chosen = new ArrayList<WaitingXt>();
     var reserved = new TreeSet<ChainId>();
     for (var candidate : ordered) {
       if (standing.size() >= rules.maxOffers()) break;
@@ -85,13 +85,13 @@ public final class OfferWindow {
     return List.copyOf(chosen);
   }
 
-  private boolean hasRoom(Candidate candidate, SortedSet<ChainId> reserved) {
+  private boolean hasRoom(WaitingXt candidate, SortedSet<ChainId> reserved) {
     return candidate.chains().stream()
         .allMatch(chain -> !reserved.contains(chain) && loadOf(chain) < rules.maxPerChain());
   }
 
   /** An old xT reserves its chains, so that an xT with many chains does not starve. */
-  private boolean isReserving(Candidate candidate, Instant now) {
+  private boolean isReserving(WaitingXt candidate, Instant now) {
     return !now.isBefore(candidate.queuedAt().plus(rules.reserveAfter()));
   }
 

@@ -7,7 +7,6 @@ import static network.superblock.protocol.rlp.RlpHeader.SHORT_LIST;
 import static network.superblock.protocol.rlp.RlpHeader.SHORT_STRING;
 
 import java.util.ArrayList;
-import java.util.List;
 import network.superblock.protocol.Bytes;
 
 /**
@@ -47,7 +46,7 @@ public final class RlpDecoder {
     if (++items > limits.maxItems())
       throw new MalformedRlpException("more than " + limits.maxItems() + " items");
     if (start >= bound) throw new MalformedRlpException("the input ends before an item");
-    int prefix = source[start] & 0xff;
+    var prefix = source[start] & 0xff;
     if (prefix < SHORT_STRING) return new RlpString(source, start, start, start + 1);
     if (prefix <= LONG_STRING) return shortString(start, prefix - SHORT_STRING, bound);
     if (prefix < SHORT_LIST) return longString(start, prefix - LONG_STRING, bound);
@@ -56,22 +55,22 @@ public final class RlpDecoder {
   }
 
   private RlpItem shortString(int start, int length, int bound) throws MalformedRlpException {
-    int payload = start + 1;
-    int end = endOf(payload, length, bound);
+    var payload = start + 1;
+    var end = endOf(payload, length, bound);
     if (length == 1 && source[payload] >= 0)
       throw new MalformedRlpException("a byte below 0x80 has a header");
     return new RlpString(source, start, payload, end);
   }
 
   private RlpItem longString(int start, int lengthBytes, int bound) throws MalformedRlpException {
-    int payload = start + 1 + lengthBytes;
-    int length = length(start + 1, lengthBytes, bound);
+    var payload = start + 1 + lengthBytes;
+    var length = length(start + 1, lengthBytes, bound);
     return new RlpString(source, start, payload, endOf(payload, length, bound));
   }
 
   private RlpItem longList(int start, int lengthBytes, int bound, int depth)
       throws MalformedRlpException {
-    int length = length(start + 1, lengthBytes, bound);
+    var length = length(start + 1, lengthBytes, bound);
     return list(start, start + 1 + lengthBytes, length, bound, depth);
   }
 
@@ -79,9 +78,9 @@ public final class RlpDecoder {
       throws MalformedRlpException {
     if (depth >= limits.maxDepth())
       throw new MalformedRlpException("lists nest deeper than " + limits.maxDepth());
-    int end = endOf(payload, length, bound);
-    List<RlpItem> children = new ArrayList<>();
-    for (int next = payload; next < end; ) {
+    var end = endOf(payload, length, bound);
+    var children = new ArrayList<RlpItem>();
+    for (var next = payload; next < end; ) {
       var child = item(next, end, depth + 1);
       children.add(child);
       next = child.end;
@@ -93,8 +92,8 @@ public final class RlpDecoder {
     if (lengthBytes > Integer.BYTES || lengthBytes > bound - start)
       throw new MalformedRlpException("a length reaches beyond the input");
     if (source[start] == 0) throw new MalformedRlpException("a length has leading zeros");
-    long length = 0;
-    for (int i = start; i < start + lengthBytes; i++) length = (length << 8) | (source[i] & 0xff);
+    var length = 0L;
+    for (var i = start; i < start + lengthBytes; i++) length = (length << 8) | (source[i] & 0xff);
     if (length <= MAX_SHORT_LENGTH)
       throw new MalformedRlpException("a short length in the long form");
     if (length > bound - start)

@@ -18,13 +18,13 @@ final class RlpHeader {
 
   /** An array that starts with the header and has room for the payload behind it. */
   static byte[] framed(int shortPrefix, int payloadLength) {
-    int headerSize = sizeFor(payloadLength);
+    var headerSize = sizeFor(payloadLength);
     var frame = new byte[Math.addExact(headerSize, payloadLength)];
     if (headerSize == 1) {
       frame[0] = (byte) (shortPrefix + payloadLength);
       return frame;
     }
-    int lengthBytes = headerSize - 1;
+    var lengthBytes = headerSize - 1;
     frame[0] = (byte) (shortPrefix + MAX_SHORT_LENGTH + lengthBytes);
     for (int i = lengthBytes, rest = payloadLength; i > 0; i--, rest >>>= 8) frame[i] = (byte) rest;
     return frame;

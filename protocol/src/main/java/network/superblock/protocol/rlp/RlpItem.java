@@ -51,7 +51,7 @@ public abstract sealed class RlpItem permits RlpString, RlpList {
   @Override
   public int hashCode() {
     var hash = 1;
-    for (int i = start; i < end; i++) hash = 31 * hash + source[i];
+    for (var i = start; i < end; i++) hash = 31 * hash + source[i];
     return hash;
   }
 

@@ -21,8 +21,8 @@ public final class RlpList extends RlpItem {
     var length = 0;
     for (var item : items) length = Math.addExact(length, item.encodedSize());
     var frame = RlpHeader.framed(RlpHeader.SHORT_LIST, length);
-    int payload = frame.length - length;
-    int next = payload;
+    var payload = frame.length - length;
+    var next = payload;
     for (var item : items) {
       item.copyEncodingTo(frame, next);
       next += item.encodedSize();

@@ -44,7 +44,7 @@ public final class RlpString extends RlpItem {
   private static RlpString of(byte[] value) {
     if (value.length == 1 && value[0] >= 0) return new RlpString(value, 0, 0, 1);
     var frame = RlpHeader.framed(RlpHeader.SHORT_STRING, value.length);
-    int payload = frame.length - value.length;
+    var payload = frame.length - value.length;
     System.arraycopy(value, 0, frame, payload, value.length);
     return new RlpString(frame, 0, payload, frame.length);
   }
@@ -74,8 +74,8 @@ public final class RlpString extends RlpItem {
   /** Reads a number below 2^63, and refuses leading zeros. */
   public long toLong() throws MalformedRlpException {
     requireNumber(Long.BYTES);
-    long number = 0;
-    for (int i = payload; i < end; i++) number = (number << 8) | (source[i] & 0xff);
+    var number = 0L;
+    for (var i = payload; i < end; i++) number = (number << 8) | (source[i] & 0xff);
     if (number < 0) throw new MalformedRlpException("a number is above 2^63 - 1");
     return number;
   }

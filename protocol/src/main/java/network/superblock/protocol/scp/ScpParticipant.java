@@ -46,7 +46,7 @@ public final class ScpParticipant {
   public static Step<ParticipantState, CircMessage> executed(
       Running before, SimulationResult result) {
     var s = again(before);
-    var objection = Objections.to(s, result).<SimulationResult>map(Failed::new);
+    var objection = LegChecks.to(s, result).<SimulationResult>map(Failed::new);
     return switch (objection.orElse(result)) {
       case Failed(var refusal) -> Step.to(new Refused(s.leg(), refusal));
       case Succeeded r ->

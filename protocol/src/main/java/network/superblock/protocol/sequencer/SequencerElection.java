@@ -78,7 +78,7 @@ final class SequencerElection {
     var claim = read.claim();
     if (read.topic() == OwnTopic.BLOCKS && countsBlocksOf(claim.term()))
       termOfBlocks = claim.term();
-    int later = claim.term().compareTo(term);
+    var later = claim.term().compareTo(term);
     if (later == 0 && claim.process().equals(rules.process())) return readOwn(read.topic());
     if (later < 0) return Optional.empty();
     return switch (phase) {

@@ -42,16 +42,16 @@ final class BundleHistory {
    * @param committed the size of its last large bundle that committed
    * @param timePerXt how long each xT of that bundle took
    */
-  private record Pace(int limit, Instant growsFrom, int committed, Duration timePerXt) {
-    static final Pace UNKNOWN = new Pace(FIRST_SIZE, Instant.MIN, 0, Duration.ZERO);
+  private record BundleLimit(int limit, Instant growsFrom, int committed, Duration timePerXt) {
+    static final BundleLimit UNKNOWN = new BundleLimit(FIRST_SIZE, Instant.MIN, 0, Duration.ZERO);
 
-    Pace limitedTo(int next) {
-      return new Pace(next, growsFrom, committed, timePerXt);
+    BundleLimit limitedTo(int next) {
+      return new BundleLimit(next, growsFrom, committed, timePerXt);
     }
   }
 
   private final SlotRules rules;
-  private final SequencedMap<Set<ChainId>, Pace> paces = new LinkedHashMap<>();
+  private final SequencedMap<Set<ChainId>, BundleLimit> paces = new LinkedHashMap<>();
   private final Map<InstanceId, Instant> starts = new HashMap<>();
   private final SequencedSet<XtId> conflicted = new LinkedHashSet<>();
 
@@ -64,7 +64,7 @@ final class BundleHistory {
 
   /** Returns the largest bundle for these rollups that is likely to be decided before the seal. */
   int limitOf(Set<ChainId> group, Slot slot, Instant now) {
-    var pace = paces.getOrDefault(group, Pace.UNKNOWN);
+    var pace = paces.getOrDefault(group, BundleLimit.UNKNOWN);
     var limit = Math.min(pace.limit(), rules.maxBundleSize());
     if (!pace.timePerXt().isPositive()) return limit;
     var left = Duration.between(now, rules.schedule().cutoverOf(slot).minus(rules.sealGrace()));
@@ -90,7 +90,7 @@ final class BundleHistory {
     noteConflicts(start.bundle(), decision);
     if (startedAt == null || notesFullDraft(decision, ledger) || start.bundle().inTurn()) return;
     var group = start.bundle().chains();
-    var pace = paces.getOrDefault(group, Pace.UNKNOWN);
+    var pace = paces.getOrDefault(group, BundleLimit.UNKNOWN);
     var size = start.bundle().size();
     paces.putLast(
         group,
@@ -119,7 +119,7 @@ final class BundleHistory {
     return !draft.isEmpty();
   }
 
-  private Pace afterCommit(Pace pace, int size, Duration took, Instant now) {
+  private BundleLimit afterCommit(BundleLimit pace, int size, Duration took, Instant now) {
     var timer = rules.schedule().scpTimer();
     var limit = Math.min(pace.limit(), rules.maxBundleSize());
     if (took.compareTo(timer.dividedBy(2)) < 0 && !now.isBefore(pace.growsFrom()))
@@ -128,10 +128,11 @@ final class BundleHistory {
       limit = Math.max(size * 3 / 4, limit / 2);
     // A small bundle spends most of its time on round trips, so it says little about a large one.
     if (size < FIRST_SIZE) return pace.limitedTo(limit);
-    return new Pace(limit, pace.growsFrom(), size, took.dividedBy(size));
+    return new BundleLimit(limit, pace.growsFrom(), size, took.dividedBy(size));
   }
 
-  private static Pace afterAbort(Pace pace, int size, Decision.Abort abort, Instant now) {
+  private static BundleLimit afterAbort(
+      BundleLimit pace, int size, Decision.Abort abort, Instant now) {
     if (abort.reason() instanceof AbortReason.CutOff || !abort.blamed().isEmpty() || size == 1)
       return pace;
     var committed = pace.committed();
@@ -139,7 +140,7 @@ final class BundleHistory {
         && why.cause() == VoteRefusal.Cause.BLOCK_FULL
         && committed >= size / 2
         && committed < size)
-      return new Pace(committed, now.plus(GROWTH_PAUSE), committed, pace.timePerXt());
+      return new BundleLimit(committed, now.plus(GROWTH_PAUSE), committed, pace.timePerXt());
     // Halving also finds an xT that spoils bundles without being blamed: in the end it runs alone.
     return pace.limitedTo(size / 2);
   }

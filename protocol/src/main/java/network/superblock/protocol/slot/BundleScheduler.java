@@ -42,7 +42,7 @@ final class BundleScheduler {
     ALONE
   }
 
-  private record Account(ChainId chain, Address signer) {}
+  private record WalletOnChain(ChainId chain, Address signer) {}
 
   private final SlotRules rules;
   private final BundleHistory pastBundles;
@@ -61,7 +61,7 @@ final class BundleScheduler {
             - s.ledger().unsettled().values().stream().mapToInt(BundleScheduler::weightOf).sum();
     for (var instance : s.running().values()) room -= instance.start().bundle().size();
     var offers = readyOffers(s.run(), now);
-    var passedOver = new HashSet<Account>();
+    var passedOver = new HashSet<WalletOnChain>();
     for (var i = 0; i < offers.size() && room > 0; i++) {
       if (s.running().size() + starting.size() >= rules.maxConcurrentInstances()) break;
       var offer = offers.get(i);
@@ -84,12 +84,12 @@ final class BundleScheduler {
     return bundle.ids().size() + 1 + bundle.participants().size() / 4;
   }
 
-  private static List<Account> accountsOf(XtOffer offer) {
+  private static List<WalletOnChain> accountsOf(XtOffer offer) {
     return offer.xt().chains().stream()
         .flatMap(chain ->
             offer.signers().stream()
                 .limit(SIGNERS_ORDERED)
-                .map(signer -> new Account(chain, signer)))
+                .map(signer -> new WalletOnChain(chain, signer)))
         .toList();
   }
 
@@ -106,7 +106,7 @@ final class BundleScheduler {
   /**
    * Bundles the first offer with later ones for the same rollups, and keeps each wallet's order.
    */
-  private Bundle fill(List<XtOffer> offers, Set<Account> earlier, SlotRun run, Instant now) {
+  private Bundle fill(List<XtOffer> offers, Set<WalletOnChain> earlier, SlotRun run, Instant now) {
     var history = run.offers();
 
     var first = offers.getFirst();

@@ -10,9 +10,9 @@ import network.superblock.protocol.leadership.LeadershipEffect;
 import network.superblock.protocol.leadership.LeadershipEvent;
 import network.superblock.protocol.leadership.LeadershipRules;
 import network.superblock.protocol.leadership.LeadershipState;
-import network.superblock.protocol.leadership.LeadershipState.Claiming;
-import network.superblock.protocol.leadership.LeadershipState.Following;
-import network.superblock.protocol.leadership.LeadershipState.Leading;
+import network.superblock.protocol.leadership.LeadershipState.ClaimantState;
+import network.superblock.protocol.leadership.LeadershipState.FollowerState;
+import network.superblock.protocol.leadership.LeadershipState.LeaderState;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SlotRecord;
@@ -53,7 +53,7 @@ public final class Publisher {
   private boolean isLogKnown;
   private boolean isCaughtUp;
   private boolean isAppending;
-  private LeadershipState standing = new Following(new Term(0), Instant.EPOCH);
+  private LeadershipState standing = new FollowerState(new Term(0), Instant.EPOCH);
   private Optional<SlotDriver> leader = Optional.empty();
   private Instant alarm = Instant.MIN;
 
@@ -145,8 +145,8 @@ public final class Publisher {
   private void append() {
     var term =
         switch (standing) {
-          case Claiming s -> s.claimed();
-          case Following _, Leading _ -> standing.term();
+          case ClaimantState s -> s.claimed();
+          case FollowerState _, LeaderState _ -> standing.term();
         };
     effects.add(new Append(term, unwritten));
     unwritten.clear();
@@ -158,9 +158,9 @@ public final class Publisher {
     if (!isAppending) {
       var turn =
           switch (standing) {
-            case Following s -> s.heardAt().plus(replicas.silence());
-            case Claiming s -> s.claimedAt().plus(replicas.silence());
-            case Leading s -> s.wroteAt().plus(replicas.heartbeat());
+            case FollowerState s -> s.heardAt().plus(replicas.silence());
+            case ClaimantState s -> s.claimedAt().plus(replicas.silence());
+            case LeaderState s -> s.wroteAt().plus(replicas.heartbeat());
           };
       if (turn.isBefore(next)) next = turn;
     }
@@ -183,11 +183,11 @@ public final class Publisher {
         if (!isLogKnown) throw new IllegalStateException(LOST_LOG);
         unwritten.add(claim);
       }
-      case LeadershipEffect.Beat(var claim) -> {
+      case LeadershipEffect.WriteHeartbeat(var claim) -> {
         effects.add(new SendHeartbeat(claim));
         isAppending = true;
       }
-      case LeadershipEffect.TakeOver _ -> {
+      case LeadershipEffect.BecomeLeader _ -> {
         leader = Optional.of(new SlotDriver(rules, rollups, followed, inputs, now));
         effects.add(new ReadInputs(standing.term(), inputs));
       }

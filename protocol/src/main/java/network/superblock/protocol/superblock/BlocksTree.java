@@ -39,17 +39,17 @@ public final class BlocksTree {
   public static BlocksTree of(SortedMap<ChainId, BlockRef> blocks) {
     if (blocks.isEmpty()) throw new IllegalArgumentException("a tree has a leaf");
     var hasher = new Keccak256();
-    List<Leaf> sorted = new ArrayList<>(blocks.size());
+    var sorted = new ArrayList<Leaf>(blocks.size());
     blocks.forEach((chain, block) -> sorted.add(new Leaf(chain, leaf(hasher, chain, block))));
     Collections.sort(sorted);
-    byte[][] nodes = new byte[2 * sorted.size() - 1][];
+    var nodes = new byte[2 * sorted.size() - 1][];
     var indexes = new TreeMap<ChainId, Integer>();
     for (var i = 0; i < sorted.size(); i++) {
-      int index = nodes.length - 1 - i;
+      var index = nodes.length - 1 - i;
       nodes[index] = sorted.get(i).hash().toArray();
       indexes.put(sorted.get(i).chain(), index);
     }
-    for (int i = nodes.length - 1 - sorted.size(); i >= 0; i--) {
+    for (var i = nodes.length - 1 - sorted.size(); i >= 0; i--) {
       nodes[i] = parent(hasher, nodes[2 * i + 1], nodes[2 * i + 2]);
     }
     return new BlocksTree(nodes, indexes);
@@ -67,9 +67,9 @@ public final class BlocksTree {
   public List<Hash32> proofOf(ChainId chain) {
     var leaf = leaves.get(chain);
     if (leaf == null) throw new IllegalArgumentException("no block of chain " + chain);
-    List<Hash32> siblings = new ArrayList<>();
-    for (int i = leaf; i > 0; i = (i - 1) / 2) {
-      int sibling = i % 2 == 0 ? i - 1 : i + 1;
+    var siblings = new ArrayList<Hash32>();
+    for (var i = leaf; i > 0; i = (i - 1) / 2) {
+      var sibling = i % 2 == 0 ? i - 1 : i + 1;
       siblings.add(Hash32.of(nodes[sibling]));
     }
     return siblings;

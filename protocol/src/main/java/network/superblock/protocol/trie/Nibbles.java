@@ -40,19 +40,19 @@ final class Nibbles {
 
   /** Says whether {@code part} occurs at {@code index}. */
   boolean has(Nibbles part, int index) {
-    int end = index + part.size();
+    var end = index + part.size();
     return end <= size() && Arrays.equals(values, index, end, part.values, 0, part.size());
   }
 
   /** The index of the first nibble in which the two differ, not looking before {@code index}. */
   int sharedWith(Nibbles other, int index) {
-    int shared = Arrays.mismatch(values, index, size(), other.values, index, other.size());
+    var shared = Arrays.mismatch(values, index, size(), other.values, index, other.size());
     return shared < 0 ? size() : index + shared;
   }
 
   /** The hex-prefix form of the nibbles from {@code from} up to {@code to}. */
   Bytes encode(int from, int to, boolean leaf) {
-    int odd = (to - from) % 2;
+    var odd = (to - from) % 2;
     var encoded = new byte[1 + (to - from) / 2];
     encoded[0] = (byte) (((leaf ? LEAF : 0) | odd) << 4);
     if (odd == ODD) encoded[0] |= values[from];

@@ -10,7 +10,7 @@ record NodePath(boolean isLeaf, Nibbles nibbles) {
   static NodePath decode(Bytes encoded) throws MalformedRlpException {
     if (encoded.isEmpty()) throw new MalformedRlpException("a node's path is empty");
     var all = Nibbles.of(encoded);
-    int flags = all.at(0);
+    var flags = all.at(0);
     if (flags > (Nibbles.LEAF | Nibbles.ODD))
       throw new MalformedRlpException("a node's path has unknown flags");
     var odd = (flags & Nibbles.ODD) != 0;

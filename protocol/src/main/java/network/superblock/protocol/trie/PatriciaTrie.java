@@ -48,7 +48,7 @@ public final class PatriciaTrie {
   /** Returns the nodes that prove the key's value or its absence, without the embedded ones. */
   public List<Bytes> proof(Bytes key) {
     var path = Nibbles.of(key);
-    List<Bytes> nodes = new ArrayList<>();
+    var nodes = new ArrayList<Bytes>();
     for (var place = new Place(top, 0); !place.isEmpty(); place = place.next(path)) {
       var encoding = place.node().encoding();
       if (nodes.isEmpty() || encoding.encodedSize() >= TrieNode.HASH_SIZE)
@@ -63,7 +63,7 @@ public final class PatriciaTrie {
     var first = entries.getFirst().path();
     if (entries.size() == 1) return leaf(entries.getFirst(), depth);
     // In a sorted list, the first and the last entry share the shortest prefix.
-    int shared = first.sharedWith(entries.getLast().path(), depth);
+    var shared = first.sharedWith(entries.getLast().path(), depth);
     return shared == depth ? branch(entries, depth) : extension(entries, depth, shared);
   }
 
@@ -82,11 +82,11 @@ public final class PatriciaTrie {
   private static Branch branch(List<Entry> entries, int depth) {
     if (entries.getFirst().path().size() == depth)
       throw new IllegalArgumentException("a key is a prefix of another");
-    List<TrieNode> children = new ArrayList<>(RADIX);
-    List<RlpItem> references = new ArrayList<>(RADIX + 1);
+    var children = new ArrayList<TrieNode>(RADIX);
+    var references = new ArrayList<RlpItem>(RADIX + 1);
     var from = 0;
     for (var nibble = 0; nibble < RADIX; nibble++) {
-      int to = from;
+      var to = from;
       while (to < entries.size() && entries.get(to).path().at(depth) == nibble) to++;
       var child = node(entries.subList(from, to), depth + 1);
       children.add(child);

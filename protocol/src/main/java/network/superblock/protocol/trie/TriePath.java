@@ -101,7 +101,7 @@ final class TriePath {
   }
 
   private RlpItem below(RlpList extension, NodePath step) throws MalformedRlpException {
-    int length = step.nibbles().size();
+    var length = step.nibbles().size();
     if (length == 0 || length > path.size() - depth)
       throw new MalformedRlpException("an extension has " + length + " nibbles");
     var child = extension.get(1);

@@ -19,8 +19,8 @@ import network.superblock.protocol.Vectors;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.block.ChainEffect.Adopt;
 import network.superblock.protocol.block.ChainEffect.Execute;
+import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.block.ChainEffect.ReadOn;
-import network.superblock.protocol.block.ChainEffect.Tell;
 import network.superblock.protocol.block.ChainInput.FoundInvalid;
 import network.superblock.protocol.block.ChainInput.FoundValid;
 import network.superblock.protocol.block.ChainInput.ReadUpTo;
@@ -125,7 +125,7 @@ class BlockJudgeTest {
       story.votes(FIRST, 1, candidate);
       var digest = new MailboxDigest(fold(PING), fold(PONG));
       story.then(
-          new Tell(
+          new PublishVerdict(
               candidate,
               new BlockVerdict.CandidateAccepted(
                   CHAIN,
@@ -307,7 +307,7 @@ class BlockJudgeTest {
               CHAIN, head, block.parentHash(), List.of(), CheckedBy.VERIFYING_CLIENT);
       story
           .when(new FoundValid(block.hash()))
-          .then(new Tell(block, verdict), new Adopt(block), new Execute(child));
+          .then(new PublishVerdict(block, verdict), new Adopt(block), new Execute(child));
     }
 
     /** The evidence of an invented balance is sound: only the execution shows it. */

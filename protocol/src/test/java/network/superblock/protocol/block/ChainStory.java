@@ -20,7 +20,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.Vectors;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.block.ChainEffect.Tell;
+import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.block.ChainInput.LogRead;
@@ -210,7 +210,8 @@ final class ChainStory {
 
   private List<BlockVerdict> verdicts() {
     return effects.stream()
-        .map(effect -> assertThat(effect).asInstanceOf(type(Tell.class)).actual().verdict())
+        .map(effect ->
+            assertThat(effect).asInstanceOf(type(PublishVerdict.class)).actual().verdict())
         .toList();
   }
 }

@@ -8,18 +8,18 @@ import java.util.List;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeadershipEffect.AppendClaim;
-import network.superblock.protocol.leadership.LeadershipEffect.Beat;
+import network.superblock.protocol.leadership.LeadershipEffect.BecomeLeader;
 import network.superblock.protocol.leadership.LeadershipEffect.StepDown;
-import network.superblock.protocol.leadership.LeadershipEffect.TakeOver;
+import network.superblock.protocol.leadership.LeadershipEffect.WriteHeartbeat;
 import network.superblock.protocol.leadership.LeadershipEvent.AppendFailed;
 import network.superblock.protocol.leadership.LeadershipEvent.ClaimRead;
 import network.superblock.protocol.leadership.LeadershipEvent.HeartbeatHeard;
 import network.superblock.protocol.leadership.LeadershipEvent.LeaderHeard;
 import network.superblock.protocol.leadership.LeadershipEvent.Ticked;
 import network.superblock.protocol.leadership.LeadershipEvent.Written;
-import network.superblock.protocol.leadership.LeadershipState.Claiming;
-import network.superblock.protocol.leadership.LeadershipState.Following;
-import network.superblock.protocol.leadership.LeadershipState.Leading;
+import network.superblock.protocol.leadership.LeadershipState.ClaimantState;
+import network.superblock.protocol.leadership.LeadershipState.FollowerState;
+import network.superblock.protocol.leadership.LeadershipState.LeaderState;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import org.junit.jupiter.api.Test;
 
@@ -31,13 +31,14 @@ class LeadershipTest {
       new LeadershipRules("one", Duration.ofMillis(500), Duration.ofMillis(1500));
   private static final LeaderClaim OURS = new LeaderClaim(new Term(4), "one");
   private static final LeaderClaim THEIRS = new LeaderClaim(new Term(4), "two");
-  private static final Following FOLLOWING = new Following(new Term(3), T0);
+  private static final FollowerState FOLLOWING = new FollowerState(new Term(3), T0);
 
   @Test
   void claimsTheNextTermAfterSilence() {
     assertThat(on(FOLLOWING, new Ticked(), 1499)).isEqualTo(step(FOLLOWING));
     assertThat(on(FOLLOWING, new Ticked(), 1500))
-        .isEqualTo(step(new Claiming(new Term(3), new Term(4), at(1500)), new AppendClaim(OURS)));
+        .isEqualTo(
+            step(new ClaimantState(new Term(3), new Term(4), at(1500)), new AppendClaim(OURS)));
   }
 
   @Test
@@ -49,29 +50,29 @@ class LeadershipTest {
 
   @Test
   void leadsOnlyOnceItsClaimIsTheFirstOfItsTermInTheLog() {
-    var claiming = new Claiming(new Term(3), new Term(4), T0);
+    var claiming = new ClaimantState(new Term(3), new Term(4), T0);
 
     assertThat(on(claiming, new ClaimRead(OURS), 5))
-        .isEqualTo(step(new Leading(new Term(4), at(5)), new TakeOver()));
+        .isEqualTo(step(new LeaderState(new Term(4), at(5)), new BecomeLeader()));
     assertThat(on(claiming, new ClaimRead(THEIRS), 5))
-        .isEqualTo(step(new Following(new Term(4), at(5))));
+        .isEqualTo(step(new FollowerState(new Term(4), at(5))));
   }
 
   @Test
   void givesUpAClaimThatWasNotReadBack() {
-    var claiming = new Claiming(new Term(3), new Term(4), T0);
+    var claiming = new ClaimantState(new Term(3), new Term(4), T0);
 
     assertThat(on(claiming, new Ticked(), 1500).state())
-        .isEqualTo(new Following(new Term(3), at(1500)));
-    assertThat(on(claiming, new AppendFailed(), 5).state()).isInstanceOf(Following.class);
+        .isEqualTo(new FollowerState(new Term(3), at(1500)));
+    assertThat(on(claiming, new AppendFailed(), 5).state()).isInstanceOf(FollowerState.class);
   }
 
   @Test
   void repeatsItsClaimAsAHeartbeatWhenItHasNothingElseToSay() {
-    var leading = new Leading(new Term(4), T0);
+    var leading = new LeaderState(new Term(4), T0);
 
     assertThat(on(leading, new Ticked(), 499).effects()).isEmpty();
-    assertThat(on(leading, new Ticked(), 500).effects()).containsExactly(new Beat(OURS));
+    assertThat(on(leading, new Ticked(), 500).effects()).containsExactly(new WriteHeartbeat(OURS));
     var written = on(leading, new Written(), 400).state();
     assertThat(on(written, new Ticked(), 800).effects()).isEmpty();
     assertThat(on(leading, new ClaimRead(OURS), 501)).isEqualTo(step(leading));
@@ -79,23 +80,23 @@ class LeadershipTest {
 
   @Test
   void waitsForALeaderThatSendsHeartbeatsButNotForADeposedOne() {
-    var following = new Following(new Term(4), T0);
+    var following = new FollowerState(new Term(4), T0);
 
     var heard = on(following, new HeartbeatHeard(new Term(4)), 1000).state();
     assertThat(on(heard, new Ticked(), 2499).effects()).isEmpty();
     var deposed = on(following, new HeartbeatHeard(new Term(3)), 1000).state();
-    assertThat(on(deposed, new Ticked(), 1500).state()).isInstanceOf(Claiming.class);
+    assertThat(on(deposed, new Ticked(), 1500).state()).isInstanceOf(ClaimantState.class);
   }
 
   @Test
   void stepsDownWhenAnotherOneLeadsOrAnAppendFails() {
-    var leading = new Leading(new Term(4), T0);
+    var leading = new LeaderState(new Term(4), T0);
     var next = new LeaderClaim(new Term(5), "two");
 
     assertThat(on(leading, new ClaimRead(next), 5))
-        .isEqualTo(step(new Following(new Term(5), at(5)), new StepDown()));
+        .isEqualTo(step(new FollowerState(new Term(5), at(5)), new StepDown()));
     assertThat(on(leading, new AppendFailed(), 5))
-        .isEqualTo(step(new Following(new Term(4), at(5)), new StepDown()));
+        .isEqualTo(step(new FollowerState(new Term(4), at(5)), new StepDown()));
   }
 
   private static Step<LeadershipState, LeadershipEffect> on(

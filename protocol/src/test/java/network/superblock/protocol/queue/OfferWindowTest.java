@@ -13,7 +13,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.OfferWindow.Candidate;
+import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import org.junit.jupiter.api.Test;
 
 class OfferWindowTest {
@@ -61,18 +61,18 @@ class OfferWindowTest {
         .containsExactly(1, 2, 4);
   }
 
-  private List<Integer> fill(Candidate... candidates) {
+  private List<Integer> fill(WaitingXt... candidates) {
     return window.fill(Arrays.asList(candidates), NOON).stream()
         .map(each -> (int) each.rank())
         .toList();
   }
 
-  private static Candidate xt(int rank, long... chains) {
+  private static WaitingXt xt(int rank, long... chains) {
     return xt(rank, NOON, chains);
   }
 
-  private static Candidate xt(int rank, Instant queuedAt, long... chains) {
-    return new Candidate(idOf(rank), rank, chains(chains), queuedAt);
+  private static WaitingXt xt(int rank, Instant queuedAt, long... chains) {
+    return new WaitingXt(idOf(rank), rank, chains(chains), queuedAt);
   }
 
   private static XtId idOf(int number) {

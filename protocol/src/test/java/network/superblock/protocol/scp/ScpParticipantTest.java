@@ -171,8 +171,7 @@ class ScpParticipantTest {
   @Test
   void refusesWritesThatCannotReachAParticipant() {
     var binary = new MailboxMessage(header(A, B, Bytes.fromHex("ff")), Bytes.EMPTY);
-    var huge =
-        new MailboxMessage(PING.header(), Bytes.of(new byte[Objections.LARGEST_MESSAGE + 1]));
+    var huge = new MailboxMessage(PING.header(), Bytes.of(new byte[LegChecks.LARGEST_MESSAGE + 1]));
     var start = started().state();
     assertRefused(
         start, missing(PONG, PING, message(A, STRANGER, "X", "01")), WRITE_TO_NON_PARTICIPANT);

@@ -23,8 +23,8 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeadershipRules;
-import network.superblock.protocol.leadership.LeadershipState.Following;
-import network.superblock.protocol.leadership.LeadershipState.Leading;
+import network.superblock.protocol.leadership.LeadershipState.FollowerState;
+import network.superblock.protocol.leadership.LeadershipState.LeaderState;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -91,7 +91,7 @@ class PublisherTest {
         .containsExactly(new LeaderClaim(new Term(1), "one"));
     assertThat(world.log.subList(world.log.size() - 2, world.log.size()))
         .hasExactlyElementsOfTypes(LeaderClaim.class, StartSlot.class);
-    assertThat(follower.publisher.standing()).isInstanceOf(Following.class);
+    assertThat(follower.publisher.standing()).isInstanceOf(FollowerState.class);
   }
 
   @Test
@@ -130,8 +130,8 @@ class PublisherTest {
     world.run(Duration.ofSeconds(2));
     one.isPaused = false;
     world.run(Duration.ofSeconds(1));
-    assertThat(one.publisher.standing()).isInstanceOf(Following.class);
-    assertThat(two.publisher.standing()).isInstanceOf(Leading.class);
+    assertThat(one.publisher.standing()).isInstanceOf(FollowerState.class);
+    assertThat(two.publisher.standing()).isInstanceOf(LeaderState.class);
     assertThat(SlotScenario.logged(one.publisher.state()))
         .isEqualTo(SlotScenario.logged(two.publisher.state()));
   }
@@ -141,10 +141,10 @@ class PublisherTest {
     var one = voting();
     one.appendsOnly = Optional.of(0);
     world.run(Duration.ofSeconds(1));
-    assertThat(one.publisher.standing()).isInstanceOf(Following.class);
+    assertThat(one.publisher.standing()).isInstanceOf(FollowerState.class);
     one.appendsOnly = Optional.empty();
     world.run(Duration.ofSeconds(2));
-    assertThat(one.publisher.standing()).isInstanceOf(Leading.class);
+    assertThat(one.publisher.standing()).isInstanceOf(LeaderState.class);
     assertThat(world.logged(Decided.class))
         .containsExactly(aborts(FIRST, AB, new AbortReason.LeaderChanged()));
   }

@@ -78,7 +78,7 @@ final class PublisherWorld {
 
   Optional<Replica> leader() {
     return replicas.values().stream()
-        .filter(replica -> replica.publisher.standing() instanceof LeadershipState.Leading)
+        .filter(replica -> replica.publisher.standing() instanceof LeadershipState.LeaderState)
         .findFirst();
   }
 

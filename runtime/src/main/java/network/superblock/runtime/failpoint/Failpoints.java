@@ -10,13 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Named points at which crash tests stop a process. A test writes {@code halt} or {@code pause}
  * into a file with the point's name. The process renames it to {@code <point>.reached}, and a pause
- * lasts until the test deletes that file. Only both system properties together turn this on. Tests
- * in the same JVM use {@link HeldPoint}.
+ * lasts until the test deletes that file. Only both system properties together turn this on.
  */
 public final class Failpoints {
 
@@ -30,17 +30,20 @@ public final class Failpoints {
   private static final @Nullable String ARMED =
       Boolean.getBoolean(TEST_ONLY) ? System.getProperty(DIRECTORY) : null;
 
+  /** A test in the same JVM sets this to hold threads at a point. */
+  static volatile @Nullable Consumer<String> observer;
+
   private Failpoints() {}
 
   /** Ends or holds the process if a test armed this point. */
   public static void reach(String point) {
     if (ARMED != null) obey(Path.of(ARMED, point));
-    if (HeldPoint.areAny()) HeldPoint.pass(point);
+    if (observer != null) observer.accept(point);
   }
 
   /** Reaches {@code <point>.<class name>} for each of the objects. */
   public static void reach(String point, Collection<?> underWay) {
-    if (ARMED == null && !HeldPoint.areAny()) return;
+    if (ARMED == null && observer == null) return;
     for (var each : underWay) reach(point + "." + each.getClass().getSimpleName());
   }
 

@@ -24,8 +24,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.MicrometerConsumerListener;
 
@@ -113,7 +113,8 @@ public final class TopicClients {
     var partitions = new ArrayList<TopicPartition>();
     for (var topic : topics) {
       var count = broker.partitionsOf(Set.of(topic)).size();
-      var partition = BuiltInPartitioner.partitionForKey(RecordKey.of(chain).toArray(), count);
+      // Kafka's producers choose the partition of a key in the same way.
+      var partition = Utils.toPositive(Utils.murmur2(RecordKey.of(chain).toArray())) % count;
       partitions.add(new TopicPartition(topic.topicName(), partition));
     }
     return read(purpose, broker.range(partitions, from), receiver);

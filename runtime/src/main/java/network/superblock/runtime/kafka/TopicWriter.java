@@ -15,7 +15,6 @@ import network.superblock.wire.envelope.SignedRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
@@ -91,7 +90,7 @@ public final class TopicWriter implements AutoCloseable {
             .toList();
     var sent = new ArrayList<CompletableFuture<Appended>>(signed.size());
     synchronized (this) {
-      for (int i = 0; i < signed.size(); i++) {
+      for (var i = 0; i < signed.size(); i++) {
         var one = send(signed.get(i), traced.get(i), at);
         sent.add(one);
         // Later records must not follow one that may be missing.
@@ -149,7 +148,7 @@ public final class TopicWriter implements AutoCloseable {
             signed.key().isEmpty() ? null : signed.key().toArray(),
             signed.value().toArray());
     for (var header : signed.headers())
-      record.headers().add(new RecordHeader(header.key(), header.value().toArray()));
+      record.headers().add(header.key(), header.value().toArray());
     return record;
   }
 

@@ -32,7 +32,7 @@ public final class TopicPositions {
   public record Lease(String reader, long epoch, LogPosition position) {}
 
   /** The column {@code position}. The leader is empty before the first claim. */
-  private record Stored(
+  private record PositionJson(
       long next, Term term, String leader, long l1Block, SortedMap<String, Long> offsets) {}
 
   private record Row(long epoch, String position) {}
@@ -81,7 +81,7 @@ public final class TopicPositions {
     var slot = position.slot();
     var leader = slot.leader().orElse(new Leader(new Term(0), ""));
     return JsonRows.JSON.writeValueAsString(
-        new Stored(
+        new PositionJson(
             slot.next(),
             leader.term(),
             leader.replica(),
@@ -90,7 +90,7 @@ public final class TopicPositions {
   }
 
   private static LogPosition read(String json) {
-    var stored = JsonRows.JSON.readValue(json, Stored.class);
+    var stored = JsonRows.JSON.readValue(json, PositionJson.class);
     var leader =
         Optional.of(new Leader(stored.term(), stored.leader()))
             .filter(_ -> !stored.leader().isEmpty());

@@ -27,8 +27,8 @@ import org.springframework.util.ConcurrentLruCache;
 
 /**
  * Writes one trace for each xT. Its admission is the root, and each record about it adds a span for
- * the writer and for every reader. Spring Kafka's observation cannot do this: it skips batch
- * listeners, and puts a record into one trace, while a block belongs to those of all its xTs.
+ * the writer and for every reader. Spring Kafka's observation cannot do this: it puts a record into
+ * one trace, while a block belongs to those of all its xTs.
  */
 public final class XtTracer implements AutoCloseable {
 

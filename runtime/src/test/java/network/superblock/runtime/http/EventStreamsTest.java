@@ -25,7 +25,7 @@ class EventStreamsTest {
   private final NewEventSignal news = new NewEventSignal();
 
   @Test
-  void losesNothingHoweverFastEventsComeAndHoweverSlowTheClientIs() {
+  void losesNothingHoweverFastEventsComeAndHoweverSlowTheClientIs() throws Exception {
     var writer = Thread.ofVirtual().start(() -> LongStream.rangeClosed(1, MANY).forEach(this::add));
     var received =
         streams
@@ -37,7 +37,7 @@ class EventStreamsTest {
             .collectList()
             .block();
     assertThat(received).isEqualTo(LongStream.rangeClosed(1, MANY).boxed().toList());
-    assertThat(writer.isAlive()).isFalse();
+    assertThat(writer.join(Duration.ofSeconds(20))).isTrue();
   }
 
   @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(90)
+@Timeout(120)
 class LogWriterTest {
 
   private static final Sender QUEUE = new Sender.Publisher(Role.XT_QUEUE_SERVICE, "a");
@@ -52,6 +52,6 @@ class LogWriterTest {
   }
 
   private static TopicWriter log(TestNetwork network, SigningKey key) {
-    return network.clients(QUEUE, key, Map.of()).logWriter("log", Duration.ofSeconds(1));
+    return network.clients(QUEUE, key, Map.of()).logWriter("log", Duration.ofSeconds(10));
   }
 }

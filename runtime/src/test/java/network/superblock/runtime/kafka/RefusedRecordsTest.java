@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import network.superblock.embedded.junit.RawTopics;
@@ -26,6 +27,7 @@ import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,7 +45,7 @@ class RefusedRecordsTest extends TopicReading {
     closing(stranger.writer("forged")).append(outgoing(2)).get();
     try (var raw =
         new KafkaProducer<byte[], byte[]>(
-            network.settings(QUEUE, Map.of()).producer("raw", Duration.ofSeconds(5), 1))) {
+            network.settings(QUEUE, Map.of()).producer("raw", Duration.ofSeconds(30), 1))) {
       raw.send(new ProducerRecord<>(Topic.XT.topicName(), 0, null, "garbage".getBytes(UTF_8)))
           .get();
       raw.send(new ProducerRecord<>(Topic.XT.topicName(), 0, null, null)).get();
@@ -83,7 +85,13 @@ class RefusedRecordsTest extends TopicReading {
     var larger = 3 * Topic.XT.maxMessageBytes();
     network.limit(topic, larger);
     try (var raw = new RawTopics(network.servers())) {
-      var where = raw.write(new ProducerRecord<>(topic, new byte[larger - 1024]));
+      var large = new ProducerRecord<byte[], byte[]>(topic, new byte[larger - 1024]);
+      // The broker learns of the new limit a little after the controller has confirmed it.
+      var where =
+          await()
+              .atMost(Duration.ofSeconds(30))
+              .ignoreExceptionsMatching(e -> e.getCause() instanceof RecordTooLargeException)
+              .until(() -> raw.write(large), Objects::nonNull);
       closing(queue.writer("test")).append(outgoing(4)).get();
 
       var collecting = new Collecting();

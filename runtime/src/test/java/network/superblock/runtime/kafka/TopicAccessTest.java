@@ -3,6 +3,7 @@ package network.superblock.runtime.kafka;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.junit.ScramUsers;
@@ -28,7 +30,10 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -54,14 +59,17 @@ class TopicAccessTest {
             .collect(toMap(user -> user, TopicAccessTest::passwordOf));
     kafka = EmbeddedKafka.start(ScramUsers.broker(users));
     try (var topics = new KafkaBroker(settings("admin"), TestNetwork.properties(Map.of()))) {
-      topics.open();
+      awaitAnswer(topics::open);
     }
     var acls =
         Arrays.stream(Role.values())
             .flatMap(role -> TopicAcls.of(role, role.wireName(), TestNetwork.NETWORK).stream())
             .toList();
     try (var admin = Admin.create(settings("admin").admin())) {
-      admin.createAcls(acls).all().get();
+      awaitAnswer(() -> admin.createAcls(acls).all().get());
+      // The broker learns of the ACLs a little after the controller has confirmed them.
+      awaitAnswer(() ->
+          assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get()).containsAll(acls));
     }
     try (var producer = producer("admin")) {
       for (var topic : Topic.values())
@@ -118,8 +126,8 @@ class TopicAccessTest {
     for (var role : Role.values())
       try (var broker =
           new KafkaBroker(settings(role.wireName()), TestNetwork.properties(Map.of()))) {
-        broker.open();
-        broker.probe();
+        awaitAnswer(broker::open);
+        awaitAnswer(broker::probe);
       }
   }
 
@@ -149,8 +157,9 @@ class TopicAccessTest {
   @Test
   void saysWhatToDoWhenItCannotComeIn() {
     var servers = kafka.bootstrapServers();
-    assertThat(reasonAt(servers, ScramUsers.client("sequencer", "wrong")))
-        .contains("SaslAuthenticationException", "check the user, the password");
+    awaitAnswer(() ->
+        assertThat(reasonAt(servers, ScramUsers.client("sequencer", "wrong")))
+            .contains("SaslAuthenticationException", "check the user, the password"));
     assertThat(
             reasonAt(
                 servers,
@@ -159,6 +168,15 @@ class TopicAccessTest {
     assertThat(reasonAt("127.0.0.1:" + Port.findFree().number(), Map.of()))
         .contains("check that the brokers run");
     assertThat(reasonAt("nonsense", Map.of())).contains("check spring.kafka.bootstrap-servers");
+  }
+
+  /** Asks again, as services do: each time they give Kafka three seconds. */
+  private static void awaitAnswer(ThrowingRunnable question) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptionsMatching(
+            e -> e instanceof TimeoutException || e.getCause() instanceof RetriableException)
+        .untilAsserted(question);
   }
 
   private static String reasonAt(String servers, Map<String, String> login) {

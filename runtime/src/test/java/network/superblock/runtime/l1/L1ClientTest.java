@@ -28,6 +28,7 @@ import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlockNumber;
 import org.web3j.protocol.http.HttpService;
 import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Mono;
 
 @Timeout(60)
 class L1ClientTest {
@@ -67,7 +68,9 @@ class L1ClientTest {
       var web3j = Web3j.build(new HttpService("http://127.0.0.1:1"));
       var l1 = new L1Client(web3j, TestNodes.guard());
       var silent = new SilentRequest();
-      assertThatThrownBy(() -> l1.callOnce(_ -> silent).timeout(Duration.ofMillis(100)).block())
+      // The time runs from the sending, because an earlier timeout would interrupt nobody.
+      var limit = Mono.fromFuture(silent.sent).delayElement(Duration.ofMillis(100));
+      assertThatThrownBy(() -> l1.callOnce(_ -> silent).timeout(limit).block())
           .hasCauseInstanceOf(TimeoutException.class);
       var caller = silent.interrupted.get();
       // Back in its pool, after whatever became of the failure.
@@ -81,6 +84,7 @@ class L1ClientTest {
   /** Is answered never, and fails when its thread is interrupted. */
   private static final class SilentRequest extends Request<String, EthBlockNumber> {
 
+    private final CompletableFuture<Boolean> sent = new CompletableFuture<>();
     private final CompletableFuture<Thread> interrupted = new CompletableFuture<>();
 
     SilentRequest() {
@@ -89,6 +93,7 @@ class L1ClientTest {
 
     @Override
     public EthBlockNumber send() throws InterruptedIOException {
+      sent.complete(true);
       try {
         new CountDownLatch(1).await();
         return new EthBlockNumber();

@@ -184,11 +184,11 @@ public final class XtQueue {
 
   private void offerMore() {
     if (open.isEmpty()) return;
-    var waiting = new ArrayList<OfferWindow.Candidate>();
+    var waiting = new ArrayList<OfferWindow.WaitingXt>();
     statuses.forEach((id, status) -> {
       var xt = of(id);
       if (status instanceof XtStatus.Queued(var attempts) && mayRun(id, attempts))
-        waiting.add(new OfferWindow.Candidate(id, xt.rank(), xt.terms().participants(), xt.at()));
+        waiting.add(new OfferWindow.WaitingXt(id, xt.rank(), xt.terms().participants(), xt.at()));
     });
     for (var next : window.fill(waiting, now())) offer(next.id(), open.get());
   }

@@ -164,7 +164,7 @@ public final class BlockStore {
       switch (effect) {
         case ChainEffect.Execute(var block) ->
             verifyingClient.execute(running(), block, answer -> on(chain, answer));
-        case ChainEffect.Tell(var block, var verdict) -> tell(rollup, block, verdict);
+        case ChainEffect.PublishVerdict(var block, var verdict) -> tell(rollup, block, verdict);
         case ChainEffect.Adopt _ -> {}
         case ChainEffect.ReadOn(var record) -> {
           var answer = new ChainInput.ReadUpTo(record);

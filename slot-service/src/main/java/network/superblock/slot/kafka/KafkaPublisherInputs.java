@@ -71,7 +71,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
 
   private void hear(List<Received> heartbeats) throws InterruptedException {
     for (var heartbeat : heartbeats)
-      inbox.put(new SlotInput.Told(new PublisherInput.HeartbeatRead(heartbeat.term())));
+      inbox.put(new SlotInput.OtherInput(new PublisherInput.HeartbeatRead(heartbeat.term())));
   }
 
   private final class ToInbox implements Receiver {
@@ -86,7 +86,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     public void receive(List<Received> records) throws InterruptedException {
       for (var received : records)
         inbox.put(
-            new SlotInput.Told(
+            new SlotInput.OtherInput(
                 new PublisherInput.InputRead(
                     term,
                     received.topic().topicName() + "-" + received.partition(),
@@ -96,7 +96,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
 
     @Override
     public void caughtUp() throws InterruptedException {
-      inbox.put(new SlotInput.Told(new PublisherInput.InputsCaughtUp(term)));
+      inbox.put(new SlotInput.OtherInput(new PublisherInput.InputsCaughtUp(term)));
     }
   }
 }

@@ -89,7 +89,7 @@ public final class SlotLogReader implements Activity {
     }
 
     private void begin() throws InterruptedException {
-      if (tellsOfWhole) inbox.put(new SlotInput.Told(new PublisherInput.LogIsWhole()));
+      if (tellsOfWhole) inbox.put(new SlotInput.OtherInput(new PublisherInput.LogIsWhole()));
       tellsOfWhole = false;
     }
 
@@ -109,7 +109,7 @@ public final class SlotLogReader implements Activity {
       begin();
       caughtUp = true;
       var term = recent.end().leader().map(Leader::term).orElse(new Term(0));
-      inbox.put(new SlotInput.Told(new PublisherInput.LogCaughtUp(term)));
+      inbox.put(new SlotInput.OtherInput(new PublisherInput.LogCaughtUp(term)));
     }
   }
 }

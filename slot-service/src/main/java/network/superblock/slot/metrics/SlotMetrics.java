@@ -45,10 +45,10 @@ final class SlotMetrics implements SlotObserver {
   private final AtomicLong leading;
   private final AtomicLong running;
   private boolean caughtUp;
-  private Optional<Phase> phase = Optional.empty();
+  private Optional<TimedState> phase = Optional.empty();
 
   /** A state of the protocol, and since when the slot has stood in it. */
-  private record Phase(String state, Instant since) {}
+  private record TimedState(String state, Instant since) {}
 
   SlotMetrics(MeterRegistry meters, SlotSchedule schedule) {
     this.meters = meters;
@@ -98,7 +98,7 @@ final class SlotMetrics implements SlotObserver {
           meters
               .timer("superblock.slot.state", "state", left.state)
               .record(since(left.since, read)));
-    phase = Optional.of(new Phase(state, read.timestamp()));
+    phase = Optional.of(new TimedState(state, read.timestamp()));
   }
 
   @Override
@@ -111,7 +111,7 @@ final class SlotMetrics implements SlotObserver {
   public void standing(LeadershipState standing) {
     // A replica gets a role only after it has read the log to its end.
     caughtUp = true;
-    leading.set(standing instanceof LeadershipState.Leading ? 1 : 0);
+    leading.set(standing instanceof LeadershipState.LeaderState ? 1 : 0);
   }
 
   private void decided(Decided decided, SlotEntry read) {

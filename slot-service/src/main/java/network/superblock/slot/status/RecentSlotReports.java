@@ -39,7 +39,7 @@ public final class RecentSlotReports implements SlotObserver {
   private static final int EVENTS_KEPT = 4_096;
 
   private final SlotSchedule schedule;
-  private final NavigableMap<Slot, Sheet> sheets = new TreeMap<>();
+  private final NavigableMap<Slot, SlotReportBuilder> sheets = new TreeMap<>();
   private final RecentEvents<SlotStreamEvent> events = new RecentEvents<>(EVENTS_KEPT);
   private final NewEventSignal news = new NewEventSignal();
   private LeaderClaim leader = new LeaderClaim(new Term(0), "none");
@@ -50,14 +50,14 @@ public final class RecentSlotReports implements SlotObserver {
   }
 
   /** Collects one slot's data while the log is read. */
-  private static final class Sheet {
+  private static final class SlotReportBuilder {
     final SlotOpening opening;
     final Instant startedAt;
     final SortedMap<InstanceId, BundleRunReport> instances = new TreeMap<>();
     String state = "FREE";
     Optional<SlotReport.Closing> closing = Optional.empty();
 
-    Sheet(SlotOpening opening, Instant startedAt) {
+    SlotReportBuilder(SlotOpening opening, Instant startedAt) {
       this.opening = opening;
       this.startedAt = startedAt;
     }
@@ -100,9 +100,9 @@ public final class RecentSlotReports implements SlotObserver {
   public synchronized void standing(LeadershipState next) {
     standing =
         switch (next) {
-          case LeadershipState.Following _ -> "FOLLOWING";
-          case LeadershipState.Claiming _ -> "CLAIMING";
-          case LeadershipState.Leading _ -> "LEADING";
+          case LeadershipState.FollowerState _ -> "FOLLOWING";
+          case LeadershipState.ClaimantState _ -> "CLAIMING";
+          case LeadershipState.LeaderState _ -> "LEADING";
         };
   }
 
@@ -121,7 +121,7 @@ public final class RecentSlotReports implements SlotObserver {
         return isNewLeader;
       }
       case SlotRecord.Opens opens -> {
-        sheets.put(opens.slot(), new Sheet(opens.opening(), at));
+        sheets.put(opens.slot(), new SlotReportBuilder(opens.opening(), at));
         while (sheets.size() > SLOTS_KEPT) sheets.pollFirstEntry();
       }
       case StartSc start ->
@@ -155,11 +155,11 @@ public final class RecentSlotReports implements SlotObserver {
     return true;
   }
 
-  private Optional<Sheet> sheet(Slot slot) {
+  private Optional<SlotReportBuilder> sheet(Slot slot) {
     return Optional.ofNullable(sheets.get(slot));
   }
 
-  private SlotReport report(Sheet sheet) {
+  private SlotReport report(SlotReportBuilder sheet) {
     var slot = sheet.opening.slot();
     return new SlotReport(
         slot,

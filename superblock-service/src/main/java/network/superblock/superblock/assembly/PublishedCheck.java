@@ -1,7 +1,7 @@
 package network.superblock.superblock.assembly;
 
 import java.util.Optional;
-import network.superblock.contracts.SettlementContract.Stored;
+import network.superblock.contracts.SettlementContract.StoredFields;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
@@ -22,7 +22,7 @@ public final class PublishedCheck {
    * @param onL1 what the contract holds under its number; empty while it stands in no block of L1
    */
   public static Optional<String> fault(
-      StoredSuperblock kept, Optional<Hash32> parent, Optional<Stored> onL1) {
+      StoredSuperblock kept, Optional<Hash32> parent, Optional<StoredFields> onL1) {
     var header = kept.header();
     if (kept.blocks().isEmpty()) return Optional.of("its blocks are gone");
     var made =
@@ -34,8 +34,8 @@ public final class PublishedCheck {
       return Optional.of("slot %s did not close with it".formatted(header.slot()));
     if (!parent.equals(Optional.of(header.parentHash())))
       return Optional.of("its parent is not the superblock before it");
-    return onL1.filter(
-            stored -> !stored.equals(new Stored(kept.hash(), header.blocksRoot(), header.slot())))
+    return onL1.filter(stored ->
+            !stored.equals(new StoredFields(kept.hash(), header.blocksRoot(), header.slot())))
         .map(stored ->
             "L1 holds %s of slot %s where %s of slot %s belongs"
                 .formatted(stored.hash(), stored.slot(), kept.hash(), header.slot()));

@@ -6,7 +6,7 @@ import network.superblock.contracts.Revert;
 public sealed interface GasAnswer {
 
   /** The publication would succeed now and use this much gas. */
-  record Takes(long gas) implements GasAnswer {}
+  record Estimated(long gas) implements GasAnswer {}
 
   /** The contract refuses it now. */
   record Reverts(Revert reason) implements GasAnswer {}

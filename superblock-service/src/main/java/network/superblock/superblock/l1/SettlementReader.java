@@ -88,7 +88,7 @@ public final class SettlementReader {
   }
 
   /** Reads a superblock at a block whose head is not below it. */
-  public SettlementContract.Stored superblock(SuperblockNumber number, L1BlockRef at) {
+  public SettlementContract.StoredFields superblock(SuperblockNumber number, L1BlockRef at) {
     return call(SettlementContract.superblock(number), at);
   }
 

@@ -59,7 +59,7 @@ public final class SettlementWriter {
         rpc.client()
             .call(web3 -> L1Rpc.with(web3.ethEstimateGas(request), request, block))
             .<GasAnswer>map(
-                gas -> new GasAnswer.Takes(Numeric.decodeQuantity(gas).longValueExact()))
+                gas -> new GasAnswer.Estimated(Numeric.decodeQuantity(gas).longValueExact()))
             .onErrorResume(
                 JsonRpcException.class,
                 e -> isRevert(e) ? Mono.just(new GasAnswer.Reverts(reason(e))) : Mono.error(e))

@@ -23,7 +23,7 @@ public final class AuditStore {
     record Nothing() implements Lookup {}
 
     /** A superblock that is in an L1 block, or that was faulty when L1 reorged it out. */
-    record Whole(StoredSuperblock superblock, boolean onL1) implements Lookup {}
+    record Found(StoredSuperblock superblock, boolean onL1) implements Lookup {}
 
     /** The rows cannot be read. */
     record Damaged(String reason) implements Lookup {}
@@ -49,7 +49,7 @@ public final class AuditStore {
     return superblocks
         .validWithSlotEnd(number)
         .filter(row -> row.isOnL1() || row.fault() != null)
-        .<Lookup>flatMap(row -> load(row).map(whole -> new Lookup.Whole(whole, row.isOnL1())))
+        .<Lookup>flatMap(row -> load(row).map(whole -> new Lookup.Found(whole, row.isOnL1())))
         .defaultIfEmpty(new Lookup.Nothing())
         .onErrorMap(ConversionException.class, e -> new DamagedSuperblockException(number, e))
         .onErrorResume(

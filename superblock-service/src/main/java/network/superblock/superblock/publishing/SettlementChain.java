@@ -14,18 +14,19 @@ import network.superblock.protocol.SuperblockNumber;
  * @param finalRollBacks in order
  */
 record SettlementChain(
-    SortedMap<SuperblockNumber, Entry> published, List<L1Change.RolledBack> finalRollBacks) {
+    SortedMap<SuperblockNumber, PublishedEvent> published,
+    List<L1Change.RolledBack> finalRollBacks) {
 
-  record Entry(SettlementLog.Published log, L1Inclusion where) {}
+  record PublishedEvent(SettlementLog.Published log, L1Inclusion where) {}
 
   /** Reads the events of a view, of which those before {@code appliedRollBacks} are known. */
   static SettlementChain of(L1View view, long appliedRollBacks) {
-    var published = new TreeMap<SuperblockNumber, Entry>();
+    var published = new TreeMap<SuperblockNumber, PublishedEvent>();
     var rollBacks = new ArrayList<L1Change.RolledBack>();
     for (var event : view.events()) {
       switch (event.log()) {
         case SettlementLog.Published log ->
-            published.put(log.header().number(), new Entry(log, event.where()));
+            published.put(log.header().number(), new PublishedEvent(log, event.where()));
         case SettlementLog.RolledBack log -> {
           var isNew = log.ordinal() > appliedRollBacks;
           if (isNew && !event.isIn(view.finalized().number()))

@@ -75,7 +75,9 @@ public final class SettlementReview {
   }
 
   private static List<L1Change> progress(
-      PendingSuperblock candidate, Optional<SettlementChain.Entry> entry, long finalBlock) {
+      PendingSuperblock candidate,
+      Optional<SettlementChain.PublishedEvent> entry,
+      long finalBlock) {
     var changes = new ArrayList<L1Change>();
     var number = candidate.number();
     var hash = candidate.hash();
@@ -99,7 +101,7 @@ public final class SettlementReview {
   private static Optional<Disagreed> disagreement(
       StoredSettlement standing,
       L1View view,
-      SortedMap<SuperblockNumber, SettlementChain.Entry> published) {
+      SortedMap<SuperblockNumber, SettlementChain.PublishedEvent> published) {
     for (var entry : published.values()) {
       var header = entry.log().header();
       var candidate = standing.candidates().get(header.number());

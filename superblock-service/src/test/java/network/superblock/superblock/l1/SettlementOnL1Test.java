@@ -160,7 +160,7 @@ class SettlementOnL1Test {
   void estimatesWhatWouldSucceed() {
     assertThat(writer.estimate(List.of(header(1)), reader.look(0, 0).latest()))
         .isInstanceOfSatisfying(
-            GasAnswer.Takes.class, takes -> assertThat(takes.gas()).isBetween(50_000L, GAS));
+            GasAnswer.Estimated.class, takes -> assertThat(takes.gas()).isBetween(50_000L, GAS));
   }
 
   @Test

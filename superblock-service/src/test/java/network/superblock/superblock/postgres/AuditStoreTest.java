@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.contracts.SettlementContract.Stored;
+import network.superblock.contracts.SettlementContract.StoredFields;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.message.L1BlockRef;
@@ -52,8 +52,8 @@ class AuditStoreTest {
     var kept = whole(first);
     var parent = get(database.settlement.hashOf(GENESIS));
     var header = kept.header();
-    var onL1 = Optional.of(new Stored(first.hash(), header.blocksRoot(), header.slot()));
-    var another = Optional.of(new Stored(second.hash(), header.blocksRoot(), header.slot()));
+    var onL1 = Optional.of(new StoredFields(first.hash(), header.blocksRoot(), header.slot()));
+    var another = Optional.of(new StoredFields(second.hash(), header.blocksRoot(), header.slot()));
 
     assertThat(PublishedCheck.fault(kept, parent, onL1)).isEmpty();
     assertThat(PublishedCheck.fault(kept, parent, Optional.empty())).isEmpty();
@@ -131,7 +131,7 @@ class AuditStoreTest {
     apply(new Reorged(first.number(), first.hash()));
 
     assertThat(find(first))
-        .isInstanceOfSatisfying(Lookup.Whole.class, kept -> assertThat(kept.onL1()).isFalse());
+        .isInstanceOfSatisfying(Lookup.Found.class, kept -> assertThat(kept.onL1()).isFalse());
     verified(first, Optional.empty());
     assertThat(find(first)).isEqualTo(new Lookup.Nothing());
   }
@@ -151,7 +151,7 @@ class AuditStoreTest {
   }
 
   private StoredSuperblock whole(SettledState superblock) {
-    return ((Lookup.Whole) find(superblock)).superblock();
+    return ((Lookup.Found) find(superblock)).superblock();
   }
 
   private List<SuperblockNumber> unverified(int limit) {

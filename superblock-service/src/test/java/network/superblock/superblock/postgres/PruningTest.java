@@ -40,7 +40,7 @@ class PruningTest {
     assertThat(canBeGoneBackTo(second)).isTrue();
     assertThat(get(database.published.find(first.number())))
         .isInstanceOfSatisfying(
-            Lookup.Whole.class,
+            Lookup.Found.class,
             kept -> {
               var parent = get(database.settlement.hashOf(new SuperblockNumber(0)));
               assertThat(kept.superblock().closed()).isEmpty();

@@ -42,7 +42,7 @@ public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes v
 
   /** Bytes in Kafka's record batch, rounded up: what {@code max.message.bytes} bounds. */
   int size() {
-    int headerBytes =
+    var headerBytes =
         headers.stream()
             .mapToInt(header -> header.key().length() + header.value().size() + LENGTHS)
             .sum();

@@ -49,7 +49,7 @@ public record Signature(Bytes bytes) {
    */
   public Optional<Address> signerOf(Hash32 digest) {
     var rs = bytes.toArray();
-    int parity = (rs[S] & 0x80) >>> 7;
+    var parity = (rs[S] & 0x80) >>> 7;
     rs[S] &= 0x7f;
     if (Bytes.of(rs).slice(S, SIZE).compareTo(MAX_S) > 0) return Optional.empty();
     return recover(rs, digest, parity);

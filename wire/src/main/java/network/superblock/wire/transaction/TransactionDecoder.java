@@ -40,7 +40,7 @@ public final class TransactionDecoder {
     if (raw.size() > MAX_SIZE)
       return malformed(
           "oversized data: transaction size %d, limit %d".formatted(raw.size(), MAX_SIZE));
-    int first = raw.get(0) & 0xff;
+    var first = raw.get(0) & 0xff;
     try {
       if (first >= FIRST_LIST_PREFIX) return legacy(raw);
       if (first >= FIRST_STRING_PREFIX)
@@ -86,7 +86,7 @@ public final class TransactionDecoder {
 
   private TransactionDecoding typed(Transaction.Type type, Bytes raw) throws MalformedRlpException {
     var fields = RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.TRANSACTION).asList();
-    int unsigned = TransactionFields.countOf(type);
+    var unsigned = TransactionFields.countOf(type);
     fields.sized(unsigned + 3, unsigned + 3);
     var signedFor = fields.string(0).toUint256();
     var body = TransactionFields.readTyped(type, fields);
@@ -116,7 +116,7 @@ public final class TransactionDecoder {
   private static Bytes word(BigInteger number) {
     var bytes = number.toByteArray();
     var word = new byte[32];
-    int length = Math.min(bytes.length, word.length);
+    var length = Math.min(bytes.length, word.length);
     System.arraycopy(bytes, bytes.length - length, word, word.length - length, length);
     return Bytes.of(word);
   }

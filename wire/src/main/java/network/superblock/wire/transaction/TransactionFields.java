@@ -50,7 +50,7 @@ final class TransactionFields {
 
   static Transaction readTyped(Transaction.Type type, RlpList fields) throws MalformedRlpException {
     // EIP-1559 has two prices where EIP-2930 has one; everything after them is alike.
-    int gas = type == Transaction.Type.DYNAMIC_FEE ? 4 : 3;
+    var gas = type == Transaction.Type.DYNAMIC_FEE ? 4 : 3;
     return new Transaction(
         type,
         fields.string(1).toLong(),

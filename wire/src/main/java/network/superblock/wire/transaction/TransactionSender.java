@@ -35,9 +35,9 @@ public final class TransactionSender {
       var typed = !raw.isEmpty() && raw.get(0) >= 0;
       var rlp = typed ? raw.slice(1, raw.size()) : raw;
       var fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
-      int unsigned = fields.size() - SIGNATURE_FIELDS;
+      var unsigned = fields.size() - SIGNATURE_FIELDS;
       if (unsigned < 0) return Optional.empty();
-      List<RlpItem> signed = new ArrayList<>(fields.items().subList(0, unsigned));
+      var signed = new ArrayList<RlpItem>(fields.items().subList(0, unsigned));
       var v = fields.string(unsigned).toUint256();
       if (typed) {
         var digest = Keccak256.hash(raw.slice(0, 1).concat(RlpList.of(signed).encoded()));
@@ -65,7 +65,7 @@ public final class TransactionSender {
   private static Bytes word(RlpString number) throws MalformedRlpException {
     var bytes = number.toUint256().toByteArray();
     var word = new byte[WORD];
-    int length = Math.min(bytes.length, WORD);
+    var length = Math.min(bytes.length, WORD);
     System.arraycopy(bytes, bytes.length - length, word, WORD - length, length);
     return Bytes.of(word);
   }

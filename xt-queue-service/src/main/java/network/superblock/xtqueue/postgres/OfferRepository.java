@@ -3,7 +3,7 @@ package network.superblock.xtqueue.postgres;
 import java.time.Instant;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.queue.OfferWindow.Candidate;
+import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.runtime.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
@@ -26,7 +26,7 @@ public interface OfferRepository extends Repository<XtRow, Long> {
 
   @Query(
       "SELECT id, rank, chains, queued_at FROM xt WHERE offered_slot = :slot AND (:all OR status = 'WITHDRAWING')")
-  Flux<Candidate> toWithdraw(Slot slot, boolean all);
+  Flux<WaitingXt> toWithdraw(Slot slot, boolean all);
 
   /**
    * Finds the best xTs of each chain that has room, among those whose rollups are all in the slot.
@@ -56,7 +56,7 @@ public interface OfferRepository extends Repository<XtRow, Long> {
           LIMIT 1) x
         WHERE c.chain = room.chain::bigint ORDER BY c.rank, c.xt LIMIT :perChain) AS best
       """)
-  Flux<Candidate> candidates(JsonRows room, Instant now, int perChain);
+  Flux<WaitingXt> candidates(JsonRows room, Instant now, int perChain);
 
   /** Marks and returns those of the xTs that are still queued. A deposed leader marks none. */
   @Query(

@@ -18,7 +18,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.queue.OfferWindow.Candidate;
+import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.runtime.postgres.ProtocolConverters;
 import network.superblock.xtqueue.postgres.OfferRepository.OfferRow;
 import network.superblock.xtqueue.xt.StatusName;
@@ -40,7 +40,7 @@ class RowConverters {
   R2dbcCustomConversions queueConversions() {
     return ProtocolConverters.conversions(
         ConverterBuilder.reading(Row.class, XtRow.class, RowConverters::xt),
-        ConverterBuilder.reading(Row.class, Candidate.class, RowConverters::candidate),
+        ConverterBuilder.reading(Row.class, WaitingXt.class, RowConverters::candidate),
         ConverterBuilder.reading(Row.class, OfferRow.class, RowConverters::offer));
   }
 
@@ -64,8 +64,8 @@ class RowConverters {
         number(row, "offered_slot", Slot::new));
   }
 
-  private static Candidate candidate(Row row) {
-    return new Candidate(
+  private static WaitingXt candidate(Row row) {
+    return new WaitingXt(
         id(row), get(row, "rank", Long.class), chains(row), get(row, "queued_at", Instant.class));
   }
 

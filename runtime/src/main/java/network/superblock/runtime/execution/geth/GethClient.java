@@ -170,7 +170,7 @@ public final class GethClient implements ExecutionClient {
   @Override
   public PayloadStatus execute(Payload payload) {
     var requests = payload.requests().stream().map(Bytes::toString).toList();
-    PayloadStatus status =
+    var status =
         status(
             engine.call(
                 "engine_newPayloadV4",

@@ -99,7 +99,7 @@ public final class EthereumRpc {
     var hash = adopted.hash().toString();
     var size = Hex.quantity(call("eth_getBlockTransactionCountByHash", hash));
     var calls = new ArrayList<Call>();
-    for (long i = 0; i < size; i++)
+    for (var i = 0L; i < size; i++)
       calls.add(Call.of("eth_getRawTransactionByBlockHashAndIndex", hash, Hex.of(i)));
     List<Bytes> transactions =
         calls.isEmpty() ? List.of() : callAll(calls).stream().map(Hex::bytes).toList();
@@ -139,7 +139,7 @@ public final class EthereumRpc {
   /** Proves an account and some of its storage slots in a block's state (EIP-1186). */
   public AccountProof prove(Hash32 block, Address account, List<Hash32> slots) {
 
-    List<String> keys = slots.stream().map(Hash32::toString).toList();
+    var keys = slots.stream().map(Hash32::toString).toList();
     var proof = call("eth_getProof", account.toString(), keys, block.toString());
     var proofs = new ArrayList<StorageProof>();
     for (var slot : Hex.required(proof, "storageProof"))

@@ -1,7 +1,6 @@
 package network.superblock.runtime.execution.rpc;
 
 import java.util.ArrayList;
-import java.util.List;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.CallFrame;
@@ -29,7 +28,7 @@ final class TraceReader {
   }
 
   static ContractLog log(JsonNode log) {
-    List<Hash32> topics = new ArrayList<>();
+    var topics = new ArrayList<Hash32>();
     for (var topic : log.path("topics")) topics.add(Hex.hash(topic));
     return new ContractLog(
         Hex.address(Hex.required(log, "address")), topics, Hex.bytes(Hex.required(log, "data")));

@@ -5,6 +5,7 @@ import static network.superblock.runtime.execution.TestClient.CHAIN;
 import static network.superblock.runtime.execution.TestClient.GENESIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URI;
@@ -161,12 +162,17 @@ class GethClientTest extends ExecutionClientContract {
         .isThrownBy(new GethClient(nobody, nobody, CHAIN)::head)
         .withMessageContaining("check that it runs, and its address");
 
-    var inHaste = TestNodes.client(geth().engine(), token(geth()), Duration.ofMillis(100));
     node.process().pause();
     try {
-      assertThatExceptionOfType(UnavailableException.class)
-          .isThrownBy(new GethClient(inHaste, inHaste, CHAIN)::head)
-          .withMessageContaining("look at its load and its log");
+      // Its threads stop one after the other, so it may still answer at first.
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .untilAsserted(() -> {
+            var inHaste = TestNodes.client(geth().engine(), token(geth()), Duration.ofMillis(100));
+            assertThatExceptionOfType(UnavailableException.class)
+                .isThrownBy(new GethClient(inHaste, inHaste, CHAIN)::head)
+                .withMessageContaining("look at its load and its log");
+          });
     } finally {
       node.process().resume();
     }

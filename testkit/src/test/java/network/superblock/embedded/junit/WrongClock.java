@@ -1,4 +1,4 @@
-package network.superblock.runtime.clock;
+package network.superblock.embedded.junit;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -8,7 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The machine's clock with a configured offset. Only tests import it. */
+/** The machine's clock with a configured offset. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(WrongClock.AHEAD)
 public class WrongClock {

@@ -7,12 +7,12 @@ import java.time.Duration;
  *
  * @param part of the full run, 1 for all of it
  */
-public record Effort(double part) {
+public record RunFraction(double part) {
 
-  public static final Effort FULL = new Effort(1);
-  public static final Effort SHORT = new Effort(0.3);
+  public static final RunFraction FULL = new RunFraction(1);
+  public static final RunFraction SHORT = new RunFraction(0.3);
 
-  public Effort {
+  public RunFraction {
     if (!(part > 0) || part > 1) throw new IllegalArgumentException("no part of a run: " + part);
   }
 

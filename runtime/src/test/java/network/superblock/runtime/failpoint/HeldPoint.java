@@ -11,6 +11,10 @@ public final class HeldPoint implements AutoCloseable {
 
   private static final Map<String, HeldPoint> HELD = new ConcurrentHashMap<>();
 
+  static {
+    Failpoints.observer = HeldPoint::pass;
+  }
+
   private final String point;
   private final CountDownLatch reached = new CountDownLatch(1);
   private final CountDownLatch released = new CountDownLatch(1);
@@ -47,11 +51,7 @@ public final class HeldPoint implements AutoCloseable {
     release();
   }
 
-  static boolean areAny() {
-    return !HELD.isEmpty();
-  }
-
-  static void pass(String point) {
+  private static void pass(String point) {
     var held = HELD.get(point);
     if (held == null) return;
     held.reached.countDown();

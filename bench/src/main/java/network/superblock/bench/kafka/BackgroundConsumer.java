@@ -7,25 +7,25 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.errors.WakeupException;
 
 /** A consumer in a thread of its own. */
-public final class Listening implements AutoCloseable {
+public final class BackgroundConsumer implements AutoCloseable {
 
   private static final Duration POLL = Duration.ofMillis(500);
 
   private final KafkaConsumer<byte[], byte[]> consumer;
   private final Thread thread;
 
-  private Listening(KafkaConsumer<byte[], byte[]> consumer, Thread thread) {
+  private BackgroundConsumer(KafkaConsumer<byte[], byte[]> consumer, Thread thread) {
     this.consumer = consumer;
     this.thread = thread;
   }
 
   /** Hands on every record, in order, until it is closed; the consumer is closed with it. */
-  public static Listening start(
+  public static BackgroundConsumer start(
       KafkaConsumer<byte[], byte[]> consumer,
       String name,
       Consumer<ConsumerRecord<byte[], byte[]>> listener) {
     var thread = Thread.ofPlatform().daemon().name(name).start(() -> listen(consumer, listener));
-    return new Listening(consumer, thread);
+    return new BackgroundConsumer(consumer, thread);
   }
 
   private static void listen(

@@ -20,12 +20,12 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /** Finds the reasons why a leg cannot commit. See docs/protocol.md, "One run of an xT". */
-final class Objections {
+final class LegChecks {
 
   /** A message has to fit a record of the mailbox topic, envelope included. */
   static final int LARGEST_MESSAGE = 512 * 1024;
 
-  private Objections() {}
+  private LegChecks() {}
 
   /** Returns the refusal that {@code result} forces, if any. */
   static Optional<VoteRefusal> to(Executing s, SimulationResult result) {

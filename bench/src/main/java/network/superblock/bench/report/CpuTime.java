@@ -4,11 +4,11 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
 /** Reads this JVM's processor time, which on a shared machine is steadier than wall time. */
-public final class Processor {
+public final class CpuTime {
 
   private static final double MILLI = 1e6;
 
-  private Processor() {}
+  private CpuTime() {}
 
   /** Since the JVM has started, in milliseconds. */
   public static double millis() {

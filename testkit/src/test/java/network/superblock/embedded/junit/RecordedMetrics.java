@@ -1,14 +1,15 @@
-package network.superblock.devnet;
+package network.superblock.embedded.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,9 +21,17 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Records the metrics of real services and lets promtool play the alert rules on them. Each scrape
- * stands for five seconds, so that a test need not wait as long as the rules do.
+ * stands for five seconds, so that a test need not wait as long as the rules do. Without promtool
+ * nothing is checked, and {@code ./verify} says so.
  */
 public final class RecordedMetrics {
+  public static final boolean HAS_PROMTOOL =
+      Stream.of(System.getenv("PATH").split(":"))
+          .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
+
+  /** Six minutes are longer than any rule waits. */
+  private static final int SCRAPES_OF_A_LONG_FAULT = 72;
+
   private final List<URI> services;
   private final Duration timeout;
   private final List<Map<String, String>> scrapes = new ArrayList<>();
@@ -34,6 +43,28 @@ public final class RecordedMetrics {
     this.services = List.copyOf(services);
   }
 
+  /** Checks that the alert fires if the service's metrics stay as they are during its fault. */
+  public static void assertRaises(String alert, URI service) {
+    var limit = Duration.ofMinutes(1);
+    await()
+        .atMost(limit)
+        .untilAsserted(() -> {
+          var metrics = new RecordedMetrics(List.of(service), limit);
+          metrics.scrapeNow();
+          while (metrics.scrapes.size() < SCRAPES_OF_A_LONG_FAULT)
+            metrics.scrapes.add(metrics.scrapes.getFirst());
+          metrics.expectFired(alert);
+          metrics.verify();
+        });
+  }
+
+  /** Expects that the alert has fired at some time up to the last scrape. */
+  public void expectFired(String alert) {
+    expectSamples(
+        "group(last_over_time(ALERTS{alertstate='firing',alertname='%s'}[1h]))".formatted(alert),
+        "{}");
+  }
+
   /** Expects that, of the alerts whose names match, exactly these fire at the last scrape. */
   public void expect(String names, String... firing) {
     expectAmong("alertname=~'" + names + "'", firing);
@@ -41,12 +72,17 @@ public final class RecordedMetrics {
 
   /** Works like {@link #expect}, for the alerts that match PromQL label matchers. */
   public void expectAmong(String matchers, String... firing) {
+    expectSamples(
+        "group by (alertname, replica, chain, dependency) (ALERTS{alertstate='firing',%s})"
+            .formatted(matchers),
+        firing);
+  }
+
+  private void expectSamples(String query, String... firing) {
     expectations.add(
         Map.of(
             "expr",
-            "group by (alertname, replica, chain, dependency) (ALERTS{alertstate='firing',"
-                + matchers
-                + "})",
+            query,
             "eval_time",
             5 * (scrapes.size() - 1) + "s",
             "exp_samples",
@@ -54,27 +90,23 @@ public final class RecordedMetrics {
   }
 
   /** Checks all expectations against the shipped rules. */
-  public void verify(Path directory) throws IOException, InterruptedException {
+  public void verify() {
+    if (!HAS_PROMTOOL) return;
     var rules = Path.of("../deploy/prometheus/rules.yml").toAbsolutePath().toString();
     var test = Map.of("interval", "5s", "input_series", series(), "promql_expr_test", expectations);
-    var file = directory.resolve("outage.json");
-    JsonMapper.shared()
-        .writeValue(
-            file,
-            Map.of(
-                "rule_files", List.of(rules), "evaluation_interval", "5s", "tests", List.of(test)));
-    var promtool = promtool(file);
-    var output = promtool.inputReader().readAllAsString();
-    assertThat(promtool.waitFor()).as(output).isZero();
-  }
-
-  private static Process promtool(Path file) {
+    var tests =
+        Map.of("rule_files", List.of(rules), "evaluation_interval", "5s", "tests", List.of(test));
     try {
-      return new ProcessBuilder("promtool", "test", "rules", file.toString())
-          .redirectErrorStream(true)
-          .start();
-    } catch (IOException _) {
-      return abort("LEFT OUT: promtool is not on the PATH");
+      var file = Files.createTempFile(Path.of("target"), "outage", ".json");
+      JsonMapper.shared().writeValue(file, tests);
+      var promtool =
+          new ProcessBuilder("promtool", "test", "rules", file.toString())
+              .redirectErrorStream(true)
+              .start();
+      var output = promtool.inputReader().readAllAsString();
+      assertThat(promtool.onExit().join().exitValue()).as("%s", output).isZero();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -84,15 +116,19 @@ public final class RecordedMetrics {
         .pollInterval(Duration.ofMillis(500))
         .atMost(Duration.ofMinutes(3))
         .until(() -> {
-          var values = new HashMap<String, String>();
-          for (var service : services)
-            for (var line : metricsOf(service)) {
-              var space = line.lastIndexOf(' ');
-              values.put(line.substring(0, space), line.substring(space + 1));
-            }
-          scrapes.add(values);
+          scrapeNow();
           return scrapes.size() == wanted;
         });
+  }
+
+  private void scrapeNow() throws InterruptedException {
+    var values = new HashMap<String, String>();
+    for (var service : services)
+      for (var line : metricsOf(service)) {
+        var space = line.lastIndexOf(' ');
+        values.put(line.substring(0, space), line.substring(space + 1));
+      }
+    scrapes.add(values);
   }
 
   private List<String> metricsOf(URI service) throws InterruptedException {
