@@ -51,7 +51,7 @@ final class BundleHistory {
   }
 
   private final SlotRules rules;
-  private final SequencedMap<Set<ChainId>, BundleLimit> paces = new LinkedHashMap<>();
+  private final SequencedMap<Set<ChainId>, BundleLimit> limits = new LinkedHashMap<>();
   private final Map<InstanceId, Instant> starts = new HashMap<>();
   private final SequencedSet<XtId> conflicted = new LinkedHashSet<>();
 
@@ -64,11 +64,11 @@ final class BundleHistory {
 
   /** Returns the largest bundle for these rollups that is likely to be decided before the seal. */
   int limitOf(Set<ChainId> group, Slot slot, Instant now) {
-    var pace = paces.getOrDefault(group, BundleLimit.UNKNOWN);
-    var limit = Math.min(pace.limit(), rules.maxBundleSize());
-    if (!pace.timePerXt().isPositive()) return limit;
+    var known = limits.getOrDefault(group, BundleLimit.UNKNOWN);
+    var limit = Math.min(known.limit(), rules.maxBundleSize());
+    if (!known.timePerXt().isPositive()) return limit;
     var left = Duration.between(now, rules.schedule().cutoverOf(slot).minus(rules.sealGrace()));
-    return Math.clamp(left.dividedBy(pace.timePerXt()), 1, limit);
+    return Math.clamp(left.dividedBy(known.timePerXt()), 1, limit);
   }
 
   /** Whether the rollup has no room for xTs until its next block. */
@@ -90,15 +90,15 @@ final class BundleHistory {
     noteConflicts(start.bundle(), decision);
     if (startedAt == null || notesFullDraft(decision, ledger) || start.bundle().inTurn()) return;
     var group = start.bundle().chains();
-    var pace = paces.getOrDefault(group, BundleLimit.UNKNOWN);
+    var known = limits.getOrDefault(group, BundleLimit.UNKNOWN);
     var size = start.bundle().size();
-    paces.putLast(
+    limits.putLast(
         group,
         switch (decision) {
-          case Decision.Commit _ -> afterCommit(pace, size, Duration.between(startedAt, now), now);
-          case Decision.Abort abort -> afterAbort(pace, size, abort, now);
+          case Decision.Commit _ -> afterCommit(known, size, Duration.between(startedAt, now), now);
+          case Decision.Abort abort -> afterAbort(known, size, abort, now);
         });
-    if (paces.size() > GROUPS_KEPT) paces.pollFirstEntry();
+    if (limits.size() > GROUPS_KEPT) limits.pollFirstEntry();
   }
 
   /** If a bundle fails in turn, its xTs run alone, so that bad ones cannot hold up the others. */
@@ -119,29 +119,29 @@ final class BundleHistory {
     return !draft.isEmpty();
   }
 
-  private BundleLimit afterCommit(BundleLimit pace, int size, Duration took, Instant now) {
+  private BundleLimit afterCommit(BundleLimit known, int size, Duration took, Instant now) {
     var timer = rules.schedule().scpTimer();
-    var limit = Math.min(pace.limit(), rules.maxBundleSize());
-    if (took.compareTo(timer.dividedBy(2)) < 0 && !now.isBefore(pace.growsFrom()))
+    var limit = Math.min(known.limit(), rules.maxBundleSize());
+    if (took.compareTo(timer.dividedBy(2)) < 0 && !now.isBefore(known.growsFrom()))
       limit = Math.max(limit, size + Math.ceilDiv(size, 2));
     if (took.compareTo(timer.multipliedBy(3).dividedBy(4)) > 0 && size > 1)
       limit = Math.max(size * 3 / 4, limit / 2);
     // A small bundle spends most of its time on round trips, so it says little about a large one.
-    if (size < FIRST_SIZE) return pace.limitedTo(limit);
-    return new BundleLimit(limit, pace.growsFrom(), size, took.dividedBy(size));
+    if (size < FIRST_SIZE) return known.limitedTo(limit);
+    return new BundleLimit(limit, known.growsFrom(), size, took.dividedBy(size));
   }
 
   private static BundleLimit afterAbort(
-      BundleLimit pace, int size, Decision.Abort abort, Instant now) {
+      BundleLimit known, int size, Decision.Abort abort, Instant now) {
     if (abort.reason() instanceof AbortReason.CutOff || !abort.blamed().isEmpty() || size == 1)
-      return pace;
-    var committed = pace.committed();
+      return known;
+    var committed = known.committed();
     if (abort.reason() instanceof AbortReason.VotedDown(_, var why)
         && why.cause() == VoteRefusal.Cause.BLOCK_FULL
         && committed >= size / 2
         && committed < size)
-      return new BundleLimit(committed, now.plus(GROWTH_PAUSE), committed, pace.timePerXt());
+      return new BundleLimit(committed, now.plus(GROWTH_PAUSE), committed, known.timePerXt());
     // Halving also finds an xT that spoils bundles without being blamed: in the end it runs alone.
-    return pace.limitedTo(size / 2);
+    return known.limitedTo(size / 2);
   }
 }

@@ -1,5 +1,7 @@
 package network.superblock.protocol.slot;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,6 +58,12 @@ final class BundleScheduler {
   List<Bundle> startable(Building s, Instant now) {
     var starting = new ArrayList<Bundle>();
     var taken = new TreeSet<>(s.busyChains());
+    // A full draft keeps its rollup busy only until its next block, so a wide xT keeps reserving.
+    s.ledger()
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (pastBundles.isFull(chain, rollup)) taken.add(chain);
+        });
     var room =
         LEDGER_CAPACITY
             - s.ledger().unsettled().values().stream().mapToInt(BundleScheduler::weightOf).sum();
@@ -96,7 +104,7 @@ final class BundleScheduler {
   /** An offer that waits for a rollup to catch up must not hold the others meanwhile. */
   private List<XtOffer> readyOffers(SlotRun run, Instant now) {
     var known = new HashMap<ChainId, Boolean>();
-    Predicate<ChainId> ready = chain -> known.computeIfAbsent(chain, _ -> isReady(run, chain, now));
+    Predicate<ChainId> ready = chain -> known.computeIfAbsent(chain, _ -> keepsUp(run, chain, now));
     return run.offers().byRank().stream()
         .filter(offer -> now.isBefore(offer.expiresAt()))
         .filter(offer -> offer.xt().chains().stream().allMatch(ready))
@@ -144,13 +152,17 @@ final class BundleScheduler {
     return history.runsAlone(offer) ? Mode.ALONE : Mode.TOGETHER;
   }
 
-  /** Whether the rollup keeps up, so that xTs may start with it. */
+  /** Whether xTs may start with the rollup. */
   boolean isReady(SlotRun run, ChainId chain, Instant now) {
+    return keepsUp(run, chain, now)
+        && !pastBundles.isFull(chain, requireNonNull(run.ledger().rollups().get(chain)));
+  }
+
+  private boolean keepsUp(SlotRun run, ChainId chain, Instant now) {
     var ledger = run.ledger();
     var rollup = ledger.rollups().get(chain);
     return rollup != null
         && rollup.membership() == Membership.ACTIVE
-        && !pastBundles.isFull(chain, rollup)
         && !RollupLedgers.owes(rollup, ledger.sealed())
         && rollup.head().timestamp().plus(rules.schedule().duration()).isAfter(now)
         && (!run.leftOut().contains(chain) || ledger.countUnsettledXts() < rules.maxUnsettled());

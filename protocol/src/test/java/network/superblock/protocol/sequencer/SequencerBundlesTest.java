@@ -72,6 +72,30 @@ class SequencerBundlesTest {
   }
 
   @Test
+  void blamesNobodyIfMostXtsWaitBecauseThePeerIsSlow() {
+    pingBothAndAnswer();
+    rollup.blockDue();
+
+    rollup.advance(Duration.ofMillis(999));
+
+    assertThat(rollup.sent).noneMatch(Vote.class::isInstance);
+  }
+
+  @Test
+  void inTurnBlamesTheXtThatWaitsAfterThreeQuartersOfTheTimer() {
+    pingAndAwaitPong();
+    rollup.startBundle(true, "x", "y");
+    rollup.blockDue();
+    rollup.blockDue();
+    rollup.advance(Duration.ofMillis(249));
+    assertThat(rollup.sent).noneMatch(Vote.class::isInstance);
+
+    rollup.advance(Duration.ofMillis(1));
+
+    assertThat(blamed()).containsExactly(X);
+  }
+
+  @Test
   void blamesEveryXtThatFails() {
     var failure =
         new SimulationResult.Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, ""));

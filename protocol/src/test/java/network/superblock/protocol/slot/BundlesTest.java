@@ -174,6 +174,23 @@ class BundlesTest {
   }
 
   @Test
+  void anOldWideXtKeepsItsRollupsWhileOneOfThemIsFull() {
+    var refused = offer(xt("refused", A, B));
+    var drafted = running.instance();
+    commit();
+    var wide = xt("wide", A, B, C);
+    leader.when(Fixtures.offer(Fixtures.SLOT, wide, 0, 0, leader.now().minusSeconds(60)));
+    offer(xt("narrow", B, C));
+
+    var full = new VoteRefusal(VoteRefusal.Cause.BLOCK_FULL, "");
+    leader.when(Fixtures.votesAgainst(running.instance(), refused, A, full));
+    assertThat(leader.written()).noneMatch(StartSc.class::isInstance);
+
+    leader.when(Fixtures.accepted(A, 2, leader.now(), drafted));
+    assertThat(next()).containsExactly(wide);
+  }
+
+  @Test
   void largeXtsMakeSmallBundles() {
     for (var i = 0; i < 10; i++) offer(xt(i + "x".repeat(60_000), A, B));
 
