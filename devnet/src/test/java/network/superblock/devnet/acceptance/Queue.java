@@ -39,9 +39,10 @@ final class Queue implements AutoCloseable {
 
   /** The queue reads the registry by itself, so it may be the last to learn of a new rollup. */
   XtId submit(XtRequest xt) {
+    var hasNewRollup = !List.of(TestNetwork.A, TestNetwork.B).containsAll(xt.chains());
     var answer =
         Await.within(TestNetwork.LIMIT)
-            .until(() -> post(xt), it -> !it.body().path("type").asString("").endsWith("-chain"));
+            .until(() -> post(xt), it -> !hasNewRollup || it.status() != 422);
     assertThat(answer.status()).as("answer %s", answer.body()).isEqualTo(202);
     assertThat(answer.body().get("status").asString()).isEqualTo("QUEUED");
     assertThat(answer.body().get("xtId").asString()).isEqualTo(xt.id().toString());

@@ -3,6 +3,7 @@ package network.superblock.devnet.cli;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -112,6 +113,7 @@ class FirstAlertsTest {
           "{alertname='DependencyAway',dependency='kafka'}",
           "{alertname='DependencyAway',dependency='postgres'}");
       metrics.expectFired("GatewayLostItsPeers");
+      assumeTrue(RecordedMetrics.HAS_PROMTOOL, "LEFT OUT: promtool is not on the PATH");
       metrics.verify();
     }
   }

@@ -180,7 +180,7 @@ class OutageTest {
     // A busy machine may hold a rollup up, so a short outage lasts until both have caught up.
     if (duration.equals(MOMENT))
       await("a block each second, and receipts")
-          .atMost(LONG.minus(MOMENT))
+          .atMost(MOMENT)
           .until(() -> haveCaughtUp(before, began) && haveReceipts(taken));
     duringOutage = before.stream().map(BlockCount::since).toList();
     withoutReceipt =
