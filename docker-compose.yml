@@ -32,7 +32,7 @@ services:
   sequencer-b: { <<: *sequencer, command: --spring.profiles.active=sequencer-b }
 
   kafka:
-    image: apache/kafka:4.2.1
+    image: apache/kafka:4.2.2
     ports: ["127.0.0.1:19092:19092"]
     environment:
       KAFKA_NODE_ID: "1"

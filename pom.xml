@@ -56,7 +56,7 @@
     <!-- Newer than Spring Boot's own choice: the versions that were run together. -->
     <spring-kafka.version>4.1.1</spring-kafka.version>
     <protobuf-java.version>4.36.2</protobuf-java.version>
-    <kafka.version>4.2.1</kafka.version>
+    <kafka.version>4.2.2</kafka.version>
 
     <!-- The tests of one module may take this long. -->
     <module.test.seconds>2400</module.test.seconds>

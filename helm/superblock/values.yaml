@@ -41,7 +41,7 @@ kafka:
   topics:
     create: true # -- A Job creates missing topics, in the release that has slot-service
     acls: false # -- The Job also gives each service's Kafka user its rights
-    image: apache/kafka:4.2.1 # -- The Job's image
+    image: apache/kafka:4.2.2 # -- The Job's image
     replicationFactor: 3 # -- Copies of each record
     minInsyncReplicas: 2 # -- Copies that must acknowledge a record
     retentionDays: 7 # -- Must be longer than L1 takes to finalize

@@ -34,7 +34,7 @@ create() {
 {{- $slotRetention := mul $topics.slotRetentionGiB 1073741824 -}}
 {{- range .Files.Get "files/topics.yaml" | fromYamlArray }}
 {{- $partitions := get $topics.partitions .name | default .partitions }}
-create {{ .name }} {{ $partitions }} --config cleanup.policy=delete {{ if eq .name "sbcp.slot" }}--config retention.ms=-1 --config retention.bytes={{ $slotRetention }}{{ else }}--config retention.ms={{ $retention }}{{ end }} --config max.message.bytes={{ .maxMessageBytes | int64 }} --config unclean.leader.election.enable=false
+create {{ .name }} {{ $partitions }} --config cleanup.policy=delete {{ if eq .name "sbcp.slot" }}--config retention.ms=-1 --config retention.bytes={{ $slotRetention }}{{ else }}--config retention.ms={{ $retention }} --config max.decompressed.message.bytes=1024{{ end }} --config max.message.bytes={{ .maxMessageBytes | int64 }} --config unclean.leader.election.enable=false
 create {{ .name }}.dlt 1 --config cleanup.policy=compact,delete --config retention.ms={{ $deadLetterRetention }} --config max.message.bytes={{ add (.maxMessageBytes | int64) 65536 }}
 {{- end }}
 {{- if $topics.acls }}

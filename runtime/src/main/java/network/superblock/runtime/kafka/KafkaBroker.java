@@ -166,6 +166,8 @@ final class KafkaBroker implements Dependency, AutoCloseable {
           .config(TopicConfig.RETENTION_MS_CONFIG, "-1")
           .config(
               TopicConfig.RETENTION_BYTES_CONFIG, Long.toString(topics.slotRetention().toBytes()));
+    // Readers unpack Kafka's compression before any check, and only restore-log uses it.
+    else records.config(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG, "1024");
     var letterBytes = topic.maxMessageBytes() + DeadLetters.OVERHEAD;
     var deadLetters =
         definition(topic.deadLetterTopicName(), letterBytes, topics.deadLetterRetention())

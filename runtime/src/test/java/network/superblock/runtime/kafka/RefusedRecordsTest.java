@@ -26,7 +26,9 @@ import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -108,6 +110,19 @@ class RefusedRecordsTest extends TopicReading {
     } finally {
       network.limit(topic, Topic.XT.maxMessageBytes());
     }
+  }
+
+  /** Kafka's client would unpack the record in every reader, before any check of ours. */
+  @Test
+  void theBrokerRefusesASmallBatchThatUnpacksToALargeRecord() {
+    var settings = network.settings(QUEUE, Map.of()).producer("raw", Duration.ofSeconds(30), 1);
+    settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd");
+    try (var raw = new KafkaProducer<byte[], byte[]>(settings)) {
+      var zeros = new ProducerRecord<byte[], byte[]>(Topic.VOTE.topicName(), new byte[8 << 20]);
+      assertThatThrownBy(() -> raw.send(zeros).get())
+          .hasCauseInstanceOf(InvalidRecordException.class);
+    }
+    assertThat(network.dump("sbcp.vote")).isEmpty();
   }
 
   @Test
