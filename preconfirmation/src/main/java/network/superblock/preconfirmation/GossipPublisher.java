@@ -1,12 +1,15 @@
 package network.superblock.preconfirmation;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
 import static network.superblock.preconfirmation.SdkMetrics.label;
 
 import com.google.protobuf.ByteString;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import network.superblock.libp2p.gossip.Gossip;
 import network.superblock.libp2p.gossip.PublishResult;
@@ -67,33 +70,45 @@ record GossipPublisher(
     var peers = CompletableFuture.completedFuture(Integer.MAX_VALUE);
     for (var next : Stream.concat(first.stream(), second.stream()).toList())
       peers =
-          peers.thenCompose(least -> attempt(next, signed, 1).thenApply(n -> Math.min(least, n)));
+          peers.thenCompose(least -> sendToPeers(next, signed).thenApply(n -> Math.min(least, n)));
     return peers.thenApply(
         n -> new PublishReceipt(first.map(TopicPayload::id), second.map(TopicPayload::id), n));
   }
 
-  private CompletionStage<Integer> attempt(
-      TopicPayload message, Optional<SignedCommitment> signed, int attempt) {
+  /** Repeats until a peer has the message, and returns how many have it. */
+  private CompletionStage<Integer> sendToPeers(
+      TopicPayload message, Optional<SignedCommitment> signed) {
+    var topic = message.topic();
+    var attempts =
+        RetryConfig.<PublishResult>custom()
+            .maxAttempts(config.timeouts().publishAttempts())
+            .waitDuration(config.timeouts().publishRetry())
+            .retryOnResult(sent -> sent.recipients().isEmpty())
+            .retryOnException(_ -> false);
+    // The node's own timer would drop a waiting attempt when the node closes.
+    return Retry.of(topic, attempts.build())
+        .executeCompletionStage(ForkJoinPool.commonPool(), () -> attempt(message, signed))
+        .thenApply(sent -> {
+          if (!sent.recipients().isEmpty()) return sent.recipients().size();
+          throw sent.saturated().isEmpty()
+              ? new SdkException.MissingPeer("no peer listens to " + topic)
+              : new SdkException.Backpressure("the queues of all peers are full: " + topic);
+        });
+  }
+
+  private CompletionStage<PublishResult> attempt(
+      TopicPayload message, Optional<SignedCommitment> signed) {
     var topic = message.topic();
     if (signed.isPresent() && importer.isOver(signed.get().preconfirmation()))
-      throw new SdkException.Timeout("the slot ended before a peer got " + topic);
+      return failedFuture(new SdkException.Timeout("the slot ended before a peer got " + topic));
     return gossip
         .publish(topic, message.payload())
         .exceptionally(failure -> {
           throw new SdkException.Network("gossip is closed to " + topic, failure);
         })
-        .thenCompose(sent -> {
+        .thenApply(sent -> {
           count(message, sent);
-          if (!sent.recipients().isEmpty())
-            return CompletableFuture.completedFuture(sent.recipients().size());
-          if (attempt >= config.timeouts().publishAttempts())
-            throw sent.saturated().isEmpty()
-                ? new SdkException.MissingPeer("no peer listens to " + topic)
-                : new SdkException.Backpressure("the queues of all peers are full: " + topic);
-          var pause = config.timeouts().publishRetry().toNanos();
-          return new CompletableFuture<Integer>()
-              .completeOnTimeout(attempt + 1, pause, TimeUnit.NANOSECONDS)
-              .thenCompose(next -> attempt(message, signed, next));
+          return sent;
         });
   }
 

@@ -6,6 +6,8 @@ import static network.superblock.preconfirmation.validation.ValidationOutcome.ig
 import static network.superblock.preconfirmation.validation.ValidationOutcome.invalid;
 
 import com.google.protobuf.ByteString;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import io.micrometer.common.KeyValues;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
@@ -13,7 +15,6 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.superblock.libp2p.gossip.ReceivedMessage;
@@ -49,6 +50,14 @@ record GossipValidator(
     SdkMetrics metrics) {
 
   private static final Logger log = LoggerFactory.getLogger(GossipValidator.class);
+  private static final Retry UNTIL_ROOM =
+      Retry.of(
+          "writer-queue",
+          RetryConfig.custom()
+              .maxAttempts(Integer.MAX_VALUE)
+              .waitDuration(Duration.ofMillis(20))
+              .retryExceptions(SdkException.Backpressure.class)
+              .build());
 
   CompletionStage<Verdict> commitment(ReceivedMessage message) {
     return validate(message, "commitment", id -> readCommitment(message, id));
@@ -86,12 +95,12 @@ record GossipValidator(
   }
 
   private static <T> CompletableFuture<T> awaitRoom(Supplier<CompletableFuture<T>> submit) {
-    while (true) {
+    return UNTIL_ROOM.executeSupplier(() -> {
       var result = submit.get();
-      if (!result.isCompletedExceptionally()
-          || !(result.exceptionNow() instanceof SdkException.Backpressure)) return result;
-      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-    }
+      if (result.isCompletedExceptionally()
+          && result.exceptionNow() instanceof SdkException.Backpressure full) throw full;
+      return result;
+    });
   }
 
   private void score(PeerId peer, ValidationOutcome outcome) {

@@ -1,5 +1,6 @@
 package network.superblock.preconfirmation;
 
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import network.superblock.libp2p.reqresp.RequestProtocol;
 import network.superblock.preconfirmation.signature.SigningDomain;
@@ -99,8 +100,8 @@ public record SdkConfig(
     }
 
     public Duration backOff(int doublings) {
-      var doubled = firstBackOff.multipliedBy(1L << Math.min(doublings, 20));
-      return doubled.compareTo(longestBackOff) < 0 ? doubled : longestBackOff;
+      var millis = IntervalFunction.ofExponentialBackoff(firstBackOff, 2, longestBackOff);
+      return Duration.ofMillis(millis.apply(doublings + 1));
     }
   }
 

@@ -35,7 +35,7 @@ final class PollingLoop {
   private final OutageLog outage;
   private final Thread thread;
   private volatile boolean closed;
-  private int failures;
+  private boolean failing;
   private int unexplainedFailures;
 
   PollingLoop(
@@ -63,32 +63,31 @@ final class PollingLoop {
   private void run(Duration interval, Task task, ServiceStop serviceStop) {
     try {
       while (!closed) {
-        wakeUps.drainPermits();
-        if (succeeds(task)) {
-          var _ = wakeUps.tryAcquire(interval.toNanos(), TimeUnit.NANOSECONDS);
-        } else Thread.sleep(BackOff.DEFAULT.after(++failures));
+        BackOff.DEFAULT.retry(
+            name, e -> !closed && Outage.is(e), this::report, () -> attempt(task));
+        var _ = wakeUps.tryAcquire(interval.toNanos(), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException | RuntimeException | Error e) {
       if (!closed) serviceStop.because(name + " failed", e);
     }
   }
 
-  private boolean succeeds(Task task) throws InterruptedException {
-    try {
-      task.run();
-      failures = 0;
+  private boolean attempt(Task task) throws InterruptedException {
+    wakeUps.drainPermits();
+    task.run();
+    failing = false;
+    unexplainedFailures = 0;
+    outage.worked();
+    return true;
+  }
+
+  private void report(Throwable failure) {
+    if (!failing) log.info("{} will try again: {}", name, Failures.describe(failure));
+    failing = true;
+    // A watch warns of its own dependency's outage, and one warning is enough.
+    if (watches.stream().anyMatch(watch -> !watch.health().getStatus().equals(Status.UP)))
       unexplainedFailures = 0;
-      outage.worked();
-      return true;
-    } catch (RuntimeException e) {
-      if (closed || !Outage.is(e)) throw e;
-      if (failures == 0) log.info("{} will try again: {}", name, Failures.describe(e));
-      // A watch warns of its own dependency's outage, and one warning is enough.
-      if (watches.stream().anyMatch(watch -> !watch.health().getStatus().equals(Status.UP)))
-        unexplainedFailures = 0;
-      else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING)
-        outage.failed(name + " keeps failing: " + Failures.describe(e));
-      return false;
-    }
+    else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING)
+      outage.failed(name + " keeps failing: " + Failures.describe(failure));
   }
 }

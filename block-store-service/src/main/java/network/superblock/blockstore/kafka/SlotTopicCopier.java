@@ -11,14 +11,11 @@ import network.superblock.protocol.Bytes;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Failures;
-import network.superblock.runtime.lifecycle.OutageLog;
 import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.postgres.JsonRows;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.record.SimpleRecord;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +36,12 @@ final class SlotTopicCopier implements Activity {
 
   private final TopicClients clients;
   private final SlotLogRepository copy;
-  private final OutageLog outage = new OutageLog(log, "the slot topic is copied again");
   private volatile long missing;
 
-  private int failures;
-
   private @Nullable Thread thread;
+
+  /** Only the copier's thread uses it. After a failure it is opened again. */
+  private @Nullable Consumer<byte[], byte[]> topic;
 
   SlotTopicCopier(TopicClients clients, SlotLogRepository copy, MeterRegistry meters) {
     this.clients = clients;
@@ -69,38 +66,38 @@ final class SlotTopicCopier implements Activity {
 
   private void run() {
     try {
-      while (true) {
-        try (var topic = clients.openSlotTopic("copy")) {
-          follow(topic);
-        } catch (InterruptException e) {
-          throw e;
-        } catch (RuntimeException e) {
-          if (Thread.currentThread().isInterrupted()) return;
-          outage.failed("the slot topic cannot be copied now: " + Failures.describe(e));
-        }
-        Thread.sleep(BackOff.DEFAULT.after(++failures));
-      }
-    } catch (InterruptedException | InterruptException _) {
+      while (true) BackOff.DEFAULT.retry("copying the slot topic", _ -> true, this::copyNext);
+    } catch (InterruptedException _) {
       // The service stops.
     }
   }
 
-  /** Copies until Kafka or Postgres fails, or the topic ends before the copy does. */
-  private void follow(Consumer<byte[], byte[]> topic) {
+  /** Waits for records and copies them. It fails if the topic ends before the copy does. */
+  private int copyNext() {
+    try {
+      if (topic == null) {
+        topic = clients.openSlotTopic("copy");
+        seekToEndOfCopy(topic);
+      }
+      var records = new ArrayList<CopiedRecord>();
+      while (records.isEmpty()) for (var record : topic.poll(POLL)) records.add(copied(record));
+      copy.add(new JsonRows(records)).block(PATIENCE);
+      return records.size();
+    } catch (RuntimeException e) {
+      try (var _ = topic) {
+        topic = null;
+        throw e;
+      }
+    }
+  }
+
+  private void seekToEndOfCopy(Consumer<byte[], byte[]> topic) {
     var slots = topic.assignment();
     var next = copy.extent().blockOptional(PATIENCE).orElseThrow().next();
     topic.seekToBeginning(slots);
     for (var partition : slots) {
       noteLoss(next - topic.endOffsets(slots).getOrDefault(partition, 0L));
       if (next > topic.position(partition)) topic.seek(partition, next);
-    }
-    while (true) {
-      var records = new ArrayList<CopiedRecord>();
-      for (var record : topic.poll(POLL)) records.add(copied(record));
-      if (records.isEmpty()) continue;
-      copy.add(new JsonRows(records)).block(PATIENCE);
-      failures = 0;
-      outage.worked();
     }
   }
 

@@ -1,5 +1,7 @@
 package network.superblock.libp2p.swarm;
 
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -137,35 +139,30 @@ public final class Swarm implements AutoCloseable {
 
   /** Dials this peer now, and again with back-off whenever the connection is lost. */
   public void keepConnected(Multiaddr address) {
-    if (staticPeers.add(address)) redial(address, 0);
+    if (staticPeers.add(address)) redial(address);
   }
 
-  private void redial(Multiaddr address, int failures) {
-    var _ =
-        dial(address)
-            .whenComplete((connection, failure) -> {
-              if (failure == null) {
-                watchStaticPeer(address, connection.peer());
-              } else {
-                log.debug("redial {}: {}", address, failure.toString());
-                afterBackOff(failures, () -> redial(address, failures + 1));
-              }
-            });
+  private void redial(Multiaddr address) {
+    var attempts =
+        RetryConfig.custom()
+            .maxAttempts(Integer.MAX_VALUE)
+            .intervalFunction(failures -> config.redialMillis(failures, jitter))
+            .retryOnException(_ -> !loops.isShuttingDown());
+    var retry = Retry.of("dial " + address, attempts.build());
+    retry.getEventPublisher().onRetry(event -> log.debug("{}", event));
+    retry
+        .executeCompletionStage(loops, () -> dial(address))
+        .thenAccept(connection -> watchStaticPeer(address, connection.peer()));
   }
 
   private void watchStaticPeer(Multiaddr address, PeerId peer) {
+    if (loops.isShuttingDown()) return;
     Runnable check =
         () -> {
           if (connection(peer).isPresent()) watchStaticPeer(address, peer);
-          else redial(address, 0);
+          else redial(address);
         };
-    afterBackOff(0, check);
-  }
-
-  private void afterBackOff(int failures, Runnable task) {
-    if (loops.isShuttingDown()) return;
-    var wait = config.redialNanos(failures, jitter);
-    var _ = loops.schedule(task, wait, TimeUnit.NANOSECONDS);
+    var _ = loops.schedule(check, config.redialMillis(1, jitter), TimeUnit.MILLISECONDS);
   }
 
   public List<Connection> connections() {

@@ -1,5 +1,6 @@
 package network.superblock.libp2p.swarm;
 
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -20,8 +21,8 @@ public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
   private static final Duration LONGEST_REDIAL = Duration.ofMinutes(1);
 
   /** Adds jitter, so that two peers that lost each other do not collide again. */
-  long redialNanos(int failures, RandomGenerator random) {
-    var wait = Math.min(redial.toNanos() << Math.min(failures, 20), LONGEST_REDIAL.toNanos());
-    return wait / 2 + random.nextLong(wait / 2 + 1);
+  long redialMillis(int failures, RandomGenerator random) {
+    var wait = IntervalFunction.ofExponentialBackoff(redial, 2, LONGEST_REDIAL).apply(failures);
+    return wait - random.nextLong(wait / 2 + 1);
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class RedialTest {
 
-  private static final SwarmConfig FAST = new SwarmConfig(4, 4, Duration.ofMillis(1));
+  private static final SwarmConfig FAST = new SwarmConfig(4, 4, Duration.ofMillis(2));
 
   private final RecordedWaits waits = new RecordedWaits();
 
@@ -54,16 +54,16 @@ class RedialTest {
       // A ban makes each dial fail at once.
       swarm.ban(peer, Duration.ofHours(1));
       swarm.keepConnected(address);
-      assertThat(List.of(waits.next(), waits.next(), waits.next())).containsExactly(1L, 2L, 4L);
+      assertThat(List.of(waits.next(), waits.next(), waits.next())).containsExactly(2L, 4L, 8L);
 
       swarm.ban(peer, Duration.ZERO);
       var wait = waits.next();
-      while (wait != 1) wait = waits.next();
+      while (wait != 2) wait = waits.next();
       assertThat(swarm.connection(peer)).isPresent();
 
       swarm.ban(peer, Duration.ofHours(1));
-      while (wait == 1) wait = waits.next();
-      assertThat(wait).as("the wait after the second new failure").isEqualTo(2);
+      while (wait == 2) wait = waits.next();
+      assertThat(wait).as("the wait after the second new failure").isEqualTo(4);
     }
   }
 
@@ -78,7 +78,7 @@ class RedialTest {
 
     @Override
     public long nextLong(long bound) {
-      millis.add(Duration.ofNanos(2 * bound).toMillis());
+      millis.add(2 * (bound - 1));
       return 0;
     }
 

@@ -10,10 +10,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SwarmConfigTest {
 
   @ParameterizedTest
-  @CsvSource({"0, 1", "1, 2", "3, 8", "6, 60", "1000, 60"})
+  @CsvSource({"1, 1", "2, 2", "4, 8", "7, 60", "1000, 60"})
   void waitsLongerAfterEachFailureUpToALimit(int failures, int seconds) {
-    var longest = Duration.ofSeconds(seconds).toNanos();
-    assertThat(SwarmConfig.DEFAULT.redialNanos(failures, new Random(1)))
+    var longest = Duration.ofSeconds(seconds).toMillis();
+    assertThat(SwarmConfig.DEFAULT.redialMillis(failures, new Random(1)))
         .isBetween(longest / 2, longest);
   }
 }

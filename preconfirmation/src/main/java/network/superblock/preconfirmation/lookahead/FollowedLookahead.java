@@ -1,5 +1,10 @@
 package network.superblock.preconfirmation.lookahead;
 
+import static io.github.resilience4j.core.IntervalFunction.ofExponentialBackoff;
+import static java.util.Objects.requireNonNull;
+
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -81,30 +86,28 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
   }
 
   private void run() {
-    var pause = source.firstPause();
+    var config =
+        RetryConfig.custom()
+            .maxAttempts(Integer.MAX_VALUE)
+            .intervalFunction(ofExponentialBackoff(source.firstPause(), 2, source.longestPause()))
+            .retryOnException(e -> !(e instanceof InterruptedException || thread.isInterrupted()));
+    var retry = Retry.of("schedule", config.build());
+    retry.getEventPublisher().onRetry(event -> failed(requireNonNull(event.getLastThrowable())));
     try {
       while (true) {
-        pause = follow(pause);
-        asked.countDown();
-        Thread.sleep(pause);
+        var hasEvents = retry.executeCallable(this::follow);
+        Thread.sleep(hasEvents ? source.firstPause() : source.longestPause());
       }
-    } catch (InterruptedException _) {
-      // Closed.
+    } catch (Exception _) {
+      // Only closing ends the retries.
     }
   }
 
-  /** Follows as long as it can; returns the pause before the next attempt. */
-  private Duration follow(Duration lastPause) throws InterruptedException {
-    try {
-      return follow() ? source.firstPause() : source.longestPause();
-    } catch (IOException | RuntimeException e) {
-      if (thread.isInterrupted()) throw new InterruptedException();
-      if (!hasWarned)
-        log.warn("the schedule at {} is not followed: {}", source.address(), e.getMessage());
-      hasWarned = true;
-      var doubled = lastPause.multipliedBy(2);
-      return doubled.compareTo(source.longestPause()) < 0 ? doubled : source.longestPause();
-    }
+  private void failed(Throwable failure) {
+    if (!hasWarned)
+      log.warn("the schedule at {} is not followed: {}", source.address(), failure.getMessage());
+    hasWarned = true;
+    asked.countDown();
   }
 
   /** Returns when the events end, or with false if the source has none. */

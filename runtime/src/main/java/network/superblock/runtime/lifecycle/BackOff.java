@@ -7,6 +7,7 @@ import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,11 +19,6 @@ public record BackOff(Duration first, Duration longest) {
   public static final BackOff DEFAULT = new BackOff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
   private static final Logger log = LoggerFactory.getLogger(BackOff.class);
-
-  /** Returns the wait after one or more failures in a row. */
-  public Duration after(int failures) {
-    return Duration.ofMillis(intervals().apply(failures));
-  }
 
   /** Repeats a call for as long as it fails with an {@link Outage}. */
   public <T> T retry(String what, Callable<T> call) throws InterruptedException {
@@ -37,20 +33,30 @@ public record BackOff(Duration first, Duration longest) {
    */
   public <T> T retry(String what, Predicate<Throwable> isTemporary, Callable<T> call)
       throws InterruptedException {
+    var outage = new OutageLog(log, what + " works again");
+    var result =
+        retry(
+            what,
+            isTemporary,
+            failure -> outage.failed(what + " will be tried again: " + Failures.describe(failure)),
+            call);
+    outage.worked();
+    return result;
+  }
+
+  /** Does the same, but logs nothing and hands each temporary failure to {@code onRetry}. */
+  public <T> T retry(
+      String what, Predicate<Throwable> isTemporary, Consumer<Throwable> onRetry, Callable<T> call)
+      throws InterruptedException {
     var config =
         RetryConfig.custom()
             .maxAttempts(Integer.MAX_VALUE)
             .intervalFunction(intervals())
             .retryOnException(e -> !isInterrupt(e) && isTemporary.test(e));
     var retry = Retry.of(what, config.build());
-    var outage = new OutageLog(log, what + " works again");
     retry
         .getEventPublisher()
-        .onRetry(event -> {
-          var reason = Failures.describe(requireNonNull(event.getLastThrowable()));
-          outage.failed(what + " will be tried again: " + reason);
-        })
-        .onSuccess(_ -> outage.worked());
+        .onRetry(event -> onRetry.accept(requireNonNull(event.getLastThrowable())));
     try {
       return retry.executeCallable(call);
     } catch (Exception e) {
@@ -64,7 +70,7 @@ public record BackOff(Duration first, Duration longest) {
     return failure instanceof InterruptedException || Thread.currentThread().isInterrupted();
   }
 
-  private IntervalFunction intervals() {
+  IntervalFunction intervals() {
     return IntervalFunction.ofExponentialBackoff(first, 2, longest);
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.lifecycle.Activity;
+import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.OutageLog;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
 /**
@@ -86,32 +88,30 @@ public final class LeaderElection implements Activity {
 
   private void run() {
     try {
-      while (thread != null) {
-        var failure = holdSession();
-        if (thread == null) return;
-        if (!(failure instanceof DeposedException || Outage.is(failure))) {
-          serviceStop.because("The replica cannot go on", failure);
-          return;
-        }
-        outage.failed("this replica cannot work and will try again: " + Failures.describe(failure));
-        Thread.sleep(BETWEEN_ATTEMPTS);
-      }
-    } catch (InterruptedException _) {
-      // The service stops.
+      new BackOff(BETWEEN_ATTEMPTS, BETWEEN_ATTEMPTS)
+          .retry("leader-election", this::isTemporary, this::report, this::holdSession);
+    } catch (InterruptedException | RuntimeException | Error e) {
+      if (thread != null) serviceStop.because("The replica cannot go on", e);
     }
   }
 
-  /** Follows, then leads, and returns the failure that ended it. */
-  private Throwable holdSession() throws InterruptedException {
+  private boolean isTemporary(Throwable failure) {
+    return thread != null && (failure instanceof DeposedException || Outage.is(failure));
+  }
+
+  private void report(Throwable failure) {
+    outage.failed("this replica cannot work and will try again: " + Failures.describe(failure));
+  }
+
+  /** Follows, then leads, and throws the failure that ended it. */
+  private Void holdSession() throws InterruptedException {
     try (var session = new Session()) {
       session.listen();
       while (!session.ask(TRY_LOCK)) {
         outage.worked();
         Thread.sleep(BETWEEN_ATTEMPTS);
       }
-      return lead(session);
-    } catch (RuntimeException e) {
-      return e;
+      throw Exceptions.propagate(lead(session));
     }
   }
 

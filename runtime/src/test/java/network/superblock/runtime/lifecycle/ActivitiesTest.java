@@ -170,11 +170,11 @@ class ActivitiesTest {
 
   @Test
   void waitsLongerAfterEachFailureUpToTheLongest() {
-    var backOff = new BackOff(Duration.ofMillis(200), Duration.ofSeconds(5));
-    assertThat(backOff.after(1)).isEqualTo(Duration.ofMillis(200));
-    assertThat(backOff.after(3)).isEqualTo(Duration.ofMillis(800));
-    assertThat(backOff.after(6)).isEqualTo(Duration.ofSeconds(5));
-    assertThat(backOff.after(1_000_000)).isEqualTo(Duration.ofSeconds(5));
+    var millis = new BackOff(Duration.ofMillis(200), Duration.ofSeconds(5)).intervals();
+    assertThat(millis.apply(1)).isEqualTo(200);
+    assertThat(millis.apply(3)).isEqualTo(800);
+    assertThat(millis.apply(6)).isEqualTo(5000);
+    assertThat(millis.apply(1_000_000)).isEqualTo(5000);
   }
 
   @Test
