@@ -33,7 +33,7 @@ public record Port(int number) {
     return new Port(number);
   }
 
-  /** A port that nobody listens on and that no JVM beside this one has been given before. */
+  /** Finds a port that nobody listens on and that no JVM on this machine has claimed. */
   public static Port findFree() {
     for (var i = 0; i < TRIES; i++) {
       var number = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);

@@ -176,7 +176,7 @@ final class CatchUpDriver {
   private Supplier<CatchUpEvent> askPage(PeerId peer, UInt256 start) {
     try {
       var size = config.maxCommitmentsPerPage();
-      // A page that ends below our head would never bring a new block.
+      // Start high enough that the page reaches above our head, or it would bring no new block.
       var first = start.max(storage.confirmedNumber().next()).max(local().next().minus(size - 1));
       var page = requests.commitments(peer, new CommitmentsRequest(first, size)).join();
       var isNews = validator.importPage(peer, page);

@@ -96,7 +96,7 @@ final class CommitmentImporter {
     if (recovered.malleated()) return ignored(ValidationReason.MALLEATED);
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
     var outcome = judge(known);
-    // The sender gives up now, but later blocks need this one once L1 settles its parent.
+    // Its slot is over, so the sender will not retry. Keep it pending: later blocks build on it.
     if (outcome.status() == Status.PENDING && isOver(known.preconfirmation())) {
       list.ifPresent(it -> txList(it, Origin.LOCAL));
       waitWith(known, outcome.reason(), Optional.empty());

@@ -158,7 +158,7 @@ record GossipValidator(
   }
 
   private CompletableFuture<ValidationOutcome> readTxList(ByteString data, MessageId id) {
-    // The hash and the offset of the list come before it.
+    // The message holds a 32-byte hash and a 4-byte SSZ offset before the list.
     if (data.size() > 32 + 4 + RawTxList.MAX_TXLIST)
       return completedFuture(invalid(ValidationReason.TXLIST_TOO_LARGE));
     var list = RawTxList.decode(data);

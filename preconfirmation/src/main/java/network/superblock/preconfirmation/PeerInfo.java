@@ -8,8 +8,8 @@ import network.superblock.libp2p.peer.PeerId;
 /**
  * A connected peer.
  *
- * @param score what gossip thinks of it, our own judgement included
- * @param conduct our own judgement alone, -10 to 10
+ * @param score its gossipsub score, which includes our application score
+ * @param conduct our application score alone, -10 to 10
  * @param agent name and version of its software, once it has told them
  */
 public record PeerInfo(

@@ -33,7 +33,7 @@ public sealed interface SdkEvent {
   /** The highest known block changed. */
   record HeadChanged(PreconfHead head) implements SdkEvent {}
 
-  /** Catch-up went on. */
+  /** The status of catch-up has changed. */
   record SyncChanged(HeadSyncStatus status) implements SdkEvent {}
 
   /** Peers claim blocks up to {@code remote}, but none serves the one after {@code local}. */

@@ -22,7 +22,7 @@ import org.springframework.boot.health.contributor.Status;
 final class PollingLoop {
 
   private static final Logger log = LoggerFactory.getLogger(PollingLoop.class);
-  // These take at least ten seconds, in which a dependency's watch notices its outage.
+  // This many failures take at least ten seconds, so a DependencyWatch notices an outage first.
   private static final int FAILURES_BEFORE_WARNING = 7;
 
   interface Task {
@@ -84,7 +84,7 @@ final class PollingLoop {
   private void report(Throwable failure) {
     if (!failing) log.info("{} will try again: {}", name, Failures.describe(failure));
     failing = true;
-    // A watch warns of its own dependency's outage, and one warning is enough.
+    // A DependencyWatch that is down has logged the outage already, so do not warn again.
     if (watches.stream().anyMatch(watch -> !watch.health().getStatus().equals(Status.UP)))
       unexplainedFailures = 0;
     else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING)

@@ -99,7 +99,7 @@ final class SettlementDriver {
     if (!(health.status() instanceof Working working) || working.missing() > 0) return false;
     var view = previous.orElseThrow();
     if (!isAllFinal) return l1.latestBlock().equals(view.latest());
-    // Only a rollback can be news now, and L1 takes minutes to finalize one.
+    // All is final, so only a rollback can change L1. That takes minutes, so check it seldom.
     var isHeadCheckDue = pollsToSkip.get() == POLLS_PER_IDLE_LOOK / 2;
     return !isHeadCheckDue || l1.head().equals(view.head());
   }

@@ -28,7 +28,7 @@ final class SuperblockAuditor {
   private static final Logger log = LoggerFactory.getLogger(SuperblockAuditor.class);
 
   private static final SuperblockNumber GENESIS = new SuperblockNumber(0);
-  // The limit keeps a look at L1 short. The others wait for the next look.
+  // One run verifies at most this many new superblocks, so that each poll of L1 stays short.
   private static final int NEW_AT_ONCE = 16;
 
   private final AuditStore superblocks;

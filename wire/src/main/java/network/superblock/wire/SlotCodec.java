@@ -118,7 +118,7 @@ final class SlotCodec {
         new TreeSet<>(Scalars.xtIds(in.getVoidXtsList(), "void_xts")));
   }
 
-  /** The specification names the next block, with its parent, where we name the last one. */
+  /** Converts each head to a request for the block after it, as the specification wants. */
   private static List<RollupV1.L2BlockRequest> requests(SortedMap<ChainId, BlockRef> heads) {
     return heads.entrySet().stream()
         .map(head ->

@@ -73,7 +73,7 @@ public final class AdmissionBenchmark implements Benchmark {
     return requests;
   }
 
-  /** Posts every request once, each connection the next one that is left. */
+  /** Posts every request once. The connections take the requests from one shared list. */
   private static Latencies post(int port, List<String> requests) throws Exception {
     var latencies = new Latencies();
     var next = new AtomicInteger();

@@ -74,7 +74,7 @@ class Queue {
     return _ -> RollupDirectory.Registration.ACTIVE;
   }
 
-  /** Only simulations ask sequencers, and none is asked for. */
+  /** Names no sequencer: only simulations need one, and the benchmark runs none. */
   @Bean
   SequencerEndpoints sequencerEndpoints() {
     return _ -> Optional.empty();

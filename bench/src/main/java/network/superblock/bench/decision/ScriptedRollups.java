@@ -101,7 +101,7 @@ final class ScriptedRollups implements AutoCloseable {
     }
   }
 
-  /** What could not be written. */
+  /** Returns the errors of the records that Kafka did not take. */
   List<Throwable> failures() {
     return failures;
   }

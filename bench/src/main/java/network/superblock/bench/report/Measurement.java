@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record Measurement(String id, String what, double value, String unit, Target target) {
 
-  /** A number that nothing is demanded of. */
+  /** Makes a measurement without a target. */
   public static Measurement of(String id, String what, double value, String unit) {
     return new Measurement(id, what, value, unit, Target.none());
   }

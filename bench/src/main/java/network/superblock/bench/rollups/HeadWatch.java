@@ -55,7 +55,7 @@ final class HeadWatch implements AutoCloseable {
     return Optional.ofNullable(seen.get(block));
   }
 
-  /** How long after it was due each block came since {@code from}. */
+  /** Records how late each block seen after {@code from} was, compared with its timestamp. */
   void delaysSince(Instant from, Latencies delays) {
     seen.forEach((number, at) -> {
       if (at.isAfter(from))

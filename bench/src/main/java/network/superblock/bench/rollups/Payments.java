@@ -25,7 +25,7 @@ import network.superblock.protocol.Hash32;
  */
 final class Payments implements AutoCloseable {
 
-  /** They are the last users; the first ones send xTs. */
+  /** The payers are the devnet's last users, because its first users send xTs. */
   static final int PAYERS = 8;
 
   private static final long GAS = 120_000;
@@ -40,7 +40,7 @@ final class Payments implements AutoCloseable {
     this.sequencer = sequencer;
   }
 
-  /** Begins to pay; they have signed enough for {@code time}. */
+  /** Signs enough payments for {@code time} in advance, and starts sending them. */
   static Payments start(ChainClient sequencer, int perSecond, Duration time) {
     var payments = new Payments(sequencer);
     var interval = TimeUnit.SECONDS.toNanos(PAYERS) / perSecond;

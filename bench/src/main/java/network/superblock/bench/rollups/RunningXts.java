@@ -40,7 +40,7 @@ final class RunningXts implements AutoCloseable {
   private final SecureRandom random = new SecureRandom();
   private int sent;
 
-  /** From the request until the decision was read, and until both clients have a receipt. */
+  /** These time an xT from its submission to its decision, and to both rollups' receipts. */
   Latencies decided = new Latencies();
 
   Latencies included = new Latencies();
@@ -63,7 +63,7 @@ final class RunningXts implements AutoCloseable {
     included = new Latencies();
   }
 
-  /** Sends {@code count}, and measures those that are decided 1. */
+  /** Sends {@code count} xTs one after the other, and measures those that commit. */
   void send(int count) throws InterruptedException, ExecutionException, TimeoutException {
     for (var i = 0; i < count; i++) {
       Thread.sleep(PAUSE.plusMillis(random.nextInt(1000)));
@@ -71,7 +71,7 @@ final class RunningXts implements AutoCloseable {
     }
   }
 
-  /** Sends them until it is interrupted. */
+  /** Sends xTs until the thread is interrupted. */
   void keepSending() {
     try {
       send(Integer.MAX_VALUE);

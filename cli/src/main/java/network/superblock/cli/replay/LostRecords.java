@@ -39,7 +39,7 @@ public record LostRecords(long from, long next) {
 
   /** Finds the lost records, if there are any. */
   public static Optional<LostRecords> of(Broker broker, ServiceClient blockStore) {
-    // The copy is asked first: the topic may have grown since, and that is no loss.
+    // Read the copy's end first. Otherwise records that arrive in between would look lost.
     var next = blockStore.get(PATH).path("next").asLong(0);
     var end = SlotTopic.end(broker);
     return end < next ? Optional.of(new LostRecords(end, next)) : Optional.empty();

@@ -56,7 +56,7 @@ public final class Replay {
     try {
       return Optional.of(new Leader(new Term(line.term()), Sender.parse(line.sender()).name()));
     } catch (IllegalArgumentException e) {
-      // No replica has such a name.
+      // The line's sender or term is invalid, so no leader wrote it.
       return Optional.empty();
     }
   }

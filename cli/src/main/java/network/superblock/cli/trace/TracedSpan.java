@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * One span as a service told it.
+ * A span that a service has exported.
  *
  * @param parentId empty for the root of its trace
  * @param replica the service's name in the network

@@ -31,7 +31,7 @@ public final class DemoSigner implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(DemoSigner.class);
   private static final String DEMOS = "/api/v1/demos";
-  // A demo that fails would hold up its user's next one. The command line takes the first users.
+  // Users take turns, as a failed demo would delay its user's next. The CLI uses the lower ones.
   private static final int FIRST_USER = 8;
 
   private final HttpServer server;

@@ -48,7 +48,7 @@ public final class ServiceRunner {
     progress.accept("waiting until the services are ready");
     for (var service : services) {
       await(service, "ready", "/actuator/health/readiness");
-      // A sequencer that is out of step votes against every xT.
+      // A sequencer that has not caught up with the publisher votes against every xT.
       if (service.program() == Program.SEQUENCER_SERVICE)
         await(service, "in step with the publisher", "/api/v1/sequencer");
     }

@@ -43,7 +43,7 @@ final class NobodyAccount {
     return Path.of(System.getProperty("java.io.tmpdir", "/tmp"), "superblock-postgres");
   }
 
-  /** Unpacks the binaries, unless they are, and puts launchers in front of them. */
+  /** Unpacks the binaries if necessary, and wraps them in launcher scripts. */
   static void unpack() throws IOException {
     Files.createDirectories(binaries());
     if (unpacked().isEmpty()) unpackByStarting();
@@ -84,7 +84,7 @@ final class NobodyAccount {
       var launcher = Files.writeString(launchers.resolve(program), text);
       Files.setPosixFilePermissions(launcher, READABLE);
     }
-    // Zonky unpacks again what is newer than its own mark.
+    // Zonky unpacks again if the files are newer than its marker file, so update the marker.
     Files.setLastModifiedTime(home.resolve(".exists"), Files.getLastModifiedTime(launchers));
   }
 

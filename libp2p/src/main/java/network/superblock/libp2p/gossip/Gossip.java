@@ -145,7 +145,7 @@ public final class Gossip implements AutoCloseable {
       effects.forEach(this::carryOut);
       return effects;
     } catch (RuntimeException e) {
-      // One peer's event must not end the heartbeat of all.
+      // An exception from one event must not stop the heartbeat, which all peers depend on.
       log.error("gossip step failed", e);
       return List.of();
     }

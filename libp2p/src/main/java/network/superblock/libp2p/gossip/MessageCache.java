@@ -46,7 +46,7 @@ final class MessageCache {
     while (bytes > budget) removeOldest();
   }
 
-  /** The message, unless the peer has had it {@code most} times already. */
+  /** Returns the cached message, unless this peer has requested it {@code most} times before. */
   Optional<GossipMessage> request(ByteString id, PeerId peer, int most) {
     var entry = entries.get(id);
     if (entry == null || entry.sent().merge(peer, 1, Integer::sum) > most) return Optional.empty();

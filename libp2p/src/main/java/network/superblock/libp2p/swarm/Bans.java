@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.wire.LruMap;
 
-/** Peers that may not connect for a while. The oldest ban gives way when there are too many. */
+/** Tracks banned peers until their bans end. When it is full, it drops the oldest ban. */
 final class Bans {
 
   private static final int MOST = 10_000;

@@ -41,7 +41,7 @@ final class ConnectionTable {
     handshakes.remove(direction);
   }
 
-  /** Takes the connection in, or says why not. */
+  /** Adds the connection, or returns the reason for refusing it. */
   synchronized Optional<String> add(Connection connection) {
     var ofPeer = byPeer.getOrDefault(connection.peer(), List.of());
     if (bans.isBanned(connection.peer())) return Optional.of("banned");

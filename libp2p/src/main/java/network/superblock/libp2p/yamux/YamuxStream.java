@@ -127,7 +127,7 @@ public final class YamuxStream {
     return !queue.isEmpty() && sendWindow > 0;
   }
 
-  /** All is sent, and the half-close is due. */
+  /** Says whether the half-close must be sent now, because all queued data has gone out. */
   boolean mustFinish() {
     return closing && !localClosed && queue.isEmpty();
   }

@@ -62,7 +62,7 @@ final class KafkaToGossip {
     var lists = new LinkedHashMap<Hash32, RawTxList>();
     var commitments = new ArrayList<SignedCommitment>();
     for (var record : records) {
-      // Other gateways write only what the network has already.
+      // Publish only sequencers' records: those from gateways are in the gossip network already.
       var isOurs = publishes && record.sender() instanceof Sender.Sequencer;
       try {
         switch ((PreconfirmationRecord) record.message()) {
@@ -113,7 +113,7 @@ final class KafkaToGossip {
         && left <= LONGEST_WAIT.toSeconds();
   }
 
-  /** Late and unheard commitments stay stored, and peers can ask for them. */
+  /** Names the outcome. Commitments that were late or reached no peer stay stored for requests. */
   private String outcomeOf(String item, Future<?> publishing) throws InterruptedException {
     try {
       publishing.get();

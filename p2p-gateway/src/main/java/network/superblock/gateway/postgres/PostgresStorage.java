@@ -185,7 +185,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
     return isStored;
   }
 
-  /** Evicts nothing if that would not be enough. */
+  /** Evicts lists that no commitment names, but only if that frees enough room for this one. */
   private boolean makeRoom(RawTxList list) {
     var most = limits.txListBytes() - charge(list);
     if (cache().listBytes <= most) return true;

@@ -141,7 +141,7 @@ public final class CatchUp {
         claims.put(peer, head);
         stopAwaiting(peer);
       }
-      // A newcomer waits for the next discovery, or liars could push in again and again.
+      // A late claim waits for the next discovery, or lying peers could keep displacing others.
       case Fetching _, BackingOff _ -> highestClaim = highestClaim.max(head);
       case Live _ when head.isAfter(local) -> {
         claims.clear();
@@ -237,7 +237,7 @@ public final class CatchUp {
     effects.add(new StartTimer(++timer, wakeUp));
   }
 
-  /** Prefers the lowest claim above our head, because a liar claims the most. */
+  /** Picks the peer with the lowest head above ours, because a lying peer claims a high one. */
   private Optional<PeerId> nextSource() {
     return claims.entrySet().stream()
         .filter(claim -> claim.getValue().isAfter(local))

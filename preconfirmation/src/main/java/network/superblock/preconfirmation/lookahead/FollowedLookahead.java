@@ -52,7 +52,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     this.thread = Thread.ofVirtual().name("schedule").unstarted(this::run);
   }
 
-  /** Returns when the source has answered for the first time, or has not in its time. */
+  /** Starts following the source, and returns once the first read has succeeded or failed. */
   public static FollowedLookahead follow(ScheduleSource source) {
     var lookahead = new FollowedLookahead(source);
     lookahead.thread.start();
@@ -168,7 +168,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
           if (response.statusCode() == 200) return response;
           throw new IOException("it answers with status " + response.statusCode());
         } catch (TimeoutException _) {
-          // Something may have come meanwhile.
+          // Check the time left again, because new data may have extended it.
         }
       }
       throw new IOException("it has fallen silent");

@@ -27,7 +27,7 @@ public final class ScheduledLookahead implements Lookahead {
     learn(start, new ScheduledTurn(end, new Turn.Known(signer, UInt256.of(Math.max(end, 0)))));
   }
 
-  /** Learns that nobody may promise a block of this time. */
+  /** Marks the slot as vacant: nobody may preconfirm a block in it. */
   public void learnVacant(long start, long end) {
     learn(start, new ScheduledTurn(end, new Turn.Impossible()));
   }

@@ -104,7 +104,7 @@ final class MemoryTxLists {
     return bytes;
   }
 
-  /** Evicts nothing if that would not be enough. */
+  /** Evicts lists that no commitment names, but only if that frees enough room. */
   private boolean makeRoom(int size) {
     var free = capacity - bytes;
     var leaving = new ArrayList<Hash32>();

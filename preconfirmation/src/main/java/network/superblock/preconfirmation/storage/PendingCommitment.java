@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A commitment that cannot be judged yet.
  *
- * @param peer that brought it, as text, for its share of the room
+ * @param peer the id of the peer that sent it, for the limit of pending commitments per peer
  */
 public record PendingCommitment(
     KnownCommitment commitment, Missing missing, String peer, Instant since) {

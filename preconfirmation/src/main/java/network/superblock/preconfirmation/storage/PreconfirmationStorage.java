@@ -42,7 +42,7 @@ public interface PreconfirmationStorage {
   /** The commitment of the highest block below this one. */
   Optional<KnownCommitment> latestBelow(UInt256 blockNumber);
 
-  /** Keeps a transaction list. Lists that no commitment names give way to it. */
+  /** Stores a transaction list. To make room, it evicts lists that no commitment names. */
   TxListWrite storeTxList(RawTxList txList, Instant now);
 
   Optional<ByteString> txList(Hash32 hash);
@@ -94,7 +94,7 @@ public interface PreconfirmationStorage {
   /** Lists the equivocations, the latest first. */
   List<Equivocation> evidence(int most);
 
-  /** Deletes commitments below a block, and unused lists. A promise binds until its slot ends. */
+  /** Deletes commitments below a block, and unused lists. Promises stay until their slot ends. */
   void prune(UInt256 below, Instant now);
 
   /** Forgets message ids whose time is over. */

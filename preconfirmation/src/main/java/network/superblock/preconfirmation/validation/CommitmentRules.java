@@ -38,7 +38,7 @@ public record CommitmentRules(
   }
 
   /**
-   * The whole judgement of a commitment that is well formed.
+   * Validates a well-formed commitment against the tip, the schedule and its parent.
    *
    * @param parent the commitment that it names, if it is known
    */
@@ -72,7 +72,7 @@ public record CommitmentRules(
     var drift = turn.windowEnd().value().subtract(promised.submissionWindowEnd().value()).abs();
     var grace = BigInteger.valueOf(config.rules().executorSlotGrace().toSeconds());
     if (drift.compareTo(grace) > 0) return invalid(ValidationReason.SLOT_DRIFT);
-    // The latest slot gives the head, so a commitment for a far slot would hide all earlier ones.
+    // The head is taken from the latest slot, so a far-future commitment would hide all others.
     if (isAhead(promised)) return pending(ValidationReason.MISSING_SCHEDULE);
     return drift.signum() == 0 ? valid() : validHere(ValidationReason.SLOT_GRACE);
   }

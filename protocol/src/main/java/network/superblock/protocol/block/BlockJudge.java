@@ -196,7 +196,7 @@ public final class BlockJudge {
     return Step.to(chain, new PublishVerdict(block, verdict));
   }
 
-  /** The last candidate block takes the place of the block that never came. */
+  /** Queues the committed candidate block for a verdict, unless a real block is waiting. */
   private static Known adopting(Known chain, AdoptCandidate record) {
     if (chain.waiting().stream().anyMatch(BlockSent.class::isInstance)) return chain;
     return chain.xts().get(record.instance()) instanceof Committed run

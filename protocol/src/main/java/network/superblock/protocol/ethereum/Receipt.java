@@ -12,7 +12,7 @@ import network.superblock.protocol.rlp.RlpList;
 import network.superblock.protocol.rlp.RlpString;
 
 /**
- * What a block says of one of its transactions. A failed one has no logs.
+ * A transaction's receipt. A failed transaction has no logs.
  *
  * @param type the transaction's (EIP-2718), 0 for a legacy one
  * @param cumulativeGasUsed by this transaction and all before it in the block

@@ -11,16 +11,16 @@ import network.superblock.protocol.Slot;
  * How far one rollup is accepted and settled.
  *
  * @param anchor the registered block from which the network follows the rollup
- * @param settled its block in the last superblock that has one of it, the anchor before; with all
+ * @param settled its latest block in a superblock, or the anchor if there is none yet; it has all
  *     of its mailbox's roots
- * @param accepted the accepted blocks at which the rollup may settle, by the highest slot of an xT
- *     that the chain holds up to there: the last block of each. Closed slots count as 0. Their
- *     mailboxes hold the roots that changed since the entry before, the first one's since {@code
- *     settled}
+ * @param accepted the accepted blocks at which the rollup may settle. A block's key is the latest
+ *     slot of any xT in the chain up to that block, or 0 if that slot is closed. Each key keeps
+ *     only its newest block. An entry holds only the mailbox roots that changed since the previous
+ *     entry, or since {@code settled} for the first
  * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet, each with the
  *     hash of the candidate block that was voted on
- * @param missedSeals at how many seals in a row it had outstanding xTs of a slot sealed before; 0
- *     as soon as it has none. An outage of the whole network adds one at most
+ * @param missedSeals counts the seals in a row at which it still owed xTs of an earlier slot; 0
+ *     once it owes none. An outage of the whole network adds one at most
  */
 public record RollupLedger(
     BlockRef anchor,

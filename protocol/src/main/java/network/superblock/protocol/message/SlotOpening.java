@@ -15,7 +15,7 @@ import network.superblock.protocol.Slot;
  *     blocks and takes no xT
  * @param heads the last accepted block of every active rollup
  * @param l1Block the finalized L1 block whose registry holds in this slot
- * @param inputs up to where the ledger knows the publisher's inputs; from there they are read again
+ * @param inputs the input offsets that the ledger reflects; a new leader reads on from there
  */
 public record SlotOpening(
     Slot slot,

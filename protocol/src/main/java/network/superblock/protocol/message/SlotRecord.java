@@ -144,7 +144,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
       }
     }
 
-    /** No xT settles and the last superblock is young enough. */
+    /** No superblock is built: no xT settles, and the last superblock is still recent. */
     record NothingToSettle() implements Outcome {}
   }
 }

@@ -91,7 +91,7 @@ final class LegChecks {
     if (!s.leg().expects(header))
       return refusal(EXECUTION_FAILED, "not of a participant: " + header);
     if (!isUtf8(header.label())) return refusal(LABEL_NOT_UTF8, header.label());
-    // Else a contract that only pretends to miss the message would be executed for ever.
+    // Refuse a miss of a delivered message, or a contract could fake misses and run for ever.
     return s.exchange().hasDelivered(header)
         ? refusal(EXECUTION_FAILED, "although it was delivered: " + header)
         : Optional.empty();

@@ -11,8 +11,8 @@ import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.BlockRef;
 
 /**
- * What a block is built with, besides its transactions. It is fixed as soon as the parent is the
- * head: the block that a vote stands for has the attributes of the block that follows.
+ * The inputs of a block other than its transactions. They are fixed once the parent is the head, so
+ * a candidate block has the same attributes as the block that is then built at its height.
  *
  * @param timestamp in whole seconds; the block is due when the clock reaches it
  * @param randomness what contracts read as {@code prevrandao}

@@ -29,7 +29,7 @@ final class BlockProduction {
   private static final Duration POOL_PATIENCE = Duration.ofMillis(500);
 
   /**
-   * With this much time left and no draft a trial always runs, or one slow trial could stop all.
+   * A slow trial must not block all later ones: with no draft and this much time left, one runs.
    */
   private static final Duration LONGEST_GUESS = Duration.ofMillis(300);
 
@@ -81,7 +81,7 @@ final class BlockProduction {
     return timestamp;
   }
 
-  /** The client has another head, and the next block another parent. */
+  /** Moves to the client's new head, and discards the planned block and the draft. */
   void moveTo(BlockRef newHead, Instant newTimestamp) {
     head = newHead;
     timestamp = newTimestamp;
@@ -92,7 +92,7 @@ final class BlockProduction {
     draft.clear();
   }
 
-  /** Whether the next block has another parent since this was asked last. */
+  /** Returns whether the head has moved since the last call, and resets that flag. */
   boolean takeMove() {
     var moved = hasMoved;
     hasMoved = false;
@@ -104,12 +104,12 @@ final class BlockProduction {
       next = new Planned(attributes);
   }
 
-  /** Whether this is the next block, and it was not due before. */
+  /** Says whether these attributes are for the next block, and it is not marked as due yet. */
   boolean awaits(BlockAttributes attributes) {
     return attributes.parent().equals(head) && dueSince.isEmpty();
   }
 
-  /** The next block is due. */
+  /** Marks the next block as due, and starts building it. */
   void start(BlockAttributes attributes, SortedSet<Bytes> withheld, Instant now) {
     plan(attributes);
     dueSince = Optional.of(now);

@@ -64,9 +64,7 @@ public record BundleLegs(List<Running> all, boolean inTurn, Instant deadline) {
         .anyMatch(Executing.class::isInstance);
   }
 
-  /**
-   * Returns the legs of the next trial. In turn, that ends one leg behind the last that has begun.
-   */
+  /** Returns the next trial's legs. A bundle in turn adds only one leg to those that have begun. */
   List<TopXt> top() {
     var size = all.size();
     while (inTurn && size > 2 && !hasBegun(all.get(size - 2))) size--;

@@ -14,8 +14,8 @@ public sealed interface ClientAnswer {
   /**
    * The block is built and executed. It begins with exactly the transactions of the top.
    *
-   * @param results what each xT of the top came to, in the top's order. A block with a pool part
-   *     may leave them out if all have succeeded
+   * @param results the result of each xT of the top, in order. A block with a pool part may leave
+   *     them out if all have succeeded
    */
   record Built(BuiltBlock block, List<SimulationResult> results) implements ClientAnswer {
     public Built {

@@ -45,7 +45,7 @@ final class RollupBlocks {
     return production.head();
   }
 
-  /** Whether the publisher has ever named the rollup: only then its blocks concern others. */
+  /** Says whether a slot has ever named the rollup. Until then, it sends no blocks. */
   boolean isJoined() {
     return isJoined;
   }
@@ -77,7 +77,7 @@ final class RollupBlocks {
     restoration.hold(outbox.sent());
   }
 
-  /** A slot names the block, so the client's chain must hold it. Sends lost blocks again (Q10). */
+  /** Takes a slot's accepted block, and restores it or resends lost blocks as needed (Q10). */
   void hold(BlockRef accepted, Consumer<L2Block> topic) {
     accept(accepted, topic);
     if (outbox.holds(accepted)) outbox.probe().ifPresent(topic);

@@ -465,14 +465,12 @@ public final class Sequencer {
                 : Optional.empty());
   }
 
-  /**
-   * Until a withdrawal is answered the candidate block may still take the place of later blocks.
-   */
+  /** No block is sent during an unanswered withdrawal: the candidate block may yet replace it. */
   private boolean maySend() {
     return blocks.isJoined() && !(state instanceof BuildingLocked(Unanswered _));
   }
 
-  /** Anyone who has seen a leg could send it alone. */
+  /** Lists the running legs' transactions, so that no block takes one alone from the mempool. */
   private SortedSet<Bytes> withheld() {
     var legs = new TreeSet<Bytes>();
     if (state instanceof BuildingLocked(Taken run))

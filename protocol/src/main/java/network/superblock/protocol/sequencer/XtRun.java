@@ -54,7 +54,7 @@ public sealed interface XtRun {
     }
   }
 
-  /** The sequencer withdrew its 1 because a block is due. That block waits {@code until} then. */
+  /** The vote was withdrawn for a due block, which waits for the answer up to {@code until}. */
   record Withdrawn(BundleLegs legs, VoteNumber number, Instant until) implements Taken, Unanswered {
     @Override
     public Withdrawn with(BundleLegs next) {

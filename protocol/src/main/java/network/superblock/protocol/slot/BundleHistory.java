@@ -33,7 +33,7 @@ final class BundleHistory {
   private static final int GROUPS_KEPT = 10_000;
   private static final int CONFLICTS_KEPT = 10_000;
 
-  /** The limit of a group stays this long after its growth has overfilled a block. */
+  /** A group's size limit does not grow for this long after a larger bundle overfilled a block. */
   private static final Duration GROWTH_PAUSE = Duration.ofSeconds(30);
 
   /**
@@ -101,7 +101,7 @@ final class BundleHistory {
     if (limits.size() > GROUPS_KEPT) limits.pollFirstEntry();
   }
 
-  /** If a bundle fails in turn, its xTs run alone, so that bad ones cannot hold up the others. */
+  /** Marks conflicting xTs to run in turn. One that fails in turn too is unmarked again. */
   private void noteConflicts(Bundle bundle, Decision decision) {
     if (decision instanceof Decision.Abort(AbortReason.CutOff _, _)) return;
     if (!conflicted.isEmpty()) bundle.ids().forEach(conflicted::remove);

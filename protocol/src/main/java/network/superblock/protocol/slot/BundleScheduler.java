@@ -58,7 +58,7 @@ final class BundleScheduler {
   List<Bundle> startable(Building s, Instant now) {
     var starting = new ArrayList<Bundle>();
     var taken = new TreeSet<>(s.busyChains());
-    // A full draft keeps its rollup busy only until its next block, so a wide xT keeps reserving.
+    // A rollup with a full draft only counts as busy, so old xTs keep reserving their chains.
     s.ledger()
         .rollups()
         .forEach((chain, rollup) -> {
@@ -121,8 +121,8 @@ final class BundleScheduler {
     var mode = modeOf(first, history);
     if (mode == Mode.ALONE) return Bundle.of(first.xt());
     var chains = first.xt().chains();
-    // A retry takes no newcomer and shrinks each time, or a stream of bad xTs could spoil it for
-    // ever.
+    // A retried bundle takes no xT with fewer put-offs, and halves with each further retry.
+    // Otherwise a stream of bad xTs could make it fail for ever.
     var putOffs = history.putOffsOf(first);
     var largest =
         mode == Mode.IN_TURN
@@ -168,7 +168,7 @@ final class BundleScheduler {
         && (!run.leftOut().contains(chain) || ledger.countUnsettledXts() < rules.maxUnsettled());
   }
 
-  /** A wide xT must not starve: once old enough, it holds its chains until it can start. */
+  /** An old xT reserves its chains until it can start, so one with many chains cannot starve. */
   private boolean isReserving(XtOffer offer, Instant now) {
     return !now.isBefore(offer.queuedAt().plus(rules.reserveAfter()));
   }

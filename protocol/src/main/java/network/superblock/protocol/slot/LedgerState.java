@@ -29,11 +29,11 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import org.pcollections.TreePMap;
 
 /**
- * The ledger between two StartSlots. Each change shares what it leaves as it was, so that a
- * decision or a verdict costs the same with thousands of rollups and unsettled xTs. Accepted blocks
- * and rollbacks come from the publisher's inputs; all the rest follows from the log.
+ * The ledger between two StartSlots. It uses persistent maps instead of copies, so that a decision
+ * or a verdict costs the same with thousands of rollups and unsettled xTs. Accepted blocks and
+ * rollbacks come from the publisher's inputs; all the rest follows from the log.
  *
- * @param superblocks what L1 says of the last ones
+ * @param superblocks whether L1 has rolled back superblocks that the ledger builds on
  */
 public record LedgerState(
     SuperblockNumber number,
@@ -74,7 +74,7 @@ public record LedgerState(
     return new Ledger(number, hash, built, sealed, closed, rollups, unsettled, rollBacks);
   }
 
-  /** Whether all that was sealed is closed. */
+  /** Says whether the last sealed slot is closed. */
   boolean isClosed() {
     return closed.equals(sealed);
   }

@@ -91,7 +91,7 @@ public final class Publisher {
         isAppending = false;
         apply(new LeadershipEvent.AppendFailed(), now);
       }
-      // If the clock was set back, the alarm has rung too early and must be set again.
+      // If the clock was set back, the timer has fired too early and must be set again.
       case TimePassed _ -> alarm = Instant.MIN;
     }
     if (isCaughtUp) goOn(now);
@@ -164,7 +164,7 @@ public final class Publisher {
           };
       if (turn.isBefore(next)) next = turn;
     }
-    // An alarm that rings early is just set again, which is cheaper than moving it each time.
+    // A timer that fires early is just set again, which is cheaper than moving it each time.
     var isSet = now.isBefore(alarm) && !next.isBefore(alarm);
     if (isSet || next.equals(Instant.MAX)) return;
     alarm = next;

@@ -42,7 +42,7 @@ final class SettlementCut {
   /**
    * Leaves out the rollups that owe a block, and with each of them all that share an unsettled xT.
    *
-   * @param due loses the xTs that can't settle
+   * @param due the xTs to settle; this method removes those that cannot
    */
   private static SortedSet<ChainId> leaveOut(
       LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due) {

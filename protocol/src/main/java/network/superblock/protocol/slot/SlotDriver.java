@@ -82,7 +82,7 @@ final class SlotDriver {
     heldOffers.clear();
   }
 
-  /** Does what is due by now. */
+  /** Fires the timers that are due at {@code now}. */
   void pass(Instant now) {
     if (!hasReadInputs && !now.isBefore(readingOverdue)) hasReadInputs(now);
     if (!hasReadInputs) return;

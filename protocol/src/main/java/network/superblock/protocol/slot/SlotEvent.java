@@ -21,7 +21,7 @@ sealed interface SlotEvent {
 
   record VotingTimedOut(InstanceId instance) implements SlotEvent {}
 
-  /** The cutover is as near as {@link SlotRules#sealGrace}. */
+  /** At most {@link SlotRules#sealGrace} is left until the cutover. */
   record CutoverNear(Slot slot) implements SlotEvent {}
 
   record CutoverReached(Slot slot) implements SlotEvent {}

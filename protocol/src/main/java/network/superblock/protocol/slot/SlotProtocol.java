@@ -237,7 +237,7 @@ final class SlotProtocol {
     return write(step, SettlementCut.close(step.state().ledger(), rules.settleAfterSlots()));
   }
 
-  /** A rollback is repeated for each later superblock. Only one that covers our last counts. */
+  /** Says whether the rollback is not applied yet and covers the ledger's last superblock. */
   private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
     return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;
   }

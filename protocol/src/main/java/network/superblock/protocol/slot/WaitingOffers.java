@@ -34,7 +34,7 @@ public record WaitingOffers(
     return standing.values().stream().sorted(XtOffer.BY_RANK).toList();
   }
 
-  /** Keeps the offer unless it is used already. Above {@code limit} the worst rank gives way. */
+  /** Adds the offer unless it is used already. Above {@code limit} it drops the worst-ranked. */
   WaitingOffers with(XtOffer offer, int limit) {
     var first = firstAttempts.getOrDefault(offer.id(), offer.attempt());
     var isUsed = offer.attempt() - first < decisions.getOrDefault(offer.id(), 0);
@@ -59,7 +59,7 @@ public record WaitingOffers(
         standing, firstAttempts, decisions, raised(putOffs, xts), blamed.plusAll(culprits));
   }
 
-  /** Blame lasts for one slot, but a used attempt shows that the xT has failed alone before. */
+  /** An xT runs alone if it was blamed in this slot, or has failed an earlier attempt. */
   boolean runsAlone(XtOffer offer) {
     return offer.attempt() > 0 || blamed.contains(offer.id());
   }

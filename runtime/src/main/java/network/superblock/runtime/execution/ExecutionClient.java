@@ -43,8 +43,8 @@ public interface ExecutionClient {
   BuildResult build(BlockAttributes attributes, List<Bytes> transactions);
 
   /**
-   * Builds a block of {@code top} and, after it, what the client's mempool has and {@code admitted}
-   * lets in. A transaction of the mempool that is not valid behind the top is left out.
+   * Builds a block of {@code top}, followed by the mempool transactions that {@code admitted}
+   * accepts. A transaction of the mempool that is not valid behind the top is left out.
    *
    * @param admitted is not asked about transactions of the top: they are never in the block twice
    */

@@ -49,7 +49,7 @@ public final class JsonRpcServer {
   /**
    * Answers a request. It never fails: every failure becomes a JSON-RPC error.
    *
-   * @param caller has paid for the request, and pays here for a batch's calls and for costly ones
+   * @param caller the rate limiter; a batch's further calls and costly methods take extra permits
    */
   public Mono<JsonNode> answer(String body, RateLimiter caller) {
     JsonNode request;

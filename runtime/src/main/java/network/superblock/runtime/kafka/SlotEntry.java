@@ -9,7 +9,7 @@ import network.superblock.protocol.message.SlotRecord;
  *
  * @param offset where it stands; the same for every reader
  * @param timestamp the record's time, from which its timers run
- * @param after where to go on after it; to be stored with what it led to
+ * @param after the position after this record; store it together with the record's effects
  */
 public record SlotEntry(
     long offset, Instant timestamp, Leader leader, SlotRecord record, SlotPlace after) {}

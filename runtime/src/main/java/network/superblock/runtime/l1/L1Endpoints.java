@@ -68,7 +68,7 @@ final class L1Endpoints implements Interceptor {
         properties.url().getFirst().toString(), http.newBuilder().addInterceptor(this).build());
   }
 
-  /** Compares the endpoints before each look at {@code l1}. */
+  /** Wraps {@code l1}, so that the endpoints are compared before it is opened or probed. */
   Dependency before(Dependency l1) {
     return new Dependency() {
       @Override
@@ -162,7 +162,7 @@ final class L1Endpoints implements Interceptor {
       outage.failed(fault);
     }
 
-    /** An endpoint may show its head and refuse other calls, so the all-clear waits one round. */
+    /** Makes the endpoint usable. Its outage ends only after a whole round without a failure. */
     void takeIn() {
       if (isUsable()) outage.worked();
       fault = "";

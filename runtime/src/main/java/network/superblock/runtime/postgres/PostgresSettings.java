@@ -20,7 +20,7 @@ import org.springframework.core.env.MapPropertySource;
  *   <li>{@code superblock.postgres.pool}: the most connections, 8 by default
  * </ul>
  *
- * <p>What is set of Spring's own goes before.
+ * <p>Spring's own properties take precedence if they are set.
  */
 public final class PostgresSettings implements EnvironmentPostProcessor, Ordered {
 

@@ -64,7 +64,7 @@ final class MessageXts {
       case SlotClosed(_, Outcome.Built built, _) ->
           remembered(built.hash(), CommittedBundle.idsOf(built.xts()));
       case SuperblockStatus status -> recall(status.hash());
-      // They name an instance, or no xT at all.
+      // These messages name only an instance, or concern no xT.
       case VoteWithdrawn _,
           VoteReleased _,
           AdoptCandidate _,

@@ -130,7 +130,7 @@ public final class BlockBuilder {
 
   private ClientAnswer execute(ClientOrder.Build order, Payload payload, int topSize) {
     var top = order.top();
-    // The other half belongs to the rollup's own users, and xTs alone never raise the base fee.
+    // xTs get half of the gas, so they leave room for other users and never raise the base fee.
     if (order.pool() instanceof Pool.Empty
         && top.size() > 1
         && payload.header().gasUsed() > payload.header().gasLimit() / 2)
@@ -204,7 +204,7 @@ public final class BlockBuilder {
     if (suspects.isEmpty()) return new Failed(refused.reason());
     var blamed =
         refused.sender().isPresent() ? suspects.stream().map(Leg::xt).toList() : List.<XtId>of();
-    // The bundles before the last one were in a block that the client has built.
+    // Blame the last suspect's bundle: the client has already built a block with the earlier ones.
     return new TopRefused(
         suspects.getLast().instance(), new VoteRefusal(cause, refused.reason()), blamed);
   }

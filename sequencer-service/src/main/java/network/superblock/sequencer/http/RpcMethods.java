@@ -97,9 +97,7 @@ final class RpcMethods {
         .switchIfEmpty(Mono.error(() -> JsonRpcException.refused(tag + " block not found")));
   }
 
-  /**
-   * Counts on from the client's answer, through legs of xTs and transactions that wait for them.
-   */
+  /** Returns the first nonce, from the client's on, that no xT leg or waiting transaction uses. */
   private Mono<JsonNode> pendingNonce(ArrayNode given) {
     var account = parsed(() -> new Address(bytes(given)));
     return forward("eth_getTransactionCount", given)

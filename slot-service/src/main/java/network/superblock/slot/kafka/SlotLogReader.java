@@ -62,7 +62,7 @@ public final class SlotLogReader implements Activity {
     }
   }
 
-  /** A log is whole even if its first record was refused, as when its key was not final yet. */
+  /** Says whether reading starts at offset 0, even if the record there will be refused. */
   private boolean isWhole(SlotPlace from) {
     if (!from.equals(SlotPlace.BEGINNING)) return false;
     var oldest = clients.starts(Set.of(Topic.SLOT)).next().values();

@@ -8,7 +8,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;
 
 /**
- * Recomputes a superblock that was published from what is kept of it, and compares with what L1
+ * Recomputes a published superblock from its stored data, and compares the result with what L1
  * holds. See docs/protocol.md, "Superblocks".
  */
 public final class PublishedCheck {

@@ -52,9 +52,9 @@ public final class SettlementReader {
   }
 
   /**
-   * Looks at L1's newest block and at everything that the contract said after {@code followed}.
+   * Reads L1's newest block, and the contract's events after the block {@code followed}.
    *
-   * @param seen the highest block that was seen before; an older head proves nothing
+   * @param seen the highest block that was seen before; a node with an older head is behind
    * @throws UnavailableException if the node does not answer or is behind, or its chain changed
    *     meanwhile
    */

@@ -36,7 +36,7 @@ public final class SlotStore {
     record Refused(SuperblockNumber number, String reason, SuperblockNumber lastValid)
         implements SlotResult {}
 
-    /** A rollback that its leader had not heard of makes its superblock void. */
+    /** Its superblock is void, because of a rollback that the publisher had not applied yet. */
     record Outdated(SuperblockNumber number) implements SlotResult {}
 
     /** It has no superblock, or was stored before. */

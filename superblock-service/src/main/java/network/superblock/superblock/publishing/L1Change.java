@@ -27,6 +27,6 @@ public sealed interface L1Change {
   /** The L1 block that holds the superblock is final. */
   record Finalized(SuperblockNumber number, Hash32 hash, L1Inclusion where) implements L1Change {}
 
-  /** Everything up to this L1 block is final and, with the changes before, applied. */
+  /** All events up to this L1 block are final, and applied once the preceding changes are. */
   record Followed(long block) implements L1Change {}
 }

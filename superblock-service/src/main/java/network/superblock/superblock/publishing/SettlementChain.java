@@ -19,7 +19,7 @@ record SettlementChain(
 
   record PublishedEvent(SettlementLog.Published log, L1Inclusion where) {}
 
-  /** Reads the events of a view, of which those before {@code appliedRollBacks} are known. */
+  /** Folds the view's events. It leaves rollbacks up to {@code appliedRollBacks} unreported. */
   static SettlementChain of(L1View view, long appliedRollBacks) {
     var published = new TreeMap<SuperblockNumber, PublishedEvent>();
     var rollBacks = new ArrayList<L1Change.RolledBack>();

@@ -20,7 +20,7 @@ import network.superblock.wire.signature.Signer;
 /** Signs what one sender writes. Safe for any number of threads. */
 public final class EnvelopeSigner {
 
-  /** Topics without terms use this one. */
+  /** The term of records on topics that have no terms. */
   static final Term NO_TERM = new Term(0);
 
   private final NetworkId network;

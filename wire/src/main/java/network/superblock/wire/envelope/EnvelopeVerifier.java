@@ -65,7 +65,7 @@ public final class EnvelopeVerifier {
             received.value());
     var digest = content.digest();
     return isSigned(envelope, digest)
-        // A signer outside the process hashes what it is given.
+        // A remote signer hashes its input first, so also accept a signature of the digest's hash.
         || isSigned(envelope, Hash32.of(Keccak256.hash(digest.toArray())));
   }
 

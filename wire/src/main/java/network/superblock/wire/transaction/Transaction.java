@@ -6,7 +6,7 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 
 /**
- * What a transaction asks for, without its signature.
+ * An unsigned transaction.
  *
  * @param feeCap the most that one gas may cost; a legacy transaction's gas price
  * @param tipCap the most that one gas may pay above the base fee; equal to the fee cap before

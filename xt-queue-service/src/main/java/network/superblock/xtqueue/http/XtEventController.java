@@ -57,7 +57,7 @@ class XtEventController {
     var id = XtController.parse(xtId);
     EventHistory<EventReport> history =
         (after, limit) -> reader.eventsOf(id, after, limit).map(EventRow::streamed);
-    // A reader would take the end of an earlier submission for the end of this one.
+    // Start at the last admission, or a client would mistake an earlier outcome for this one's.
     return reader
         .lastAdmission(id)
         .switchIfEmpty(Mono.error(() -> XtController.unknown(id)))

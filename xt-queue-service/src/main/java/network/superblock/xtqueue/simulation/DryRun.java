@@ -30,7 +30,7 @@ import network.superblock.protocol.scp.SimulationResult;
  */
 final class DryRun {
 
-  /** No slot has this number. */
+  /** A placeholder for simulations. No real instance runs in slot 0. */
   private static final InstanceId NEVER = new InstanceId(new Slot(0), new SequenceNumber(0));
 
   private final SortedMap<ChainId, ParticipantState> participants = new TreeMap<>();

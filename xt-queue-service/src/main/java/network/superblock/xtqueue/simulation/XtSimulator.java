@@ -72,7 +72,7 @@ public final class XtSimulator {
             .anyMatch(leg -> leg.exchange().delivered().size() > LegQuestion.MAX_MESSAGES))
       return fail(Kind.TOO_DEEP, "The xT exchanges more messages than a simulation allows");
     return Flux.fromIterable(questions.entrySet())
-        // A failure waits for its turn, so the answer does not depend on which sequencer is faster.
+        // Errors are raised in chain order, so the result does not depend on who answers first.
         .flatMapSequential(leg -> ask(leg.getKey(), leg.getValue()).materialize())
         .<Map.Entry<ChainId, SimulationResult>>dematerialize()
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)

@@ -66,7 +66,7 @@ public final class AnvilClient implements ExecutionClient {
   private Optional<Trial> trial = Optional.empty();
 
   /**
-   * A block that is mined to see what comes of it.
+   * A block that anvil has mined only to execute it. It is rolled back unless it is adopted.
    *
    * @param parent the adopted head
    * @param block empty until the anvil has said what it mined
@@ -91,7 +91,7 @@ public final class AnvilClient implements ExecutionClient {
     this.reads = new AnvilReads(this.rpc);
   }
 
-  /** Also takes back what is not adopted. */
+  /** Returns the adopted head, after rolling back any trial block. */
   @Override
   public synchronized BlockHeader head() {
     var newest = rpc.head();
@@ -147,7 +147,7 @@ public final class AnvilClient implements ExecutionClient {
     return build(attributes, top, PoolPart.of(mempool.transactions(), top, admitted).raw());
   }
 
-  /** Builds a block of {@code top} and of what is valid of {@code pool}. */
+  /** Builds a block from {@code top} and the valid transactions of {@code pool}. */
   private synchronized BuildResult build(
       BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var parent = head();
@@ -231,7 +231,7 @@ public final class AnvilClient implements ExecutionClient {
     return at(executed, rpc::trace);
   }
 
-  /** Reads something of a block, which is mined again for it if it was taken back. */
+  /** Runs a query on a block. If the block was rolled back, it is mined again first. */
   private <T> T at(Payload payload, Function<Hash32, T> read) {
     if (!(execute(payload) instanceof Valid))
       throw new IllegalStateException("the anvil cannot execute %s now".formatted(payload.hash()));

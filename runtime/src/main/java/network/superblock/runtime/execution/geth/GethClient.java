@@ -46,7 +46,7 @@ public final class GethClient implements ExecutionClient {
   /** The Engine API's error for a fork choice that goes back too far. */
   private static final int TOO_DEEP = -38006;
 
-  /** Building again costs time, and anyone can spoil a few transactions of the mempool. */
+  /** Limits rebuilds for single bad senders, since anyone can put bad transactions in the pool. */
   private static final int SENDERS_LEFT_OUT = 3;
 
   /** JSON's null. */
@@ -122,7 +122,7 @@ public final class GethClient implements ExecutionClient {
       var result = buildOf(attributes, transactions);
       if (!(result instanceof Refused refused)) return result;
       var rest = withoutCulprit(pool, refused, leftOut > SENDERS_LEFT_OUT, all.size());
-      // Then the top itself is refused.
+      // Nothing could be removed from the pool part, so the refused transaction is in the top.
       if (rest.equals(pool)) return result;
       pool = rest;
     }
@@ -215,8 +215,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Brings the head near an older block. A geth that was told no head since its start ignores any
-   * block that it once adopted, so it is told its own first.
+   * Moves the head back in steps that geth allows. It first confirms the current head, because a
+   * restarted geth ignores a fork choice for an older block until it has had one for its head.
    */
   private void prepareToGoBack(BlockNumber number) {
     var head = engine.head();

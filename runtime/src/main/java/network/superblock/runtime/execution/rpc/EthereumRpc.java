@@ -107,7 +107,7 @@ public final class EthereumRpc {
   }
 
   /**
-   * The newest block, which was made of some of these transactions.
+   * Reads the newest block, and takes its transactions' bytes from {@code offered}.
    *
    * @throws UnavailableException if it holds others
    */
