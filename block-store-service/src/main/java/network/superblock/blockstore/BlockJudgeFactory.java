@@ -17,12 +17,26 @@ import org.springframework.stereotype.Component;
 
 /** Makes the judge of a rollup's blocks from the settings and the registry. */
 @Component
-record BlockJudgeFactory(
-    RegistryReader registry,
-    VerifyingClients clients,
-    SlotSchedule schedule,
-    BlockStoreProperties settings,
-    BlockMetrics metrics) {
+final class BlockJudgeFactory {
+
+  private final RegistryReader registry;
+  private final VerifyingClients clients;
+  private final SlotSchedule schedule;
+  private final BlockStoreProperties settings;
+  private final BlockMetrics metrics;
+
+  BlockJudgeFactory(
+      RegistryReader registry,
+      VerifyingClients clients,
+      SlotSchedule schedule,
+      BlockStoreProperties settings,
+      BlockMetrics metrics) {
+    this.registry = registry;
+    this.clients = clients;
+    this.schedule = schedule;
+    this.settings = settings;
+    this.metrics = metrics;
+  }
 
   BlockJudge of(ChainId chain) {
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;

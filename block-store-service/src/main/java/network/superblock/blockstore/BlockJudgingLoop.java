@@ -117,7 +117,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       BlockStoreProperties settings,
       InstantSource clock) {
     // The inbox is small because blocks may be large.
-    super(new InboxOptions("blocks", 64, 64));
+    super(new InboxOptions("blocks", /* capacity= */ 64, /* maxBatch= */ 64));
     this.store = store;
     this.topics = topics;
     this.verdictTopic = verdictTopic;

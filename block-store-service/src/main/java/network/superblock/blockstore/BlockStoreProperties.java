@@ -1,13 +1,17 @@
 package network.superblock.blockstore;
 
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * The block store's settings.
@@ -18,17 +22,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     sent up to a block time before, so no rollup may have a longer one
  * @param verifyingClients the second execution client of each rollup that has one, by chain id
  */
+@Validated
 @ConfigurationProperties("block-store")
 public record BlockStoreProperties(
-    @DefaultValue("7d") Duration retention,
-    @DefaultValue("30s") Duration clockTolerance,
-    @DefaultValue Map<Long, VerifyingClientProperties> verifyingClients) {
+    @DefaultValue("7d") @DurationMin(nanos = 0) Duration retention,
+    @DefaultValue("30s") @DurationMin(nanos = 0) Duration clockTolerance,
+    @DefaultValue Map<Long, @Valid VerifyingClientProperties> verifyingClients) {
 
   public BlockStoreProperties {
-    if (retention.isNegative())
-      throw new IllegalArgumentException("retention must be positive, or 0 to keep all blocks");
-    if (clockTolerance.isNegative())
-      throw new IllegalArgumentException("clock-tolerance must not be negative");
     verifyingClients = Collections.unmodifiableSortedMap(new TreeMap<>(verifyingClients));
   }
 
@@ -40,15 +41,9 @@ public record BlockStoreProperties(
    * @param timeout how long it may take for an answer
    */
   public record VerifyingClientProperties(
-      URI engine, Path jwtSecretFile, @DefaultValue("5s") Duration timeout) {
-
-    public VerifyingClientProperties {
-      if (engine == null || jwtSecretFile == null)
-        throw new IllegalArgumentException(
-            "a verifying client needs engine and jwt-secret-file, in"
-                + " block-store.verifying-clients");
-      if (!timeout.isPositive()) throw new IllegalArgumentException("timeout must be positive");
-    }
+      @NotNull URI engine,
+      @NotNull Path jwtSecretFile,
+      @DefaultValue("5s") @DurationMin(nanos = 1) Duration timeout) {
 
     @Override
     public String toString() {

@@ -49,7 +49,7 @@ import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.PayloadStatus;
 import network.superblock.runtime.execution.geth.EngineToken;
 import network.superblock.runtime.execution.geth.GethClient;
-import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.wire.Topic;
@@ -250,7 +250,7 @@ class VerifyingClientTest {
 
   /** The rollup's own client, by the means that the store has for its verifying clients. */
   private ExecutionClient client(ConfigurableApplicationContext store) {
-    var guard = new CallGuard("builder", store.getBean(CallGuard.Registries.class));
+    var guard = store.getBean(CallGuardFactory.class).create("builder");
     var timeout = Duration.ofSeconds(10);
     var token = EngineToken.of(builder.jwtSecret(), InstantSource.system());
     var size = DataSize.ofMegabytes(16);

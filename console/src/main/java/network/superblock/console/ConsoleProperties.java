@@ -1,5 +1,9 @@
 package network.superblock.console;
 
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Positive;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +11,7 @@ import network.superblock.console.Upstream.Kind;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * Tells the console where it reaches each service.
@@ -15,6 +20,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param demos the signer of demo xTs, which only the devnet has
  * @param maxStreams how many clients may read the merged event stream at once
  */
+@Validated
 @ConfigurationProperties("console")
 public record ConsoleProperties(
     @DefaultValue("superblock") String network,
@@ -22,25 +28,22 @@ public record ConsoleProperties(
     URI xtQueueService,
     URI blockStoreService,
     URI superblockService,
-    @DefaultValue({}) List<Rollup> sequencers,
-    @DefaultValue({}) List<Gateway> gateways,
+    @DefaultValue({}) List<@Valid Sequencer> sequencers,
+    @DefaultValue({}) List<@Valid Gateway> gateways,
     @Nullable URI demos,
-    @DefaultValue("500") int maxStreams) {
+    @DefaultValue("500") @Positive int maxStreams) {
 
-  public record Rollup(long chain, URI url) {
+  public record Sequencer(@Positive long chain, URI url) {
 
-    public Rollup {
-      if (chain <= 0) throw new IllegalArgumentException("a chain ID must be positive: " + chain);
+    public Sequencer {
       requireAddress("console.sequencers[].url", url);
     }
   }
 
   /** A p2p-gateway. Its name becomes part of a path. */
-  public record Gateway(String name, URI url) {
+  public record Gateway(@NotNull @Pattern(regexp = "[a-z0-9-]+") String name, URI url) {
 
     public Gateway {
-      if (name == null || !name.matches("[a-z0-9-]+"))
-        throw new IllegalArgumentException("console.gateways[].name needs a-z, 0-9 or -");
       requireAddress("console.gateways[].url", url);
     }
   }
@@ -51,7 +54,6 @@ public record ConsoleProperties(
     requireAddress("console.block-store-service", blockStoreService);
     requireAddress("console.superblock-service", superblockService);
     if (demos != null) requireAddress("console.demos", demos);
-    if (maxStreams < 1) throw new IllegalArgumentException("console.max-streams must be positive");
     sequencers = List.copyOf(sequencers);
     gateways = List.copyOf(gateways);
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.validation.Validation;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -31,12 +32,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.codec.ServerSentEvent;
+import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
 import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
@@ -309,7 +313,7 @@ class ConsoleTest {
     "console.superblock-service, ftp://a, console.superblock-service",
     "console.sequencers[0].chain, 0, must be positive",
     "console.sequencers[0].url, a/b, 'console.sequencers[].url'",
-    "console.gateways[0].name, ' ', 'console.gateways[].name'",
+    "console.gateways[0].name, ' ', must match",
     "console.demos, file:///etc, console.demos"
   })
   void refusesAWrongAddress(String setting, String value, String words) {
@@ -327,8 +331,11 @@ class ConsoleTest {
   }
 
   private static ConsoleProperties bind(Map<String, String> settings) {
+    var validator =
+        new SpringValidatorAdapter(Validation.buildDefaultValidatorFactory().getValidator());
     return new Binder(new MapConfigurationPropertySource(settings))
-        .bindOrCreate("console", ConsoleProperties.class);
+        .bindOrCreate(
+            "console", Bindable.of(ConsoleProperties.class), new ValidationBindHandler(validator));
   }
 
   private static int postFrom(String address, String header, String value) {

@@ -2,6 +2,7 @@ package network.superblock.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,7 +20,7 @@ class PortTest {
       var port = Integer.parseInt(other.awaitReady());
       assertThat(PortClaims.claim(port)).as("the other has it").isFalse();
       other.kill();
-      assertThat(Polling.until(LIMIT, () -> PortClaims.claim(port))).isTrue();
+      await().atMost(LIMIT).pollInSameThread().until(() -> PortClaims.claim(port));
       assertThat(PortClaims.claim(port)).as("this one has it").isFalse();
     }
   }

@@ -1,5 +1,8 @@
 package network.superblock.gateway;
 
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,9 +19,11 @@ import network.superblock.preconfirmation.lookahead.ScheduleSource;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * The gateway's settings.
@@ -31,15 +36,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param readyPeers how many connected peers readiness asks for; one by default if any are named
  * @param chains whose preconfirmations are carried
  */
+@Validated
 @ConfigurationProperties("gateway")
 public record GatewayProperties(
     @DefaultValue("/ip4/0.0.0.0/tcp/9000") List<String> listen,
     @DefaultValue List<String> announce,
     @DefaultValue List<String> peers,
     @DefaultValue("p2p-identity.key") Path identityFile,
-    @DefaultValue("5m") Duration ban,
+    @DefaultValue("5m") @DurationMin(nanos = 1) Duration ban,
     @Nullable Integer readyPeers,
-    List<Chain> chains) {
+    @DefaultValue @NotEmpty List<@Valid Chain> chains) {
 
   /**
    * The settings of one chain. It needs either {@code signers} or a {@code schedule}.
@@ -56,12 +62,12 @@ public record GatewayProperties(
    */
   public record Chain(
       long id,
-      String slasher,
+      @NotNull Address slasher,
       @DefaultValue("TAIKO_PRECONF_DOMAIN_PLACEHOLDER") String domain,
       @DefaultValue("POSTGRES") SdkConfig.StorageKind storage,
       long genesis,
       @DefaultValue("12") long slotSeconds,
-      @DefaultValue List<String> signers,
+      @DefaultValue List<Address> signers,
       @Nullable URI schedule,
       @DefaultValue("0") long confirmed,
       @DefaultValue("true") boolean publish) {
@@ -85,24 +91,20 @@ public record GatewayProperties(
     }
 
     private Lookahead fixed() {
-      return new FixedLookahead(
-          genesis, slotSeconds, signers.stream().map(Address::fromHex).toList());
+      return new FixedLookahead(genesis, slotSeconds, signers);
     }
 
     SdkConfig config() {
       var settings = new SdkConfig.Builder();
       settings.domain = SigningDomain.ofText(domain);
       settings.storage = storage;
-      return settings.build(new ChainId(id), Address.fromHex(slasher));
+      return settings.build(new ChainId(id), slasher);
     }
   }
 
   public GatewayProperties {
-    if (chains == null || chains.isEmpty())
-      throw new IllegalArgumentException("gateway.chains names no chain");
     if (chains.stream().map(Chain::id).distinct().count() != chains.size())
       throw new IllegalArgumentException("gateway.chains names a chain twice");
-    if (!ban.isPositive()) throw new IllegalArgumentException("gateway.ban must be positive");
     chains.forEach(Chain::check);
   }
 

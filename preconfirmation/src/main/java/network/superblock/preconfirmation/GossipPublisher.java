@@ -24,13 +24,29 @@ import network.superblock.preconfirmation.validation.ValidationReason;
  * Validates and stores a message before it sends it, so the node cannot contradict itself even
  * after a crash. A message that reached no peer stays stored. See preconfirmation section 8.
  */
-record GossipPublisher(
-    SdkConfig config,
-    Gossip gossip,
-    GossipValidator validator,
-    CommitmentImporter importer,
-    WriterThread writer,
-    SdkMetrics metrics) {
+final class GossipPublisher {
+
+  private final SdkConfig config;
+  private final Gossip gossip;
+  private final GossipValidator validator;
+  private final CommitmentImporter importer;
+  private final WriterThread writer;
+  private final SdkMetrics metrics;
+
+  GossipPublisher(
+      SdkConfig config,
+      Gossip gossip,
+      GossipValidator validator,
+      CommitmentImporter importer,
+      WriterThread writer,
+      SdkMetrics metrics) {
+    this.config = config;
+    this.gossip = gossip;
+    this.validator = validator;
+    this.importer = importer;
+    this.writer = writer;
+    this.metrics = metrics;
+  }
 
   CompletableFuture<PublishReceipt> publish(
       Optional<SignedCommitment> signed, Optional<RawTxList> list) {

@@ -38,16 +38,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Validates gossip before it is forwarded. It hashes and recovers signers on the caller's thread.
  */
-record GossipValidator(
-    SdkConfig config,
-    P2pNode node,
-    CommitmentRules rules,
-    PreconfirmationStorage storage,
-    CommitmentImporter importer,
-    WriterThread writer,
-    EventBus events,
-    InstantSource clock,
-    SdkMetrics metrics) {
+final class GossipValidator {
 
   private static final Logger log = LoggerFactory.getLogger(GossipValidator.class);
   private static final Retry UNTIL_ROOM =
@@ -58,6 +49,37 @@ record GossipValidator(
               .waitDuration(Duration.ofMillis(20))
               .retryExceptions(SdkException.Backpressure.class)
               .build());
+
+  private final SdkConfig config;
+  private final P2pNode node;
+  private final CommitmentRules rules;
+  private final PreconfirmationStorage storage;
+  private final CommitmentImporter importer;
+  private final WriterThread writer;
+  private final EventBus events;
+  private final InstantSource clock;
+  private final SdkMetrics metrics;
+
+  GossipValidator(
+      SdkConfig config,
+      P2pNode node,
+      CommitmentRules rules,
+      PreconfirmationStorage storage,
+      CommitmentImporter importer,
+      WriterThread writer,
+      EventBus events,
+      InstantSource clock,
+      SdkMetrics metrics) {
+    this.config = config;
+    this.node = node;
+    this.rules = rules;
+    this.storage = storage;
+    this.importer = importer;
+    this.writer = writer;
+    this.events = events;
+    this.clock = clock;
+    this.metrics = metrics;
+  }
 
   CompletionStage<Verdict> commitment(ReceivedMessage message) {
     return validate(message, "commitment", id -> readCommitment(message, id));

@@ -232,7 +232,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
 
   /** A node without pending commitments or missing lists skips the storage at most ticks. */
   private void tick() {
-    var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && txLists.schedule().isEmpty();
+    var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && txLists.isIdle();
     if (quietTicks.incrementAndGet() % QUIET_TICKS > 0 && isQuiet) return;
     var _ = writer.execute(importer::housekeep);
     if (!(status() instanceof HeadSyncStatus.Idle)) fetchTxLists();

@@ -22,14 +22,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers peers from the storage. Size and rate limits were checked before. */
-record RequestResponder(
-    SdkConfig config,
-    P2pNode node,
-    PreconfirmationStorage storage,
-    EventBus events,
-    SdkMetrics metrics) {
+final class RequestResponder {
 
   private static final Logger log = LoggerFactory.getLogger(RequestResponder.class);
+
+  private final SdkConfig config;
+  private final P2pNode node;
+  private final PreconfirmationStorage storage;
+  private final EventBus events;
+  private final SdkMetrics metrics;
+
+  RequestResponder(
+      SdkConfig config,
+      P2pNode node,
+      PreconfirmationStorage storage,
+      EventBus events,
+      SdkMetrics metrics) {
+    this.config = config;
+    this.node = node;
+    this.storage = storage;
+    this.events = events;
+    this.metrics = metrics;
+  }
 
   void serve() {
     var protocols = config.protocols();

@@ -17,17 +17,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fetches the lists that commitments name and gossip did not bring, from one peer after another.
  */
-record TxListFetcher(
-    SdkConfig config,
-    FetchSchedule schedule,
-    PreconfirmationStorage storage,
-    PeerRequests requests,
-    Supplier<List<PeerId>> peers,
-    Function<RawTxList, CompletableFuture<ValidationOutcome>> store,
-    InstantSource clock) {
+final class TxListFetcher {
 
   private static final int LEAST_AT_ONCE = 16;
   private static final int MOST_AT_ONCE = 32;
+
+  private final SdkConfig config;
+  private final FetchSchedule schedule;
+  private final PreconfirmationStorage storage;
+  private final PeerRequests requests;
+  private final Supplier<List<PeerId>> peers;
+  private final Function<RawTxList, CompletableFuture<ValidationOutcome>> store;
+  private final InstantSource clock;
+
+  TxListFetcher(
+      SdkConfig config,
+      FetchSchedule schedule,
+      PreconfirmationStorage storage,
+      PeerRequests requests,
+      Supplier<List<PeerId>> peers,
+      Function<RawTxList, CompletableFuture<ValidationOutcome>> store,
+      InstantSource clock) {
+    this.config = config;
+    this.schedule = schedule;
+    this.storage = storage;
+    this.requests = requests;
+    this.peers = peers;
+    this.store = store;
+    this.clock = clock;
+  }
 
   /** Asks at once for the lists of old blocks. Gossip may still bring those of new blocks. */
   void fetch(boolean isOld) {
@@ -35,6 +53,10 @@ record TxListFetcher(
     var delay = isOld ? Duration.ZERO : config.timeouts().firstBackOff();
     schedule.miss(storage.missingTxLists(FetchSchedule.MOST), clock.instant(), delay);
     askForDue();
+  }
+
+  boolean isIdle() {
+    return schedule.isEmpty();
   }
 
   private void askForDue() {

@@ -98,12 +98,12 @@ final class TestNode implements AutoCloseable {
     var settings = new SdkConfig.Builder();
     settings.timeouts =
         new SdkConfig.Timeouts(
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(5),
-            Duration.ofMillis(50),
-            Duration.ofSeconds(1),
-            Duration.ofMillis(50),
-            3);
+            /* request= */ Duration.ofSeconds(10),
+            /* bootstrap= */ Duration.ofSeconds(5),
+            /* firstBackOff= */ Duration.ofMillis(50),
+            /* longestBackOff= */ Duration.ofSeconds(1),
+            /* publishRetry= */ Duration.ofMillis(50),
+            /* publishAttempts= */ 3);
     settings.pace = new SdkConfig.RequestRate(1000, 2000, Duration.ofSeconds(10));
     change.accept(settings);
     return settings.build(Samples.CHAIN, Samples.SLASHER);

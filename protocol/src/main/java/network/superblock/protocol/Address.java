@@ -12,6 +12,11 @@ public record Address(Bytes bytes) implements Comparable<Address> {
     return new Address(Bytes.of(value));
   }
 
+  /** Reads hex. Spring looks for a method of this name when it binds a setting. */
+  public static Address valueOf(String hex) {
+    return fromHex(hex);
+  }
+
   public static Address fromHex(String hex) {
     return new Address(Bytes.fromHex(hex));
   }

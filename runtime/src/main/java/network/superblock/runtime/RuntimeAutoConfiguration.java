@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import java.time.InstantSource;
 import network.superblock.runtime.clock.WallClock;
 import network.superblock.runtime.inbox.Inboxes;
-import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.settings.UnknownSettings;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 
 /** Gives every service a clock, common meters and the parts that need no settings. */
 @AutoConfiguration
-@Import({Inboxes.class, CallGuard.Registries.class, UnknownSettings.class})
+@Import({Inboxes.class, CallGuardFactory.class, UnknownSettings.class})
 public class RuntimeAutoConfiguration {
 
   @Bean

@@ -38,7 +38,8 @@ import org.springframework.stereotype.Component;
 final class SequencerLoopLifecycle implements SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(SequencerLoopLifecycle.class);
-  private static final InboxOptions INBOX = new InboxOptions("sequencer", 8192, 256);
+  private static final InboxOptions INBOX =
+      new InboxOptions("sequencer", /* capacity= */ 8192, /* maxBatch= */ 256);
 
   private final SequencerRules rules;
   private final BlockClock blockClock;

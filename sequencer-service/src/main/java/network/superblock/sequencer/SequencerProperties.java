@@ -1,5 +1,7 @@
 package network.superblock.sequencer;
 
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,9 +11,11 @@ import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.runtime.settings.AccountKey;
 import network.superblock.runtime.settings.SignerProperties;
 import network.superblock.wire.signature.Signer;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * A sequencer's settings. The rollup is the one of the service's identity.
@@ -32,48 +36,32 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param publisherApiKey a key with the role {@code submit}, if the network asks for one
  * @param extraMethods more methods of the client that users may call, such as {@code txpool_status}
  */
+@Validated
 @ConfigurationProperties("superblock.sequencer")
 public record SequencerProperties(
-    URI node,
+    @NotNull URI node,
     @Nullable URI engine,
     @Nullable Path jwtSecretFile,
-    String mailbox,
+    @NotNull Address mailbox,
     @Nullable String coordinatorKey,
     @Nullable Path coordinatorKeyFile,
-    @Nullable SignerProperties coordinatorSigner,
+    @Valid @Nullable SignerProperties coordinatorSigner,
     @DefaultValue("1s") Duration blockTime,
-    @Nullable String feeRecipient,
-    @DefaultValue("5s") Duration nodeTimeout,
-    URI publisher,
+    @Nullable Address feeRecipient,
+    @DefaultValue("5s") @DurationMin(nanos = 1) Duration nodeTimeout,
+    @NotNull URI publisher,
     @Nullable String publisherApiKey,
     @DefaultValue Set<String> extraMethods) {
 
   public SequencerProperties {
-    if (node == null) throw new IllegalArgumentException("superblock.sequencer.node is missing");
-    if (publisher == null)
-      throw new IllegalArgumentException("superblock.sequencer.publisher is missing");
     if ((engine == null) != (jwtSecretFile == null))
       throw new IllegalArgumentException(
           "superblock.sequencer.engine and jwt-secret-file belong together");
-    if (mailbox == null)
-      throw new IllegalArgumentException("superblock.sequencer.mailbox is missing");
-    var _ = Address.fromHex(mailbox);
-    if (feeRecipient != null) {
-      var _ = Address.fromHex(feeRecipient);
-    }
-
-    if (!nodeTimeout.isPositive())
-      throw new IllegalArgumentException("node-timeout must be positive");
-    var _ = new BlockClock(blockTime, Address.fromHex(mailbox));
-  }
-
-  Address mailboxAddress() {
-    return Address.fromHex(mailbox);
+    var _ = new BlockClock(blockTime, mailbox);
   }
 
   BlockClock blockClock(Address coordinator) {
-    return new BlockClock(
-        blockTime, feeRecipient == null ? coordinator : Address.fromHex(feeRecipient));
+    return new BlockClock(blockTime, feeRecipient == null ? coordinator : feeRecipient);
   }
 
   /**
@@ -81,7 +69,7 @@ public record SequencerProperties(
    *
    * @throws IllegalArgumentException if it is not a private key or cannot be read
    */
-  Signer coordinator() {
+  public Signer coordinator() {
     return AccountKey.of(
         "superblock.sequencer.coordinator-", coordinatorKey, coordinatorKeyFile, coordinatorSigner);
   }

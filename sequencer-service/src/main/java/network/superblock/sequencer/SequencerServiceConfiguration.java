@@ -12,7 +12,7 @@ import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.execution.anvil.AnvilClient;
 import network.superblock.runtime.execution.geth.EngineToken;
 import network.superblock.runtime.execution.geth.GethClient;
-import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
@@ -42,8 +42,8 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  JsonRpcClient l2Rpc(SequencerProperties sequencer, CallGuard.Registries registries) {
-    var guard = new CallGuard("l2", registries);
+  JsonRpcClient l2Rpc(SequencerProperties sequencer, CallGuardFactory guards) {
+    var guard = guards.create("l2");
     return new JsonRpcClient(sequencer.node(), sequencer.nodeTimeout(), LARGEST_ANSWER, guard);
   }
 
@@ -51,13 +51,13 @@ class SequencerServiceConfiguration {
   ExecutionClient executionClient(
       JsonRpcClient rpc,
       SequencerProperties sequencer,
-      CallGuard.Registries registries,
+      CallGuardFactory guards,
       ChainId chain,
       InstantSource clock) {
     var engine = sequencer.engine();
     var secret = sequencer.jwtSecretFile();
     if (engine == null || secret == null) return new AnvilClient(rpc, chain);
-    var guard = new CallGuard("l2-engine", registries);
+    var guard = guards.create("l2-engine");
     var token = EngineToken.of(secret, clock);
     return new GethClient(
         new JsonRpcClient(engine, sequencer.nodeTimeout(), LARGEST_ANSWER, guard, token),
@@ -77,11 +77,6 @@ class SequencerServiceConfiguration {
   @Bean
   TopicWriter topicWriter(TopicClients topics) {
     return topics.writer("promises", Duration.ofSeconds(10));
-  }
-
-  @Bean
-  CoordinatorAccount coordinator(SequencerProperties sequencer, ChainId chain) {
-    return new CoordinatorAccount(sequencer.coordinator(), chain, sequencer.mailboxAddress());
   }
 
   @Bean

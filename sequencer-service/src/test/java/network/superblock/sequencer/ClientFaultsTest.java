@@ -27,6 +27,8 @@ import network.superblock.wire.Sender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** A fault of the rollup's own geth gives a clear message, and the rollup goes on afterwards. */
 @Timeout(300)
@@ -133,9 +135,11 @@ class ClientFaultsTest {
           (ExecutionClient)
               Proxy.newProxyInstance(
                   getClass().getClassLoader(), new Class<?>[] {ExecutionClient.class}, syncing);
-      var builder =
-          new BlockBuilder(
-              client, new CoordinatorAccount(TestRollup.BOB, rollup.chain(), rollup.mailbox()));
+      var settings = Map.of("coordinator-key", "22".repeat(32), "mailbox", rollup.mailbox());
+      var sequencer =
+          new Binder(new MapConfigurationPropertySource(settings))
+              .bindOrCreate("", SequencerProperties.class);
+      var builder = new BlockBuilder(client, new CoordinatorAccount(sequencer, rollup.chain()));
       var head = rollup.anchor();
       var next =
           BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), rollup.mailbox());

@@ -53,7 +53,19 @@ public record Plan(
 
   /** Nothing goes wrong by chance: the slots before the calm ones wait for one fault on purpose. */
   public static Plan quiet(long seed, int rollups) {
-    return new Plan(seed, rollups, 4, CALM_SLOTS, 0, 4, 0, 0, false, false, 64, Weather.CALM);
+    return new Plan(
+        seed,
+        rollups,
+        /* faultySlots= */ 4,
+        CALM_SLOTS,
+        /* xts= */ 0,
+        /* locals= */ 4,
+        /* accidents= */ 0,
+        /* liars= */ 0,
+        /* hasRollBacks= */ false,
+        /* isOneAbsent= */ false,
+        /* maxConcurrentInstances= */ 64,
+        Weather.CALM);
   }
 
   private static Weather weather(Dice dice) {

@@ -25,7 +25,8 @@ import org.springframework.stereotype.Component;
 @Component
 final class PublisherLoopLifecycle implements Activity {
 
-  private static final InboxOptions INBOX = new InboxOptions("slot", 8192, 1024);
+  private static final InboxOptions INBOX =
+      new InboxOptions("slot", /* capacity= */ 8192, /* maxBatch= */ 1024);
 
   private final TopicClients clients;
   private final Supplier<Publisher> publishers;

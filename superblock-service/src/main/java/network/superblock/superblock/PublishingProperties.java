@@ -1,5 +1,6 @@
 package network.superblock.superblock;
 
+import jakarta.validation.Valid;
 import java.nio.file.Path;
 import java.time.Duration;
 import network.superblock.runtime.settings.AccountKey;
@@ -7,9 +8,11 @@ import network.superblock.runtime.settings.SignerProperties;
 import network.superblock.superblock.publishing.FeeRules;
 import network.superblock.superblock.publishing.PublishingRules;
 import network.superblock.wire.signature.Signer;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * How superblocks are published to L1.
@@ -29,12 +32,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param retention how long a superblock can be gone back to after it became final; no shorter than
  *     settlement may roll back
  */
+@Validated
 @ConfigurationProperties("superblock.publishing")
 public record PublishingProperties(
     @Nullable String key,
     @Nullable Path keyFile,
-    @Nullable SignerProperties signer,
-    @DefaultValue("1s") Duration poll,
+    @Valid @Nullable SignerProperties signer,
+    @DefaultValue("1s") @DurationMin(nanos = 1) Duration poll,
     @DefaultValue("32") int maxBatch,
     @DefaultValue("3") int replaceAfter,
     @DefaultValue("20") int bumpPercent,
@@ -42,14 +46,12 @@ public record PublishingProperties(
     @DefaultValue("10") long maxPriorityFeeGwei,
     @DefaultValue("500000") long maxGas,
     @DefaultValue("25") int gasBufferPercent,
-    @DefaultValue("7d") Duration retention) {
+    @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention) {
 
   private static final long GWEI = 1_000_000_000;
 
   public PublishingProperties {
 
-    if (!poll.isPositive() || !retention.isPositive())
-      throw new IllegalArgumentException("poll and retention must be positive");
     var _ = rules(maxBatch, replaceAfter, bumpPercent, maxFeeGwei, maxPriorityFeeGwei);
     var _ = new GasRules(maxGas, gasBufferPercent);
   }
@@ -67,7 +69,7 @@ public record PublishingProperties(
    *
    * @throws IllegalArgumentException if the key is malformed or cannot be read
    */
-  Signer publisher() {
+  public Signer publisher() {
     return AccountKey.of("superblock.publishing.", key, keyFile, signer);
   }
 

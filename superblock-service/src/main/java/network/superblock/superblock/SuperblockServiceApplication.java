@@ -4,12 +4,8 @@ import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.l1.L1Client;
-import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import network.superblock.runtime.settings.NetworkProperties;
-import network.superblock.superblock.l1.SettlementReader;
-import network.superblock.superblock.l1.SettlementWriter;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -30,18 +26,6 @@ public class SuperblockServiceApplication {
   @Bean
   TopicWriter superblockTopic(TopicClients topics) {
     return topics.writer("superblocks");
-  }
-
-  /** A wrong key or a missing address stops the service here, at its start. */
-  @Bean
-  SettlementWriter settlementWriter(
-      L1Client client, L1Properties l1, PublishingProperties publishing) {
-    return new SettlementWriter(client, l1.settlementAddress(), publishing.publisher());
-  }
-
-  @Bean
-  SettlementReader settlementReader(L1Client client, L1Properties l1, SettlementWriter writer) {
-    return new SettlementReader(client, l1.settlementAddress(), l1.logRange(), writer.publisher());
   }
 
   @Bean

@@ -26,7 +26,8 @@ import reactor.core.publisher.Mono;
 @Component
 public final class AdmissionBatcher implements AutoCloseable {
 
-  private static final InboxOptions INBOX = new InboxOptions("admission", 8192, 256);
+  private static final InboxOptions INBOX =
+      new InboxOptions("admission", /* capacity= */ 8192, /* maxBatch= */ 256);
   private static final int MAX_BYTES_WAITING = 64 << 20;
   private static final int MAX_BYTES_PER_BATCH = 4 << 20;
 

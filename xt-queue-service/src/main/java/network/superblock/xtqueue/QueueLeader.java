@@ -65,7 +65,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       OfferWriter offers,
       InstantSource clock,
       QueueMeters meters) {
-    super(new InboxOptions("queue", 4096, 512));
+    super(new InboxOptions("queue", /* capacity= */ 4096, /* maxBatch= */ 512));
     this.store = store;
     this.topics = topics;
     this.offers = offers;

@@ -3,8 +3,10 @@ package network.superblock.xtqueue;
 import java.time.Duration;
 import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.QueueRules;
+import org.hibernate.validator.constraints.time.DurationMin;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * The limits of the queue. Every replica must have the same.
@@ -25,6 +27,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains;
  *     the slot service has the same setting
  */
+@Validated
 @ConfigurationProperties("superblock.queue")
 public record XtQueueProperties(
     @DefaultValue("100000") int maxWaiting,
@@ -33,25 +36,21 @@ public record XtQueueProperties(
     @DefaultValue("60s") Duration maxHeadStart,
     @DefaultValue("2s") Duration abortPenalty,
     @DefaultValue("60s") Duration maxPenalty,
-    @DefaultValue("10m") Duration abortMemory,
-    @DefaultValue("10m") Duration defaultExpiry,
+    @DefaultValue("10m") @DurationMin(nanos = 0) Duration abortMemory,
+    @DefaultValue("10m") @DurationMin(nanos = 1) Duration defaultExpiry,
     @DefaultValue("1h") Duration maxExpiry,
-    @DefaultValue("7d") Duration retention,
+    @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
     @DefaultValue("1024") int maxOffers,
     @DefaultValue("256") int maxOffersPerChain,
     @DefaultValue("30s") Duration reserveAfter) {
 
   public XtQueueProperties {
-    if (!retention.isPositive()) throw new IllegalArgumentException("retention must be positive");
     var _ = new OfferRules(maxOffers, maxOffersPerChain, reserveAfter);
     var _ =
         new QueueRules(
             maxWaiting, maxPerSigner, maxAttempts, maxHeadStart, abortPenalty, maxPenalty);
-    if (!defaultExpiry.isPositive()) throw new IllegalArgumentException("expiry must be positive");
     if (maxExpiry.compareTo(defaultExpiry) < 0)
       throw new IllegalArgumentException("the longest expiry must not be shorter than the default");
-    if (abortMemory.isNegative())
-      throw new IllegalArgumentException("abort memory must not be negative");
   }
 
   public QueueRules queueRules() {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.bench.kafka.Clients;
-import network.superblock.bench.kafka.SignedRecords;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
@@ -20,6 +19,7 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtOffer;
+import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.EnvelopeSigner;
@@ -109,7 +109,7 @@ final class ScriptedRollups implements AutoCloseable {
   private void write(KafkaProducer<byte[], byte[]> producer, SignedRecord signed) {
     var _ =
         producer.send(
-            SignedRecords.toKafka(signed, Instant.now()),
+            TopicWriter.toKafka(signed, Instant.now()),
             (_, failure) -> {
               if (failure != null) failures.add(failure);
             });

@@ -17,7 +17,7 @@ import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.runtime.execution.BuildResult.Built;
 import network.superblock.runtime.execution.geth.EngineToken;
 import network.superblock.runtime.execution.geth.GethClient;
-import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
@@ -48,7 +48,7 @@ final class BareClient implements AutoCloseable {
   }
 
   private static JsonRpcClient rpc(URI at, Interceptor... token) {
-    var guard = new CallGuard("bare", CallGuard.Registries.defaults());
+    var guard = CallGuardFactory.standalone().create("bare");
     return new JsonRpcClient(at, PATIENCE, DataSize.ofMegabytes(8), guard, token);
   }
 

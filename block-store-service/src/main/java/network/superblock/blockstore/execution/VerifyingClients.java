@@ -18,7 +18,7 @@ import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.runtime.execution.geth.EngineToken;
 import network.superblock.runtime.execution.geth.GethClient;
-import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.runtime.lifecycle.UnavailableException;
@@ -49,14 +49,14 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
       BlockStoreProperties settings,
       ChainAndBlockStore store,
       RegistryReader registry,
-      CallGuard.Registries guards,
+      CallGuardFactory guards,
       InstantSource clock,
       MeterRegistry meters) {
     settings
         .verifyingClients()
         .forEach((id, client) -> {
           var chain = new ChainId(id);
-          var guard = new CallGuard("verifying-" + chain, guards);
+          var guard = guards.create("verifying-" + chain);
           var token = EngineToken.of(client.jwtSecretFile(), clock);
           var engine =
               new JsonRpcClient(client.engine(), client.timeout(), LARGEST_ANSWER, guard, token);

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.chain.DevKey;
-import network.superblock.embedded.Polling;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
@@ -46,9 +46,11 @@ class PreconfirmationTest {
     for (var at : List.of(A, B))
       for (var chain : List.of(A, B)) {
         var gateway = network.gateway(at);
-        assertThat(Polling.until(LIMIT, () -> shows(gateway, chain)))
-            .as("the gateway of %s shows %s: %s", at, chain, gateway.commitments(chain))
-            .isTrue();
+        Await.within(LIMIT)
+            .untilAsserted(() ->
+                assertThat(shows(gateway, chain))
+                    .as("the gateway of %s shows %s: %s", at, chain, gateway.commitments(chain))
+                    .isTrue());
       }
   }
 

@@ -10,7 +10,6 @@ import network.superblock.devnet.Await;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.RestClient.Answer;
 import network.superblock.devnet.rest.XtApi;
-import network.superblock.embedded.Polling;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import tools.jackson.databind.JsonNode;
@@ -77,14 +76,13 @@ final class Queue implements AutoCloseable {
   }
 
   private JsonNode reached(XtId xt, String status, Duration limit) {
-    var reached =
-        Polling.until(
-            limit,
-            () -> {
-              var answer = get(xt);
-              return answer.status() == 200 && namesOf(answer.body()).contains(status);
-            });
-    assertThat(reached).as("xT %s became %s: %s", xt, status, get(xt).body()).isTrue();
+    Await.within(limit)
+        .untilAsserted(() -> {
+          var answer = get(xt);
+          assertThat(answer.status() == 200 && namesOf(answer.body()).contains(status))
+              .as("xT %s became %s: %s", xt, status, answer.body())
+              .isTrue();
+        });
     return report(xt);
   }
 

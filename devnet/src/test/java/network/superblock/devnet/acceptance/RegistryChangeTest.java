@@ -26,7 +26,6 @@ import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
-import network.superblock.embedded.Polling;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
@@ -208,9 +207,11 @@ class RegistryChangeTest {
 
   /** Waits until the registry, as of a final block, shows it; the slot in which it does. */
   private long awaitRegistry(Predicate<JsonNode> isSo) {
-    assertThat(Polling.until(LIMIT, () -> find(C).filter(isSo).isPresent()))
-        .as("the registry shows it: %s", network.registry())
-        .isTrue();
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            assertThat(find(C).filter(isSo).isPresent())
+                .as("the registry shows it: %s", network.registry())
+                .isTrue());
     return slotNow();
   }
 

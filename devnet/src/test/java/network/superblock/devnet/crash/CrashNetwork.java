@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.DevnetOptions;
 import network.superblock.devnet.DevnetOptions.Hosting;
@@ -27,7 +28,6 @@ import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.DataDirectory;
-import network.superblock.embedded.Polling;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.protocol.ChainId;
@@ -132,17 +132,15 @@ final class CrashNetwork implements AutoCloseable {
   }
 
   void awaitReached(String label, String point) {
-    assertThat(Polling.until(LIMIT, () -> Files.exists(reached(label, point))))
-        .as("%s comes to %s", label, point)
-        .isTrue();
+    Await.within(LIMIT)
+        .alias("%s comes to %s".formatted(label, point))
+        .until(() -> Files.exists(reached(label, point)));
   }
 
   void awaitReachedByOne(List<String> labels, String point) {
-    assertThat(
-            Polling.until(
-                LIMIT, () -> labels.stream().anyMatch(l -> Files.exists(reached(l, point)))))
-        .as("one of %s comes to %s", labels, point)
-        .isTrue();
+    Await.within(LIMIT)
+        .alias("one of %s comes to %s".formatted(labels, point))
+        .until(() -> labels.stream().anyMatch(l -> Files.exists(reached(l, point))));
   }
 
   private Path reached(String label, String point) {
@@ -155,7 +153,7 @@ final class CrashNetwork implements AutoCloseable {
 
   void awaitReady(URI service) {
     try (var rest = new RestClient(service)) {
-      assertThat(Polling.until(LIMIT, () -> isReady(rest))).as("%s is ready", service).isTrue();
+      Await.within(LIMIT).alias("%s is ready".formatted(service)).until(() -> isReady(rest));
     }
   }
 
@@ -174,7 +172,7 @@ final class CrashNetwork implements AutoCloseable {
 
   /** Submits until the queue has answered: asking again is safe. */
   XtId submit(XtRequest xt) {
-    assertThat(Polling.until(LIMIT, () -> tryToSubmit(xt))).as("the queue answers").isTrue();
+    Await.within(LIMIT).alias("the queue answers").until(() -> tryToSubmit(xt));
     return xt.id();
   }
 
@@ -189,13 +187,13 @@ final class CrashNetwork implements AutoCloseable {
 
   /** Waits for the xT's end. */
   JsonNode end(XtId xt) {
-    assertThat(Polling.until(LIMIT, () -> hasEnded(xt))).as("xT %s ends", xt).isTrue();
+    Await.within(LIMIT).alias("xT %s ends".formatted(xt)).until(() -> hasEnded(xt));
     return report(xt).orElseThrow();
   }
 
   /** Waits for the end of an xT whose superblock was taken back. */
   JsonNode endAfterRollBack(XtId xt) {
-    assertThat(Polling.until(LIMIT, () -> wasRolledBack(xt))).as("%s is void", xt).isTrue();
+    Await.within(LIMIT).alias("%s is void".formatted(xt)).until(() -> wasRolledBack(xt));
     return end(xt);
   }
 

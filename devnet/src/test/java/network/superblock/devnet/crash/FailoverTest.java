@@ -7,8 +7,8 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.rest.RestClient;
-import network.superblock.embedded.Polling;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.Decision.AbortReason.CutOff;
 import network.superblock.protocol.message.Decision.AbortReason.LeaderChanged;
@@ -143,18 +143,16 @@ class FailoverTest {
     } finally {
       network.signal("CONT", leader);
     }
-    assertThat(Polling.until(CrashNetwork.LIMIT, () -> replicaIs(leader, "FOLLOWING"))).isTrue();
+    Await.within(CrashNetwork.LIMIT).until(() -> replicaIs(leader, "FOLLOWING"));
     assertThat(settles(xt).late(term)).hasAtLeastOneElementOfType(record);
   }
 
   /** Waits for a slot of which nearly all is left. */
   private void awaitNewSlot(String leader) {
     var last = current(leader).at("/slot/slot").asLong();
-    assertThat(
-            Polling.until(
-                CrashNetwork.LIMIT, () -> current(leader).at("/slot/slot").asLong() > last))
-        .as("a slot after %d opens", last)
-        .isTrue();
+    Await.within(CrashNetwork.LIMIT)
+        .alias("a slot after %d opens".formatted(last))
+        .until(() -> current(leader).at("/slot/slot").asLong() > last);
   }
 
   private XtRequest submit() {
@@ -165,7 +163,7 @@ class FailoverTest {
 
   private void otherTakesOver(String leader) {
     var successor = other(leader);
-    assertThat(Polling.until(CrashNetwork.LIMIT, () -> replicaIs(successor, "LEADING"))).isTrue();
+    Await.within(CrashNetwork.LIMIT).until(() -> replicaIs(successor, "LEADING"));
   }
 
   /** Nothing but a vote or the time speaks against the xT. */
@@ -180,14 +178,11 @@ class FailoverTest {
   }
 
   private String leader() {
-    assertThat(
-            Polling.until(
-                CrashNetwork.LIMIT,
-                () ->
-                    (replicaIs(FIRST, "LEADING") && replicaIs(SECOND, "FOLLOWING"))
-                        || (replicaIs(SECOND, "LEADING") && replicaIs(FIRST, "FOLLOWING"))))
-        .as("one replica leads, the other follows")
-        .isTrue();
+    Await.within(CrashNetwork.LIMIT)
+        .alias("one replica leads, the other follows")
+        .until(() ->
+            (replicaIs(FIRST, "LEADING") && replicaIs(SECOND, "FOLLOWING"))
+                || (replicaIs(SECOND, "LEADING") && replicaIs(FIRST, "FOLLOWING")));
     return replicaIs(FIRST, "LEADING") ? FIRST : SECOND;
   }
 

@@ -21,11 +21,11 @@ import network.superblock.cli.SuperblockCli;
 import network.superblock.cli.replay.LogLine;
 import network.superblock.cli.replay.SlotTopic;
 import network.superblock.cli.topic.Broker;
+import network.superblock.devnet.Await;
 import network.superblock.devnet.Endpoints;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.embedded.DataDirectory;
-import network.superblock.embedded.Polling;
 import network.superblock.embedded.junit.RecordedMetrics;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.protocol.XtId;
@@ -111,9 +111,7 @@ class LostRecordsTest {
     var made = at.sequencers().values().stream().map(BlockCount::of).toList();
     var xt = network.submit(network.signPingPong());
     for (var rollup : made)
-      assertThat(Polling.until(CrashNetwork.LIMIT, () -> rollup.since().all() > 5))
-          .as("blocks go on")
-          .isTrue();
+      Await.within(CrashNetwork.LIMIT).alias("blocks go on").until(() -> rollup.since().all() > 5);
     assertThat(network.isCommitted(xt)).as("an xT commits on a log that lacks records").isFalse();
     return xt;
   }

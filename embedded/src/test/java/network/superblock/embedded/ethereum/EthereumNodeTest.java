@@ -2,13 +2,13 @@ package network.superblock.embedded.ethereum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import network.superblock.embedded.Polling;
 import network.superblock.embedded.StartFailedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +50,7 @@ class EthereumNodeTest {
       var rpc = new JsonRpc(node.rpc());
       rpc.pay(RECEIVER);
       var state = directory.resolve("state.json");
-      assertThat(Polling.until(LIMIT, () -> contains(state, RECEIVER.substring(2)))).isTrue();
+      await().atMost(LIMIT).pollInSameThread().until(() -> contains(state, RECEIVER.substring(2)));
 
       node.kill();
       node.awaitAnswer();
@@ -59,7 +59,7 @@ class EthereumNodeTest {
       node.pause();
       var probe = new JsonRpcProbe(node.rpc(), 88_888);
       // Its threads stop one after the other.
-      assertThat(Polling.until(LIMIT, () -> !probe.isAnswered())).isTrue();
+      await().atMost(LIMIT).pollInSameThread().until(() -> !probe.isAnswered());
       node.resume();
       node.awaitAnswer();
 
@@ -77,17 +77,16 @@ class EthereumNodeTest {
     try (var node = EthereumNode.start(NodeOptions.l1(900, Duration.ofMillis(100)))) {
       var rpc = new JsonRpc(node.rpc());
 
-      assertThat(
-              Polling.until(
-                  LIMIT,
-                  () -> {
-                    try {
-                      return Long.decode(rpc.height()) >= 3;
-                    } catch (IOException | InterruptedException e) {
-                      throw new AssertionError(e);
-                    }
-                  }))
-          .isTrue();
+      await()
+          .atMost(LIMIT)
+          .pollInSameThread()
+          .until(() -> {
+            try {
+              return Long.decode(rpc.height()) >= 3;
+            } catch (IOException | InterruptedException e) {
+              throw new AssertionError(e);
+            }
+          });
     }
   }
 

@@ -1,6 +1,7 @@
 package network.superblock.embedded.ethereum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.embedded.ForkedJvm;
-import network.superblock.embedded.Polling;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
@@ -96,7 +96,7 @@ class GethTest {
       jvm.kill();
 
       // It may stay a zombie, which has no command line.
-      assertThat(Polling.until(LIMIT, () -> process.info().arguments().isEmpty())).isTrue();
+      await().atMost(LIMIT).pollInSameThread().until(() -> process.info().arguments().isEmpty());
     }
   }
 

@@ -1,13 +1,13 @@
 package network.superblock.embedded.ethereum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import network.superblock.embedded.ForkedJvm;
-import network.superblock.embedded.Polling;
 import network.superblock.embedded.Port;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +29,7 @@ class NodeKillTest {
       jvm.kill();
 
       // It may stay a zombie, which has no command line.
-      assertThat(Polling.until(LIMIT, () -> node.info().arguments().isEmpty())).isTrue();
+      await().atMost(LIMIT).pollInSameThread().until(() -> node.info().arguments().isEmpty());
     }
   }
 

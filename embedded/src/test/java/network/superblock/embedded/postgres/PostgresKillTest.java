@@ -2,6 +2,7 @@ package network.superblock.embedded.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.superblock.embedded.ForkedJvm;
-import network.superblock.embedded.Polling;
 import network.superblock.embedded.Port;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +73,10 @@ class PostgresKillTest {
 
   // A server that ends in good order takes its file with it; its remains nobody may ever collect.
   private static void assertEnds(Path data) {
-    assertThat(Polling.until(LIMIT, () -> !Files.exists(data.resolve("postmaster.pid")))).isTrue();
+    await()
+        .atMost(LIMIT)
+        .pollInSameThread()
+        .until(() -> !Files.exists(data.resolve("postmaster.pid")));
   }
 
   /** Runs in the JVM that is killed. */

@@ -25,5 +25,9 @@ public record GossipConfig(
   /** The profile of the preconfirmation network. */
   public static final GossipConfig DEFAULT =
       new GossipConfig(
-          SignaturePolicy.STRICT_SIGN, MessageIdScheme.KONA, 0, REASSEMBLY_BYTES, OUTBOUND_BYTES);
+          SignaturePolicy.STRICT_SIGN,
+          MessageIdScheme.KONA,
+          /* behaviourWeight= */ 0,
+          REASSEMBLY_BYTES,
+          OUTBOUND_BYTES);
 }

@@ -4,7 +4,8 @@ import io.netty.buffer.ByteBuf;
 
 /**
  * Unsigned LEB128 as libp2p writes lengths and codes: at most nine bytes (63 bits) and always in
- * its shortest form. See multiformats, "unsigned-varint".
+ * its shortest form. See multiformats, "unsigned-varint". Protobuf's reader will not do: it takes
+ * longer forms and cannot wait for more bytes.
  */
 public final class Varint {
 

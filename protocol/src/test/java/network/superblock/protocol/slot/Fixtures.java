@@ -68,14 +68,14 @@ final class Fixtures {
   static SlotRules rules(int maxConcurrentInstances, int maxUnsettled) {
     return new SlotRules(
         SCHEDULE,
-        Duration.ofMillis(250),
+        /* sealGrace= */ Duration.ofMillis(250),
         maxConcurrentInstances,
-        32,
-        Duration.ofSeconds(30),
-        100,
+        /* maxBundleSize= */ 32,
+        /* reserveAfter= */ Duration.ofSeconds(30),
+        /* maxWaiting= */ 100,
         maxUnsettled,
-        Duration.ofMinutes(10),
-        25);
+        /* settleAfter= */ Duration.ofMinutes(10),
+        /* patience= */ 25);
   }
 
   static ActiveRollups rollups(ChainId... chains) {

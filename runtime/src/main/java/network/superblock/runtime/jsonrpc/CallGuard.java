@@ -10,7 +10,6 @@ import io.github.resilience4j.retry.RetryConfig;
 import io.github.resilience4j.retry.RetryRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import network.superblock.runtime.lifecycle.Failures;
@@ -31,22 +30,13 @@ public final class CallGuard {
   private final CircuitBreaker circuitBreaker;
   private final Retry retry;
 
-  /** These registries measure the guards, and let an operator's settings override ours. */
-  public record Registries(
-      CircuitBreakerRegistry circuitBreakers, RetryRegistry retries, MeterRegistry meters) {
-
-    public static Registries defaults() {
-      return new Registries(
-          CircuitBreakerRegistry.ofDefaults(),
-          RetryRegistry.ofDefaults(),
-          new SimpleMeterRegistry());
-    }
-  }
-
-  /** Makes a guard. Metrics and messages call the node by {@code name}. */
-  public CallGuard(String name, Registries registries) {
+  CallGuard(
+      String name,
+      CircuitBreakerRegistry circuitBreakers,
+      RetryRegistry retries,
+      MeterRegistry meters) {
     this.name = name;
-    this.meters = registries.meters();
+    this.meters = meters;
     var breaker =
         CircuitBreakerConfig.custom()
             .slidingWindowSize(20)
@@ -59,8 +49,8 @@ public final class CallGuard {
             .maxAttempts(ATTEMPTS)
             .intervalFunction(IntervalFunction.ofExponentialRandomBackoff(FIRST_WAIT))
             .retryOnException(e -> isNodesFault(e) && !(e instanceof CallNotPermittedException));
-    this.circuitBreaker = registries.circuitBreakers().circuitBreaker(name, breaker.build());
-    this.retry = registries.retries().retry(name, attempts.build());
+    this.circuitBreaker = circuitBreakers.circuitBreaker(name, breaker.build());
+    this.retry = retries.retry(name, attempts.build());
   }
 
   /** Makes a call that changes nothing, or nothing more when it is repeated. */

@@ -22,12 +22,26 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies and decodes records. A refused record becomes a dead letter. */
-record RecordDecoder(
-    NetworkId network,
-    KeyRing ring,
-    DeadLetters deadLetters,
-    XtTracer tracer,
-    SenderClocks clocks) {
+final class RecordDecoder {
+
+  private final NetworkId network;
+  private final KeyRing ring;
+  private final DeadLetters deadLetters;
+  private final XtTracer tracer;
+  private final SenderClocks clocks;
+
+  RecordDecoder(
+      NetworkId network,
+      KeyRing ring,
+      DeadLetters deadLetters,
+      XtTracer tracer,
+      SenderClocks clocks) {
+    this.network = network;
+    this.ring = ring;
+    this.deadLetters = deadLetters;
+    this.tracer = tracer;
+    this.clocks = clocks;
+  }
 
   /**
    * Returns the record unless it is refused.

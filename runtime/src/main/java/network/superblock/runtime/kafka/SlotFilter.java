@@ -19,6 +19,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 final class SlotFilter implements Receiver {
 
   private final RecordDecoder decoder;
+  private final KeyRing ring;
   private final SlotReceiver receiver;
   private final Consumer<SenderKeys> keysChanged;
   private final boolean needsSlotStart;
@@ -33,14 +34,16 @@ final class SlotFilter implements Receiver {
   SlotFilter(
       SlotPlace from,
       RecordDecoder decoder,
+      KeyRing ring,
       SlotReceiver receiver,
       Consumer<SenderKeys> keysChanged,
       boolean needsSlotStart) {
     this.decoder = decoder;
+    this.ring = ring;
     this.receiver = receiver;
     this.keysChanged = keysChanged;
     this.needsSlotStart = needsSlotStart;
-    this.keys = decoder.ring().since(from.l1Block());
+    this.keys = ring.since(from.l1Block());
     this.filter = from.leader().map(LeaderFilter::after).orElseGet(LeaderFilter::atStart);
     this.l1Block = from.l1Block();
     this.next = from.next();
@@ -65,7 +68,7 @@ final class SlotFilter implements Receiver {
     if (record instanceof SlotRecord.Opens opens) {
       l1Block = opens.opening().l1Block().number();
       acceptedSlotStart = true;
-      keys = decoder.ring().in(opens.opening());
+      keys = ring.in(opens.opening());
       keysChanged.accept(keys);
     }
     var after = new SlotPlace(next, Optional.of(writer), l1Block);

@@ -15,10 +15,12 @@ import network.superblock.protocol.message.InputOffsets;
 import network.superblock.runtime.kafka.TopicReader.OffsetRange;
 import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.runtime.tracing.XtTracer;
 import network.superblock.wire.RecordKey;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
 import network.superblock.wire.envelope.EnvelopeSigner;
+import network.superblock.wire.envelope.NetworkId;
 import network.superblock.wire.envelope.SenderKeys;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -45,6 +47,9 @@ public final class TopicClients {
   private final ClientSettings settings;
   private final KafkaBroker broker;
   private final RecordDecoder decoder;
+  private final NetworkId network;
+  private final KeyRing ring;
+  private final XtTracer tracer;
   private final MeterRegistry meters;
   private final InstantSource clock;
   private final ServiceStop serviceStop;
@@ -56,6 +61,9 @@ public final class TopicClients {
       ClientSettings settings,
       KafkaBroker broker,
       RecordDecoder decoder,
+      NetworkId network,
+      KeyRing ring,
+      XtTracer tracer,
       MeterRegistry meters,
       InstantSource clock,
       ServiceStop serviceStop) {
@@ -63,10 +71,13 @@ public final class TopicClients {
     this.settings = settings;
     this.broker = broker;
     this.decoder = decoder;
+    this.network = network;
+    this.ring = ring;
+    this.tracer = tracer;
     this.meters = meters;
     this.clock = clock;
     this.serviceStop = serviceStop;
-    this.keys = decoder.ring().since(Long.MAX_VALUE);
+    this.keys = ring.since(Long.MAX_VALUE);
   }
 
   /** Opens a writer that tries each record for half a minute. */
@@ -76,13 +87,13 @@ public final class TopicClients {
 
   public TopicWriter writer(String purpose, Duration deliveryTimeout) {
     var producer = settings.producer(purpose, deliveryTimeout, PIPELINED);
-    return new TopicWriter(signer, clock, decoder.tracer(), meters, producer, false);
+    return new TopicWriter(signer, clock, tracer, meters, producer, false);
   }
 
   /** Opens a writer that leaves no gap: after one record fails, all later ones fail too. */
   public TopicWriter logWriter(String purpose, Duration deliveryTimeout) {
     var producer = settings.producer(purpose, deliveryTimeout, 1);
-    return new TopicWriter(signer, clock, decoder.tracer(), meters, producer, true);
+    return new TopicWriter(signer, clock, tracer, meters, producer, true);
   }
 
   /** Reads all partitions of topics other than the slot topic. */
@@ -127,7 +138,7 @@ public final class TopicClients {
    * @throws IllegalArgumentException if retention has deleted the record at {@code from}
    */
   public TopicReader readSlots(String purpose, SlotPlace from, SlotReceiver receiver) {
-    var filter = new SlotFilter(from, decoder, receiver, changed -> keys = changed, false);
+    var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, false);
     return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
   }
 
@@ -136,7 +147,7 @@ public final class TopicClients {
    * can be verified. A publisher would take such a log for empty or lost.
    */
   public TopicReader readOwnSlots(String purpose, SlotPlace from, SlotReceiver receiver) {
-    var filter = new SlotFilter(from, decoder, receiver, changed -> keys = changed, true);
+    var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, true);
     return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
   }
 
@@ -161,7 +172,7 @@ public final class TopicClients {
           case Sender.Sequencer sequencer -> sequencer.id().replace('/', '-');
           case Sender.Publisher publisher -> publisher.role().wireName();
         };
-    return new SharedSlotPlace(broker, decoder.network() + "-" + owner + "-" + purpose);
+    return new SharedSlotPlace(broker, network + "-" + owner + "-" + purpose);
   }
 
   /** Returns the offset after the last record of each partition. */

@@ -139,7 +139,8 @@ public final class TopicWriter implements AutoCloseable {
         "Kafka did not acknowledge: " + Failures.describe(cause), cause);
   }
 
-  private static ProducerRecord<byte[], byte[]> toKafka(SignedRecord signed, Instant at) {
+  /** Converts a signed record for Kafka's producer. */
+  public static ProducerRecord<byte[], byte[]> toKafka(SignedRecord signed, Instant at) {
     var record =
         new ProducerRecord<byte[], byte[]>(
             signed.topic().topicName(),

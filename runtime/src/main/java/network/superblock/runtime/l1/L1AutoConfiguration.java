@@ -1,6 +1,5 @@
 package network.superblock.runtime.l1;
 
-import network.superblock.runtime.jsonrpc.CallGuard;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.DependencyWatch;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -13,17 +12,12 @@ import org.web3j.protocol.Web3j;
 @AutoConfiguration
 @ConditionalOnProperty("superblock.l1.url")
 @EnableConfigurationProperties(L1Properties.class)
-@Import({L1Endpoints.class, RegistryReader.class})
+@Import({L1Endpoints.class, L1Client.class, RegistryReader.class})
 public class L1AutoConfiguration {
 
   @Bean(destroyMethod = "shutdown")
   Web3j web3j(L1Endpoints endpoints) {
     return Web3j.build(endpoints.service());
-  }
-
-  @Bean
-  L1Client l1Client(Web3j web3j, CallGuard.Registries registries) {
-    return new L1Client(web3j, new CallGuard("l1", registries));
   }
 
   @Bean

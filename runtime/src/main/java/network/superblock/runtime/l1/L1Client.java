@@ -15,6 +15,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.ContractLog;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.ObjectMapperFactory;
@@ -52,9 +53,9 @@ public final class L1Client {
   private final Web3j web3j;
   private final CallGuard guard;
 
-  public L1Client(Web3j web3j, CallGuard guard) {
+  public L1Client(Web3j web3j, CallGuardFactory guards) {
     this.web3j = web3j;
-    this.guard = guard;
+    this.guard = guards.create("l1");
   }
 
   /** A contract's event with its block and transaction. */

@@ -1,5 +1,7 @@
 package network.superblock.runtime.l1;
 
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.PositiveOrZero;
 import java.net.URI;
@@ -28,30 +30,19 @@ import org.springframework.validation.annotation.Validated;
 @Validated
 @ConfigurationProperties("superblock.l1")
 public record L1Properties(
-    List<URI> url,
+    @DefaultValue @NotEmpty List<URI> url,
     @Nullable Long chainId,
-    String registry,
-    @Nullable String settlement,
+    @NotNull Address registry,
+    @Nullable Address settlement,
     @DefaultValue("0") @PositiveOrZero long deployedAt,
     @DefaultValue("12s") @DurationMin(nanos = 1) Duration poll,
     @DefaultValue("5s") @DurationMin(nanos = 1) Duration timeout,
     @DefaultValue("10000") @Positive long logRange) {
 
   public L1Properties {
-    if (url == null || url.isEmpty())
-      throw new IllegalArgumentException("superblock.l1.url is missing");
     url = List.copyOf(url);
     if (url.size() > 1 && chainId == null)
       throw new IllegalArgumentException("superblock.l1.chain-id is needed with several endpoints");
-    if (registry == null) throw new IllegalArgumentException("superblock.l1.registry is missing");
-    var _ = Address.fromHex(registry);
-    if (settlement != null) {
-      var _ = Address.fromHex(settlement);
-    }
-  }
-
-  public Address registryAddress() {
-    return Address.fromHex(registry);
   }
 
   /**
@@ -61,7 +52,7 @@ public record L1Properties(
    */
   public Address settlementAddress() {
     if (settlement == null) throw new IllegalStateException("superblock.l1.settlement is missing");
-    return Address.fromHex(settlement);
+    return settlement;
   }
 
   /** Shows only the hosts, because a URL may hold a secret. */

@@ -63,7 +63,7 @@ public final class RegistryReader implements Dependency, KeyRing {
     if (expected != null && !expected.equals(chain))
       throw new IllegalStateException(
           "the L1 node runs chain %d, not %d: check superblock.l1.url".formatted(chain, expected));
-    var registry = properties.registry();
+    var registry = properties.registry().toString();
     var code = l1.call(web3 -> web3.ethGetCode(registry, DefaultBlockParameterName.LATEST));
     if ("0x".equals(code.block()))
       throw new IllegalStateException(
@@ -145,8 +145,7 @@ public final class RegistryReader implements Dependency, KeyRing {
     var events = new ArrayList<PlacedLog>();
     for (var start = from; start <= until; start += properties.logRange()) {
       var end = Math.min(until, start + properties.logRange() - 1);
-      events.addAll(
-          l1.logs(properties.registryAddress(), start, end).blockOptional().orElseThrow());
+      events.addAll(l1.logs(properties.registry(), start, end).blockOptional().orElseThrow());
     }
     return events;
   }

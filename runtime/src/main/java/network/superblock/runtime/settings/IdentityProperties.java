@@ -2,6 +2,8 @@ package network.superblock.runtime.settings;
 
 import static java.util.Objects.requireNonNull;
 
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -12,6 +14,7 @@ import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.StringUtils;
 import org.springframework.validation.annotation.Validated;
 
 /**
@@ -26,16 +29,17 @@ import org.springframework.validation.annotation.Validated;
 @Validated
 @ConfigurationProperties("superblock.identity")
 public record IdentityProperties(
-    String sender,
+    @NotBlank String sender,
     @Nullable String key,
     @Nullable Path keyFile,
     @DefaultValue("5s") @DurationMin(nanos = 1) Duration reload,
-    @Nullable SignerProperties signer) {
+    @Valid @Nullable SignerProperties signer) {
 
   public IdentityProperties {
-    if (sender == null || sender.isBlank())
-      throw new IllegalArgumentException("superblock.identity.sender is missing");
-    var _ = Sender.parse(sender);
+    if (StringUtils.hasText(sender)) {
+      var _ = Sender.parse(sender);
+    }
+
     // An environment variable that is not set may come as an empty text.
     key = key == null || key.isBlank() ? null : key;
     keyFile = keyFile == null || keyFile.toString().isBlank() ? null : keyFile;

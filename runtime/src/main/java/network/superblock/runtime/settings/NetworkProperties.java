@@ -1,5 +1,8 @@
 package network.superblock.runtime.settings;
 
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -11,6 +14,7 @@ import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * The network that a service belongs to. Every service of one network must agree on all of it.
@@ -22,24 +26,21 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sealCutover how far into the slot it stops taking xTs
  * @param scpTimer how long the participants of an xT have to vote
  */
+@Validated
 @ConfigurationProperties("superblock.network")
 public record NetworkProperties(
-    String id,
-    Instant genesis,
-    String genesisHash,
+    @NotBlank String id,
+    @NotNull Instant genesis,
+    @NotNull
+        @Pattern(
+            regexp = "(0x)?(?!0{64})\\p{XDigit}{64}",
+            message = "must be 32 bytes in hex, and not zero")
+        String genesisHash,
     @DefaultValue("12s") Duration slotDuration,
     @DefaultValue("8s") Duration sealCutover,
     @DefaultValue("3s") Duration scpTimer) {
 
   public NetworkProperties {
-    if (id == null || id.isBlank())
-      throw new IllegalArgumentException("superblock.network.id is missing");
-    if (genesis == null)
-      throw new IllegalArgumentException("superblock.network.genesis is missing");
-    if (genesisHash == null
-        || genesisHash.isBlank()
-        || Hash32.fromHex(genesisHash).equals(Hash32.ZERO))
-      throw new IllegalArgumentException("superblock.network.genesis-hash is missing or zero");
     var _ = new SlotSchedule(genesis, slotDuration, sealCutover, scpTimer);
   }
 

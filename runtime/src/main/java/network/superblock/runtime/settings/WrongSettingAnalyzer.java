@@ -11,7 +11,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.boot.origin.Origin;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.core.convert.ConversionException;
 import org.springframework.validation.FieldError;
 
 /**
@@ -33,9 +33,9 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
         var name = errors.getName() + "." + DataObjectPropertyName.toDashedForm(first.getField());
         return analysis(name + " " + first.getDefaultMessage(), "", failure);
       }
-      if (cause instanceof ConversionFailedException conversion && binding != null) {
+      if (cause instanceof ConversionException && binding != null) {
         var origin = Origin.from(binding);
-        var type = expected(conversion.getTargetType().getType().getSimpleName());
+        var type = expected(binding.getTarget().getType().toClass().getSimpleName());
         var source = origin == null ? "" : " It comes from " + origin + ".";
         return analysis(binding.getName() + " cannot be read as " + type, source, failure);
       }
@@ -73,6 +73,7 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
       case "Duration" -> "a duration such as 500ms, 12s or PT1M";
       case "Instant" -> "a time such as 2026-01-31T12:00:00Z";
       case "URI" -> "an address such as http://host:8545";
+      case "Address" -> "20 bytes in hex, which need quotes in YAML";
       case "int", "long", "Integer", "Long" -> "a whole number";
       default -> type;
     };

@@ -1,9 +1,12 @@
 package network.superblock.runtime.tracing;
 
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.DecimalMin;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * Names the collector of traces.
@@ -12,12 +15,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     traced without one
  * @param sampleRatio the part of the xTs that is traced, 0 to 1; every service picks the same ones
  */
+@Validated
 @ConfigurationProperties("superblock.tracing")
-public record TracingProperties(@Nullable URI endpoint, @DefaultValue("1.0") double sampleRatio) {
+public record TracingProperties(
+    @Nullable URI endpoint,
+    @DefaultValue("1.0") @DecimalMin("0") @DecimalMax("1") double sampleRatio) {
 
   public TracingProperties {
-    if (!(sampleRatio >= 0 && sampleRatio <= 1))
-      throw new IllegalArgumentException("the sample ratio must lie between 0 and 1");
     if (endpoint != null && !isWeb(endpoint))
       throw new IllegalArgumentException(
           "the tracing endpoint must be an http(s) address such as http://host:4318/v1/traces");

@@ -1,13 +1,14 @@
 package network.superblock.runtime.failpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +50,10 @@ class FailpointsTest {
   void holdsTheProcessUntilItIsReleased() throws Exception {
     arm("here", "pause");
     var process = start(List.of(IN_TESTS, inDirectory()));
-    while (!Files.exists(directory.resolve("here.reached")))
-      assertThat(process.waitFor(5, TimeUnit.MILLISECONDS)).isFalse();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .failFast(() -> !process.isAlive())
+        .until(() -> Files.exists(directory.resolve("here.reached")));
     Files.delete(directory.resolve("here.reached"));
     assertThat(process.waitFor()).isEqualTo(PASSED);
   }

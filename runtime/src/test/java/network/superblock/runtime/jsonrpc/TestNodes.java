@@ -29,7 +29,7 @@ public final class TestNodes {
   }
 
   public static CallGuard guard() {
-    return new CallGuard("node", CallGuard.Registries.defaults());
+    return CallGuardFactory.standalone().create("node");
   }
 
   /** What a call gives, waiting for it. */

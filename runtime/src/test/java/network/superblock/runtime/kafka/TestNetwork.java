@@ -168,6 +168,9 @@ final class TestNetwork implements AutoCloseable {
         closing(new KafkaBroker(settings, properties(Map.of()))),
         new RecordDecoder(
             NETWORK, keys, deadLetters, XtTracer.off(), new SenderClocks(clock, meters)),
+        NETWORK,
+        keys,
+        XtTracer.off(),
         meters,
         clock,
         (_, failure) -> stopped.complete(failure));

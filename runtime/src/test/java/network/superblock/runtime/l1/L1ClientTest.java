@@ -17,8 +17,8 @@ import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.jsonrpc.TestNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.web3j.protocol.Web3j;
@@ -41,7 +41,7 @@ class L1ClientTest {
     try (var node = EthereumNode.start(NodeOptions.l2(1))) {
       var chain = new L1Chain(node);
       var web3j = Web3j.build(new HttpService(node.rpc().toString()));
-      var l1 = new L1Client(web3j, TestNodes.guard());
+      var l1 = new L1Client(web3j, CallGuardFactory.standalone());
       var call =
           Transaction.createEthCallTransaction(
               STRANGER,
@@ -66,7 +66,7 @@ class L1ClientTest {
     Hooks.onErrorDropped(dropped::add);
     try {
       var web3j = Web3j.build(new HttpService("http://127.0.0.1:1"));
-      var l1 = new L1Client(web3j, TestNodes.guard());
+      var l1 = new L1Client(web3j, CallGuardFactory.standalone());
       var silent = new SilentRequest();
       // The time runs from the sending, because an earlier timeout would interrupt nobody.
       var limit = Mono.fromFuture(silent.sent).delayElement(Duration.ofMillis(100));

@@ -30,7 +30,7 @@ import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.runtime.clock.ManualClock;
 import network.superblock.runtime.clock.WallClock;
-import network.superblock.runtime.jsonrpc.TestNodes;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
@@ -60,7 +60,9 @@ class RegistryReaderTest {
   void start() {
     node = EthereumNode.start(NodeOptions.l2(1).keptIn(directory));
     chain = new L1Chain(node);
-    l1 = new L1Client(Web3j.build(new HttpService(node.rpc().toString())), TestNodes.guard());
+    l1 =
+        new L1Client(
+            Web3j.build(new HttpService(node.rpc().toString())), CallGuardFactory.standalone());
   }
 
   @AfterEach
@@ -100,7 +102,10 @@ class RegistryReaderTest {
   void missesNoEventWhenALaggingNodeIsAskedForLogs() throws Exception {
     chain.mine(3);
     try (var balancer = new LaggingBalancer(node.rpc(), 1)) {
-      l1 = new L1Client(Web3j.build(new HttpService(balancer.url().toString())), TestNodes.guard());
+      l1 =
+          new L1Client(
+              Web3j.build(new HttpService(balancer.url().toString())),
+              CallGuardFactory.standalone());
       var reader = reader(10_000);
       chain.own(RegistryContract.register(rollup(1, address(1), true)));
       chain.mine(2);
@@ -244,7 +249,7 @@ class RegistryReaderTest {
         new L1Properties(
             List.of(node.rpc()),
             chainId,
-            registry.toString(),
+            registry,
             null,
             0,
             Duration.ofSeconds(1),

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.runtime.l1.L1Properties;
+import network.superblock.runtime.tracing.TracingProperties;
 import network.superblock.wire.Sender;
 import network.superblock.wire.signature.Signer;
 import network.superblock.wire.signature.SigningKey;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.BeansException;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -26,6 +29,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 class SettingsTest {
 
   private static final String KEY = "22".repeat(32);
+  private static final String ZERO =
+      "0000000000000000000000000000000000000000000000000000000000000000";
 
   private final ApplicationContextRunner runner =
       new ApplicationContextRunner()
@@ -38,6 +43,9 @@ class SettingsTest {
               "superblock.identity.key=" + KEY);
 
   @TempDir Path directory;
+
+  @EnableConfigurationProperties({L1Properties.class, TracingProperties.class})
+  static final class MoreSettings {}
 
   @Test
   void giveTheScheduleAndTheIdentity() {
@@ -62,12 +70,8 @@ class SettingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "superblock.network.id=, superblock.network.id is missing",
-    "superblock.network.genesis=, superblock.network.genesis is missing",
-    "superblock.network.genesis-hash=, superblock.network.genesis-hash is missing or zero",
     "superblock.network.scp-timer=9s, SCP timer must be shorter than the seal cutover",
     "superblock.network.seal-cutover=12s, seal cutover must lie before the slot's end",
-    "superblock.identity.sender=, superblock.identity.sender is missing",
     "superblock.identity.sender=nobody, not a sender: nobody",
     "superblock.identity.key=, needs either key or key-file",
     "superblock.identity.key=00, a private key is 64 hex digits",
@@ -87,15 +91,27 @@ class SettingsTest {
   @ParameterizedTest
   @CsvSource({
     "superblock.network.id=, superblock.network.id is missing, SUPERBLOCK_NETWORK_ID",
+    "superblock.network.genesis=, superblock.network.genesis is missing, SUPERBLOCK_NETWORK_GEN",
+    "superblock.network.genesis-hash=, superblock.network.genesis-hash must be 32, SUPERBLOCK_NET",
+    "superblock.network.genesis-hash=0x" + ZERO + ", superblock.network.genesis-hash must, SUPER",
+    "superblock.identity.sender=, superblock.identity.sender is missing, SUPERBLOCK_IDENTITY_SEN",
+    "superblock.l1.url=, superblock.l1.url is missing, SUPERBLOCK_L1_URL",
+    "superblock.l1.registry=0x12, superblock.l1.registry cannot be read as 20 bytes, SUPERBLOCK_L1",
+    "superblock.l1.deployed-at=-1, superblock.l1.deployed-at must not be negative, SUPERBLOCK_L1",
+    "superblock.tracing.sample-ratio=1.5, superblock.tracing.sample-ratio must be, SUPERBLOCK_TR",
     "superblock.network.scp-timer=9s, superblock.network: SCP timer must be, SUPERBLOCK_NETWORK",
     "superblock.network.slot-duration=abc,"
         + " superblock.network.slot-duration cannot be read as a duration such as 500ms,"
         + " SUPERBLOCK_NETWORK_SLOTDURATION",
-    "superblock.identity.reload=0s, superblock.identity.reload must be, SUPERBLOCK_IDENTITY_RELOAD",
+    "superblock.identity.reload=0s,"
+        + " superblock.identity.reload must be positive, SUPERBLOCK_IDENTITY_RELOAD",
     "superblock.identity.key=, superblock.identity needs either key, SUPERBLOCK_IDENTITY",
   })
   void aServiceThatCannotStartSaysWhatToDo(String setting, String description, String action) {
     runner
+        .withUserConfiguration(MoreSettings.class)
+        .withPropertyValues(
+            "superblock.l1.url=http://l1", "superblock.l1.registry=0x" + "33".repeat(20))
         .withPropertyValues(setting)
         .run(context -> {
           var failure = Objects.requireNonNull(context.getStartupFailure());

@@ -110,9 +110,6 @@ class XtTracerTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new TracingProperties(URI.create("collector:4318"), 1))
         .withMessageContaining("http");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> new TracingProperties(null, 1.5))
-        .withMessageContaining("between 0 and 1");
   }
 
   private SpanData only() {

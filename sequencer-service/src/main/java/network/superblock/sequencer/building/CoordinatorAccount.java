@@ -15,15 +15,18 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.runtime.execution.PoolTransaction;
+import network.superblock.sequencer.SequencerProperties;
 import network.superblock.wire.signature.Signer;
 import network.superblock.wire.transaction.SignedTransaction;
 import network.superblock.wire.transaction.Transaction;
 import network.superblock.wire.transaction.Wei;
+import org.springframework.stereotype.Component;
 
 /**
  * The account that opens and closes the rollup's mailbox. It pays the base fee and no tip. See
  * docs/protocol.md, "The mailbox".
  */
+@Component
 public final class CoordinatorAccount {
 
   private static final long GAS_OF_A_CALL = 120_000;
@@ -41,10 +44,10 @@ public final class CoordinatorAccount {
   /** Later trials and the block itself repeat most calls, and signing them again is slow. */
   private final Map<Transaction, Bytes> signed = Collections.synchronizedMap(new LruMap<>(1024));
 
-  public CoordinatorAccount(Signer key, ChainId chain, Address mailbox) {
-    this.key = key;
+  public CoordinatorAccount(SequencerProperties sequencer, ChainId chain) {
+    this.key = sequencer.coordinator();
     this.chain = chain;
-    this.mailbox = mailbox;
+    this.mailbox = sequencer.mailbox();
   }
 
   public Address address() {

@@ -7,8 +7,18 @@ import network.superblock.runtime.metrics.AccountMeters;
 import org.web3j.utils.Numeric;
 
 /** Checks the rollup's execution client, which the sequencer needs for every block. */
-public record ExecutionClientHealthCheck(
-    ExecutionClient client, Address coordinator, AccountMeters account) implements Dependency {
+public final class ExecutionClientHealthCheck implements Dependency {
+
+  private final ExecutionClient client;
+  private final Address coordinator;
+  private final AccountMeters account;
+
+  public ExecutionClientHealthCheck(
+      ExecutionClient client, Address coordinator, AccountMeters account) {
+    this.client = client;
+    this.coordinator = coordinator;
+    this.account = account;
+  }
 
   @Override
   public String name() {

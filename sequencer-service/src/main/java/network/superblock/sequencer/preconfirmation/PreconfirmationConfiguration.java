@@ -2,7 +2,6 @@ package network.superblock.sequencer.preconfirmation;
 
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.signature.SigningDomain;
-import network.superblock.protocol.Address;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.runtime.kafka.TopicWriter;
@@ -27,7 +26,6 @@ class PreconfirmationConfiguration {
     var slasher = properties.slasher();
     if (slasher == null) return BlockPreconfirmer.NONE;
     var signatures = new CommitmentSignatures(SigningDomain.ofText(properties.domain()));
-    return new PreconfirmationWriter(
-        chain, schedule, signatures, Address.fromHex(slasher), signer, writer);
+    return new PreconfirmationWriter(chain, schedule, signatures, slasher, signer, writer);
   }
 }

@@ -14,12 +14,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("superblock.sequencer.preconfirmation")
 public record PreconfirmationProperties(
-    @Nullable String slasher, @DefaultValue("TAIKO_PRECONF_DOMAIN_PLACEHOLDER") String domain) {
+    @Nullable Address slasher, @DefaultValue("TAIKO_PRECONF_DOMAIN_PLACEHOLDER") String domain) {
 
   public PreconfirmationProperties {
-    if (slasher != null) {
-      var _ = Address.fromHex(slasher);
-    }
+
     var _ = SigningDomain.ofText(domain);
   }
 }

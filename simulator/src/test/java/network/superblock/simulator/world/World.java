@@ -294,14 +294,14 @@ public final class World {
     var rules =
         new SlotRules(
             schedule,
-            Duration.ofMillis(250),
+            /* sealGrace= */ Duration.ofMillis(250),
             plan.maxConcurrentInstances(),
-            16,
-            Duration.ofSeconds(5),
-            64,
-            1_000,
-            Duration.ofSeconds(12),
-            4);
+            /* maxBundleSize= */ 16,
+            /* reserveAfter= */ Duration.ofSeconds(5),
+            /* maxWaiting= */ 64,
+            /* maxUnsettled= */ 1_000,
+            /* settleAfter= */ Duration.ofSeconds(12),
+            /* patience= */ 4);
     return new Stage(
         clock,
         kafka,

@@ -18,6 +18,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.runtime.l1.L1Client;
+import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.publishing.GasMarket;
 import network.superblock.superblock.publishing.L1Event;
@@ -25,12 +26,14 @@ import network.superblock.superblock.publishing.L1Inclusion;
 import network.superblock.superblock.publishing.L1View;
 import network.superblock.superblock.publishing.Nonce;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import org.springframework.stereotype.Component;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.utils.Numeric;
 
 /** Reads the settlement contract and what surrounds it. Every call blocks. */
+@Component
 public final class SettlementReader {
 
   private final L1Rpc rpc;
@@ -38,17 +41,11 @@ public final class SettlementReader {
   private final Address settlement;
   private final Address publisher;
 
-  /**
-   * Reads through a node.
-   *
-   * @param logRange how many blocks one query of events spans at most
-   * @param publisher whose transactions are counted
-   */
-  public SettlementReader(L1Client l1, Address settlement, long logRange, Address publisher) {
-    this.rpc = new L1Rpc(l1);
-    this.logRange = logRange;
-    this.settlement = settlement;
-    this.publisher = publisher;
+  SettlementReader(L1Client client, L1Properties l1, SettlementWriter writer) {
+    this.rpc = new L1Rpc(client);
+    this.logRange = l1.logRange();
+    this.settlement = l1.settlementAddress();
+    this.publisher = writer.publisher();
   }
 
   /**

@@ -14,18 +14,22 @@ import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.l1.L1Client;
+import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.superblock.PublishingProperties;
 import network.superblock.superblock.publishing.GasFee;
 import network.superblock.superblock.publishing.Nonce;
 import network.superblock.wire.signature.Signer;
 import network.superblock.wire.transaction.SignedTransaction;
 import network.superblock.wire.transaction.Wei;
+import org.springframework.stereotype.Component;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.utils.Numeric;
 import reactor.core.publisher.Mono;
 
 /** Signs and sends transactions that publish superblocks. Calls block. */
+@Component
 public final class SettlementWriter {
 
   private final L1Rpc rpc;
@@ -33,11 +37,12 @@ public final class SettlementWriter {
   private final Address settlement;
   private final Signer publisher;
 
-  public SettlementWriter(L1Client l1, Address settlement, Signer publisher) {
-    this.rpc = new L1Rpc(l1);
+  /** A wrong key or a missing address stops the service here, at its start. */
+  SettlementWriter(L1Client client, L1Properties l1, PublishingProperties publishing) {
+    this.rpc = new L1Rpc(client);
 
-    this.settlement = settlement;
-    this.publisher = publisher;
+    this.settlement = l1.settlementAddress();
+    this.publisher = publishing.publisher();
   }
 
   public Address publisher() {

@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import network.superblock.contracts.SettlementLog;
 import network.superblock.embedded.junit.LaggingBalancer;
+import network.superblock.protocol.Address;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.runtime.l1.L1Client;
+import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.superblock.PublishingProperties;
 import network.superblock.superblock.publishing.GasFee;
 import network.superblock.superblock.publishing.L1View;
 import network.superblock.superblock.publishing.Nonce;
@@ -22,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** Reads and writes the settlement contract on a real node. */
 class SettlementOnL1Test {
@@ -36,8 +43,8 @@ class SettlementOnL1Test {
   @BeforeEach
   void start() {
     l1 = TestL1.start();
-    reader = new SettlementReader(l1.client(), l1.settlement(), 3, TestL1.publisher());
-    writer = new SettlementWriter(l1.client(), l1.settlement(), TestL1.PUBLISHER);
+    reader = reader(l1.client(), l1.settlement());
+    writer = writer(l1.client());
   }
 
   @AfterEach
@@ -74,7 +81,7 @@ class SettlementOnL1Test {
         .hasValueSatisfying(receipt -> {
           assertThat(receipt.succeeded()).isTrue();
           assertThat(receipt.gasUsed()).isBetween(50_000L, GAS);
-          assertThat(receipt.cost()).isPositive();
+          assertThat(receipt.gasPrice()).isPositive();
         });
   }
 
@@ -127,8 +134,7 @@ class SettlementOnL1Test {
     send(header(1), 0);
     l1.mine(1);
     if (depth > 1) l1.mine(2);
-    var moving =
-        new SettlementReader(l1.movingClient(depth), l1.settlement(), 3, TestL1.publisher());
+    var moving = reader(l1.movingClient(depth), l1.settlement());
 
     assertThatThrownBy(() -> moving.look(0, 0))
         .isInstanceOf(UnavailableException.class)
@@ -179,9 +185,7 @@ class SettlementOnL1Test {
       send(header(1), 0);
       l1.mine(3);
       balancer.lagFor(_ -> true);
-      var lagging =
-          new SettlementWriter(
-              TestL1.client(balancer.url().toString()), l1.settlement(), TestL1.PUBLISHER);
+      var lagging = writer(TestL1.client(balancer.url().toString()));
       var latest = reader.look(0, 0).latest();
 
       assertThatThrownBy(() -> lagging.estimate(List.of(header(2)), latest))
@@ -191,7 +195,7 @@ class SettlementOnL1Test {
 
   @Test
   void saysThatThereIsNoContract() {
-    var elsewhere = new SettlementReader(l1.client(), l1.authority(), 3, TestL1.publisher());
+    var elsewhere = reader(l1.client(), l1.authority());
     assertThatThrownBy(() -> elsewhere.look(0, 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("no settlement contract at");
@@ -199,12 +203,29 @@ class SettlementOnL1Test {
 
   @Test
   void saysThatL1IsAway() {
-    var nowhere =
-        new SettlementReader(
-            TestL1.client("http://127.0.0.1:1"), l1.settlement(), 3, TestL1.publisher());
+    var nowhere = reader(TestL1.client("http://127.0.0.1:1"), l1.settlement());
     assertThatThrownBy(() -> nowhere.look(0, 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("l1 does not answer");
+  }
+
+  private SettlementReader reader(L1Client client, Address settlement) {
+    return new SettlementReader(client, settings(settlement), writer(client));
+  }
+
+  private SettlementWriter writer(L1Client client) {
+    var publishing = bind(Map.of("key", TestL1.PUBLISHER_KEY), PublishingProperties.class);
+    return new SettlementWriter(client, settings(l1.settlement()), publishing);
+  }
+
+  private L1Properties settings(Address settlement) {
+    return bind(
+        Map.of("registry", l1.registry(), "settlement", settlement, "log-range", 3),
+        L1Properties.class);
+  }
+
+  private static <T> T bind(Map<String, Object> settings, Class<T> type) {
+    return new Binder(new MapConfigurationPropertySource(settings)).bindOrCreate("", type);
   }
 
   private L1Transaction send(SuperblockHeader header, long nonce) {

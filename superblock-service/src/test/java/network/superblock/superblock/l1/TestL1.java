@@ -21,7 +21,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.hash.Keccak256;
-import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.l1.L1Client;
 import network.superblock.wire.signature.SigningKey;
 import okhttp3.Interceptor;
@@ -97,8 +97,8 @@ public final class TestL1 implements AutoCloseable {
   }
 
   private static L1Client client(HttpService http) {
-    var guard = new CallGuard("l1", CallGuard.Registries.defaults());
-    return new L1Client(Web3j.build(http), guard);
+
+    return new L1Client(Web3j.build(http), CallGuardFactory.standalone());
   }
 
   /** A client during whose first question for events L1 replaces its last blocks. */

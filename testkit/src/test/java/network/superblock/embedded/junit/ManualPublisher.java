@@ -84,14 +84,14 @@ public final class ManualPublisher {
     var rules =
         new SlotRules(
             schedule,
-            Duration.ofMillis(250),
-            64,
-            16,
-            Duration.ofSeconds(30),
-            1024,
-            20_000,
-            Duration.ofMinutes(10),
-            25);
+            /* sealGrace= */ Duration.ofMillis(250),
+            /* maxConcurrentInstances= */ 64,
+            /* maxBundleSize= */ 16,
+            /* reserveAfter= */ Duration.ofSeconds(30),
+            /* maxWaiting= */ 1024,
+            /* maxUnsettled= */ 20_000,
+            /* settleAfter= */ Duration.ofMinutes(10),
+            /* patience= */ 25);
     var anchors = new TreeMap<ChainId, BlockRef>();
     for (var chain : rollups) anchors.put(chain, anchorOf(chain));
     var active = new ActiveRollups(new L1BlockRef(1, hash("l1")), anchors);

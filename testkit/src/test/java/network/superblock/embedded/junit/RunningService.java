@@ -1,5 +1,7 @@
 package network.superblock.embedded.junit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -10,7 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import network.superblock.embedded.Polling;
+import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -97,8 +99,15 @@ public record RunningService(URI base) {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    if (!Polling.until(LIMIT, condition))
-      throw new AssertionError("not " + what + ": " + get("/actuator/health").body());
+    Awaitility.await()
+        .atMost(LIMIT)
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(() ->
+            assertThat(condition.getAsBoolean())
+                .as(() -> what + ": " + get("/actuator/health").body())
+                .isTrue());
   }
 
   private static void check(boolean expected, HttpResponse<String> answer) {

@@ -1,6 +1,8 @@
 package network.superblock.embedded.junit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -9,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import network.superblock.embedded.Polling;
 
 /**
  * Records that no reader may believe in the topics that a service reads, and what it made of them:
@@ -39,11 +40,12 @@ public final class SpoiledTopics {
 
   /** Waits until the service has put aside each kind of them, in every topic. */
   public void awaitPutAside() {
-    countedBefore.forEach((topic, before) -> {
-      if (!Polling.until(LIMIT, () -> isPutAside(topic, before)))
-        throw new AssertionError(
-            "of " + topic + " " + before.keySet() + " only " + lettersOf(topic) + " are put aside");
-    });
+    var waiting = await().atMost(LIMIT).pollInSameThread().dontCatchUncaughtExceptions();
+    countedBefore.forEach((topic, before) ->
+        waiting.untilAsserted(() ->
+            assertThat(isPutAside(topic, before))
+                .as("of %s %s only %s are put aside", topic, before.keySet(), lettersOf(topic))
+                .isTrue()));
   }
 
   private void spoil(String topic) {

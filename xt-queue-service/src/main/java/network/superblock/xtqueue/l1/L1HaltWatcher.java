@@ -48,7 +48,7 @@ final class L1HaltWatcher implements AutoCloseable {
         // A node that lags must not lift the halt.
         .filter(block -> block.number() > readAt)
         .flatMap(block ->
-            l1.read(properties.registryAddress(), RegistryContract.xtsHalted(), block)
+            l1.read(properties.registry(), RegistryContract.xtsHalted(), block)
                 .onErrorReturn(L1HaltWatcher::hasNoSwitch, false)
                 .doOnNext(_ -> readAt = block.number()));
   }

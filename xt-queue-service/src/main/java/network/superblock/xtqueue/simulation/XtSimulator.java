@@ -10,7 +10,7 @@ import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.jsonrpc.MalformedResponseException;
@@ -40,11 +40,11 @@ public final class XtSimulator {
   private record Client(URI endpoint, JsonRpcClient rpc) {}
 
   private final SequencerEndpoints endpoints;
-  private final CallGuard.Registries guards;
+  private final CallGuardFactory guards;
   private final Map<ChainId, Client> clients = new ConcurrentHashMap<>();
   private final Semaphore free = new Semaphore(AT_A_TIME);
 
-  XtSimulator(SequencerEndpoints endpoints, CallGuard.Registries guards) {
+  XtSimulator(SequencerEndpoints endpoints, CallGuardFactory guards) {
     this.endpoints = endpoints;
     this.guards = guards;
   }
@@ -104,7 +104,7 @@ public final class XtSimulator {
   private JsonRpcClient client(ChainId chain, URI endpoint) {
     var known = clients.get(chain);
     if (known != null && known.endpoint().equals(endpoint)) return known.rpc();
-    var guard = new CallGuard("sequencer-" + chain + "@" + endpoint, guards);
+    var guard = guards.create("sequencer-" + chain + "@" + endpoint);
     var rpc = new JsonRpcClient(endpoint, CALL_TIMEOUT, MAX_ANSWER, guard);
     clients.put(chain, new Client(endpoint, rpc));
     return rpc;

@@ -22,7 +22,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.runtime.clock.ManualClock;
-import network.superblock.runtime.jsonrpc.CallGuard;
+import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.l1.RegistryReader;
@@ -165,15 +165,16 @@ class RegistryTest {
   }
 
   private static L1Client client(URI url) {
-    var guard = new CallGuard("l1", CallGuard.Registries.defaults());
-    return new L1Client(Web3j.build(new HttpService(url.toString())), guard);
+
+    return new L1Client(
+        Web3j.build(new HttpService(url.toString())), CallGuardFactory.standalone());
   }
 
   private L1Properties properties() {
     return new L1Properties(
         List.of(l1.url()),
         null,
-        l1.registry().toString(),
+        l1.registry(),
         null,
         0,
         Duration.ofMillis(200),
