@@ -24,7 +24,7 @@ import network.superblock.protocol.block.ChainEffect;
 import network.superblock.protocol.block.ChainEffect.Adopt;
 import network.superblock.protocol.block.ChainEffect.Execute;
 import network.superblock.protocol.block.ChainEffect.PublishVerdict;
-import network.superblock.protocol.block.ChainEffect.ReadOn;
+import network.superblock.protocol.block.ChainEffect.ReadToEnd;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.ReadUpTo;
 import network.superblock.protocol.block.ChainInput.Sent;
@@ -40,9 +40,9 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.inbox.InboxOptions;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.kafka.Receiver;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotReceiver;
@@ -80,13 +80,13 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
 
   private record SlotRead(SlotEntry entry) implements Input {}
 
-  private record TopicRead(Received record) implements Input {}
+  private record TopicRead(ReceivedRecord record) implements Input {}
 
   /** The answer to an effect of a rollup's judge. */
   private record Answered(ChainId chain, ChainInput answer) implements Input {}
 
   /** The block store acts on the record once it has read the block topic up to {@code end}. */
-  private record ReadingOn(AdoptCandidate record, InputOffsets end) implements Input {}
+  private record AwaitingTopicEnd(AdoptCandidate record, InputOffsets end) implements Input {}
 
   private record Ticked() implements Input {}
 
@@ -101,7 +101,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   private final TopicPositions.Lease lease;
   private final SortedMap<ChainId, ChainState> chains;
   private final Map<ChainId, ChainState> stored;
-  private final List<Judgement> unstored = new ArrayList<>();
+  private final List<BlockWithVerdict> unstored = new ArrayList<>();
   private LogPosition position;
   private boolean isStoringDue;
   private boolean resumed;
@@ -172,9 +172,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         case TopicRead(var record) -> batch.topic(record);
         case Answered(var chain, var answer) -> batch.of(chain, answer);
         // The records that were read by now are in the inbox ahead of the answer.
-        case ReadingOn(var record, var end) when hasRead(end) ->
+        case AwaitingTopicEnd(var record, var end) when hasRead(end) ->
             answer(record.chain(), new ReadUpTo(record));
-        case ReadingOn _ -> inbox().at(clock.instant().plus(BETWEEN_LOOKS), input);
+        case AwaitingTopicEnd _ -> inbox().at(clock.instant().plus(BETWEEN_LOOKS), input);
         case Ticked _ -> {
           metrics.pruned(store.prune(retention, clock.instant()));
           isStoringDue = true;
@@ -232,7 +232,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         if (effect instanceof PublishVerdict(var block, var verdict)) {
           var earlier = acceptedBefore(verdict);
           if (earlier.isPresent()) repeated.add(earlier.get());
-          else unstored.add(new Judgement(block, verdict));
+          else unstored.add(new BlockWithVerdict(block, verdict));
         }
     }
     // The verifying clients work while the verdicts are stored. Their answers wait in the inbox.
@@ -255,7 +255,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     }
     if (!judgements.isEmpty()) Failpoints.reach("block-store.verdict-recorded");
     for (var judgement : judgements) report(judgement);
-    var verdicts = judgements.stream().map(Judgement::verdict).toList();
+    var verdicts = judgements.stream().map(BlockWithVerdict::verdict).toList();
     tell(Stream.of(verdicts, repeated, found(requests)).flatMap(List::stream).toList());
     if (!judgements.isEmpty()) Failpoints.reach("block-store.verdict-told");
   }
@@ -312,7 +312,8 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
 
   private void tell(List<? extends ProtocolMessage> messages) throws InterruptedException {
     if (messages.isEmpty()) return;
-    var records = messages.stream().map(each -> Outgoing.of(Topic.BLOCK_VERDICT, each)).toList();
+    var records =
+        messages.stream().map(each -> OutgoingMessage.of(Topic.BLOCK_VERDICT, each)).toList();
     try {
       var _ = verdictTopic.append(records).get();
     } catch (ExecutionException e) {
@@ -330,12 +331,13 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         if (!isCatchingUp(chain) || block.number().value() % BLOCKS_PER_FORK_CHOICE == 0)
           clients.adopt(block);
       }
-      case ReadOn(var record) ->
-          inbox().at(clock.instant(), new ReadingOn(record, topics.ends(Set.of(Topic.BLOCK))));
+      case ReadToEnd(var record) ->
+          inbox()
+              .at(clock.instant(), new AwaitingTopicEnd(record, topics.ends(Set.of(Topic.BLOCK))));
     }
   }
 
-  private void report(Judgement judgement) {
+  private void report(BlockWithVerdict judgement) {
     var block = judgement.block();
     metrics.judged(judgement);
     switch (judgement.verdict()) {

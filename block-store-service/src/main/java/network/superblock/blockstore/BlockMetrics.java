@@ -57,7 +57,7 @@ final class BlockMetrics {
     verdict.record(Duration.between(readAt, clock.instant()));
   }
 
-  void judged(Judgement judgement) {
+  void judged(BlockWithVerdict judgement) {
     switch (judgement.verdict()) {
       case Accepted _ -> verdict("accepted", "none");
       case CandidateAccepted _ -> verdict("candidate_accepted", "none");

@@ -30,7 +30,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.postgres.LogPosition;
 
@@ -111,7 +111,7 @@ final class InputRouter {
     return all;
   }
 
-  void topic(Received record) {
+  void topic(ReceivedRecord record) {
     if (position.isPast(record)) return;
     position = position.after(record);
     switch (record.message()) {

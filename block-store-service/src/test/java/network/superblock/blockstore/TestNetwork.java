@@ -23,8 +23,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.Vectors;
 import network.superblock.runtime.kafka.Impostor;
-import network.superblock.runtime.lifecycle.Activities;
 import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.runtime.lifecycle.ServiceTasks;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.envelope.EnvelopeSigner;
@@ -141,7 +141,7 @@ final class TestNetwork implements AutoCloseable {
 
   /** Waits until the replica reads its topics. */
   static void awaitWork(ConfigurableApplicationContext store) {
-    var activities = store.getBean(Activities.class);
+    var activities = store.getBean(ServiceTasks.class);
     await()
         .atMost(Duration.ofSeconds(60))
         .until(() -> activities.health().getStatus().equals(Status.UP));

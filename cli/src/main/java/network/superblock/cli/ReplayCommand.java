@@ -22,9 +22,9 @@ final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private KafkaOption kafka = new KafkaOption();
   @Mixin private Output output = new Output();
-  @ArgGroup private Saved saved = new Saved();
+  @ArgGroup private ReplayFile saved = new ReplayFile();
 
-  private static final class Saved {
+  private static final class ReplayFile {
 
     @Option(
         names = "--from",

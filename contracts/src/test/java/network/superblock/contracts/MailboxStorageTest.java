@@ -14,7 +14,7 @@ import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.trie.Proven;
+import network.superblock.protocol.trie.ProofResult;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.Test;
 
@@ -45,12 +45,12 @@ class MailboxStorageTest {
       assertThat(MailboxLayout.provenSlots(List.of(PEER)))
           .extracting(slot -> chain.prove(mailbox, slot))
           .containsExactlyInAnyOrder(
-              new Proven.Present<>(MailboxFold.fold(Hash32.ZERO, sent)),
-              new Proven.Present<>(MailboxFold.fold(Hash32.ZERO, received)));
+              new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, sent)),
+              new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, received)));
       assertThat(chain.prove(mailbox, MailboxLayout.outboxRoot(PEER)))
-          .isEqualTo(new Proven.Present<>(MailboxFold.fold(Hash32.ZERO, sent)));
+          .isEqualTo(new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, sent)));
       assertThat(chain.prove(mailbox, MailboxLayout.inboxRoot(chain.id())))
-          .isEqualTo(new Proven.Absent<>());
+          .isEqualTo(new ProofResult.Absent<>());
     }
   }
 

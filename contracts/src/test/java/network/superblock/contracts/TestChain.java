@@ -16,7 +16,7 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.ethereum.ContractLog;
 import network.superblock.protocol.trie.AccountState;
-import network.superblock.protocol.trie.Proven;
+import network.superblock.protocol.trie.ProofResult;
 import network.superblock.protocol.trie.StateProof;
 import tools.jackson.databind.JsonNode;
 
@@ -137,14 +137,14 @@ final class TestChain implements AutoCloseable {
   }
 
   /** What the node proves of a storage slot under the last block's state root. */
-  Proven<Hash32> prove(Address contract, Hash32 slot) {
+  ProofResult<Hash32> prove(Address contract, Hash32 slot) {
     var block = rpc.result("eth_getBlockByNumber", "latest", false);
     var proof = rpc.result("eth_getProof", contract.toString(), List.of(slot.toString()), "latest");
     var account =
         StateProof.account(
             hash(block.required("stateRoot")), contract, nodes(proof.required("accountProof")));
-    assertThat(account).isInstanceOf(Proven.Present.class);
-    var state = ((Proven.Present<AccountState>) account).value();
+    assertThat(account).isInstanceOf(ProofResult.Present.class);
+    var state = ((ProofResult.Present<AccountState>) account).value();
     var storage = proof.required("storageProof").get(0);
     return StateProof.storage(state.storageRoot(), slot, nodes(storage.required("proof")));
   }

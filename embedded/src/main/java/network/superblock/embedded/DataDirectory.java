@@ -34,14 +34,14 @@ public record DataDirectory(Optional<Path> kept) {
    *
    * @throws StartFailedException if another server has locked it
    */
-  public Locked lock(String server) {
+  public LockedDirectory lock(String server) {
     try {
       var root =
           kept.isPresent()
               ? Files.createDirectories(kept.get())
               : Files.createTempDirectory("superblock-");
       var lock = FileChannel.open(root.resolve("lock"), CREATE, WRITE);
-      if (tryLock(lock, 0)) return new Locked(root, lock, kept.isEmpty());
+      if (tryLock(lock, 0)) return new LockedDirectory(root, lock, kept.isEmpty());
       lock.close();
       throw new StartFailedException("another " + server + " is using " + root + ": stop it first");
     } catch (IOException e) {
@@ -72,7 +72,8 @@ public record DataDirectory(Optional<Path> kept) {
   }
 
   /** Holds a directory for one server. Closing unlocks it, and deletes a temporary one. */
-  public record Locked(Path root, FileChannel lock, boolean temporary) implements AutoCloseable {
+  public record LockedDirectory(Path root, FileChannel lock, boolean temporary)
+      implements AutoCloseable {
     public Path resolve(String name) {
       return root.resolve(name);
     }

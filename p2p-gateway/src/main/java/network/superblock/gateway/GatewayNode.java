@@ -25,8 +25,8 @@ import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.validation.LinkRule;
 import network.superblock.protocol.ChainId;
-import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 /** Runs the libp2p host and one node for each chain. */
 @Component
 @Order(0)
-public final class GatewayNode implements Activity {
+public final class GatewayNode implements ServiceTask {
 
   private final GatewayProperties properties;
   private final BeanFactory repositories;

@@ -13,7 +13,7 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.preconfirmation.storage.PendingCommitment.Missing;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
-import network.superblock.preconfirmation.storage.Rewind;
+import network.superblock.preconfirmation.storage.ReorgChanges;
 import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.ValidationReason;
 import network.superblock.protocol.Hash32;
@@ -35,13 +35,13 @@ final class Reverification {
   }
 
   /** Skips the blocks that L1 has confirmed. */
-  Rewind from(UInt256 first, Instant now) {
+  ReorgChanges from(UInt256 first, Instant now) {
     var lowest =
         tip.map(decided -> decided.blockNumber().next())
             .filter(next -> next.isAfter(first))
             .orElse(first);
     storage.allFrom(lowest).forEach(this::judge);
-    return new Rewind(gone, waiting, now, headBelow(lowest));
+    return new ReorgChanges(gone, waiting, now, headBelow(lowest));
   }
 
   private void judge(KnownCommitment known) {

@@ -29,9 +29,9 @@ import network.superblock.embedded.postgres.PostgresOptions;
 import network.superblock.runtime.kafka.ReadFrom;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.l1.L1Chain;
-import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import network.superblock.wire.Topic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,7 @@ class ServiceTest {
   }
 
   /** Reads a topic, as services do. */
-  static final class Work implements Activity {
+  static final class Work implements ServiceTask {
 
     private final TopicClients topics;
     final List<String> calls = new CopyOnWriteArrayList<>();

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.sequencer.Alarm;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.Sequencer;
+import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerEffect;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.runtime.failpoint.Failpoints;
@@ -111,7 +111,7 @@ final class SequencerLoop {
         log.error("{}", alarm);
         monitor.alarmed(alarm, now);
         // A restarted process takes over again, so the rollup goes on if the other one has ended.
-        if (alarm instanceof Alarm.Replaced)
+        if (alarm instanceof SequencerAlert.Replaced)
           serviceStop.because(
               "The rollup has another sequencer", new IllegalStateException(alarm.toString()));
       }

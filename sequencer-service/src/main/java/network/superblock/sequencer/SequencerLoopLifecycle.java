@@ -4,10 +4,10 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
-import network.superblock.protocol.sequencer.Alarm;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
 import network.superblock.protocol.sequencer.Sequencer;
+import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.runtime.execution.WrongClientException;
@@ -97,7 +97,7 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
 
   @Override
   public int getPhase() {
-    return Phases.ACTIVITIES;
+    return Phases.SERVICE_TASKS;
   }
 
   private void begin() {
@@ -146,7 +146,7 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
             monitor.waiting(reason);
             // Each attempt raises the alarm, so the alert lasts until a person has acted.
             if (e instanceof WrongClientException)
-              monitor.alarmed(new Alarm.ClientFailed(reason), clock.instant());
+              monitor.alarmed(new SequencerAlert.ClientFailed(reason), clock.instant());
             throw e;
           }
         });

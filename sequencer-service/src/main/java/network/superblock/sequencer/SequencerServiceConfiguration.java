@@ -16,7 +16,7 @@ import network.superblock.runtime.jsonrpc.CallGuardFactory;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import network.superblock.runtime.metrics.AccountMeters;
 import network.superblock.runtime.security.AccessRule;
 import network.superblock.runtime.security.AccessRules;
@@ -66,10 +66,10 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  DependencyWatch l2HealthIndicator(
+  DependencyMonitor l2HealthIndicator(
       ExecutionClient client, CoordinatorAccount coordinator, MeterRegistry meters) {
     var account = new AccountMeters(meters, "coordinator", coordinator.address());
-    return DependencyWatch.of(
+    return DependencyMonitor.of(
         new ExecutionClientHealthCheck(client, coordinator.address(), account));
   }
 

@@ -50,9 +50,9 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.wire.Sender;
@@ -227,7 +227,7 @@ final class ScriptedPublisher implements AutoCloseable {
     try (var writer = network.topicsOf(new Sender.Sequencer(PingPongXts.PEER)).writer("messages")) {
       writer
           .append(
-              Outgoing.of(
+              OutgoingMessage.of(
                   Topic.MAILBOX,
                   new CircBatch(instance, List.of(new CircMessage(xt.id(), message)))))
           .join();
@@ -316,15 +316,16 @@ final class ScriptedPublisher implements AutoCloseable {
   }
 
   private synchronized void say(SlotRecord record) {
-    slots.append(new Outgoing(Topic.SLOT, TERM, record)).join();
+    slots.append(new OutgoingMessage(Topic.SLOT, TERM, record)).join();
     for (var judged : rollups.values()) tell(judged.judge(new ChainInput.LogRead(record)));
   }
 
   void tell(List<BlockVerdict> told) {
-    for (var verdict : told) verdicts.append(Outgoing.of(Topic.BLOCK_VERDICT, verdict)).join();
+    for (var verdict : told)
+      verdicts.append(OutgoingMessage.of(Topic.BLOCK_VERDICT, verdict)).join();
   }
 
-  private synchronized void receive(List<Received> records) {
+  private synchronized void receive(List<ReceivedRecord> records) {
     for (var received : records) {
       var at = received.timestamp();
       switch (received.message()) {

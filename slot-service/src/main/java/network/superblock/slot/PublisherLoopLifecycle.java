@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.Publisher;
-import network.superblock.protocol.slot.Rollups;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.inbox.InboxOptions;
 import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import network.superblock.runtime.settings.NetworkProperties;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
 import network.superblock.slot.kafka.SlotLogReader;
@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Runs one replica of the publisher: its inbox, its readers and its loop. */
 @Component
-final class PublisherLoopLifecycle implements Activity {
+final class PublisherLoopLifecycle implements ServiceTask {
 
   private static final InboxOptions INBOX =
       new InboxOptions("slot", /* capacity= */ 8192, /* maxBatch= */ 1024);
@@ -34,9 +34,9 @@ final class PublisherLoopLifecycle implements Activity {
   private final InstantSource clock;
   private final ServiceStop serviceStop;
   private final List<SlotObserver> observers;
-  private Optional<Running> running = Optional.empty();
+  private Optional<RunningLoop> running = Optional.empty();
 
-  private record Running(
+  private record RunningLoop(
       Inbox<SlotInput> inbox,
       SlotLogWriter journal,
       KafkaPublisherInputs inputs,
@@ -55,7 +55,7 @@ final class PublisherLoopLifecycle implements Activity {
       NetworkProperties network,
       SlotProperties slot,
       Sender sender,
-      Rollups rollups,
+      ActiveRollupSource rollups,
       InstantSource clock,
       ServiceStop serviceStop,
       List<SlotObserver> observers) {
@@ -78,7 +78,7 @@ final class PublisherLoopLifecycle implements Activity {
     var feed = new SlotLogReader(clients, inbox, RecentSlotReports.SLOTS_KEPT);
     var journal = new SlotLogWriter(clients, appendTimeout, feed::read);
     var inputs = new KafkaPublisherInputs(clients, inbox);
-    var now = new Running(inbox, journal, inputs, feed);
+    var now = new RunningLoop(inbox, journal, inputs, feed);
     loop.complete(
         new PublisherLoop(publishers.get(), journal, inputs, inbox::at, clock, observers));
     inbox
@@ -98,7 +98,7 @@ final class PublisherLoopLifecycle implements Activity {
 
   @Override
   public synchronized void stop() {
-    running.ifPresent(Running::stop);
+    running.ifPresent(RunningLoop::stop);
     running = Optional.empty();
   }
 }

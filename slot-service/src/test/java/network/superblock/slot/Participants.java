@@ -43,9 +43,9 @@ import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.kafka.TopicReader;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.wire.Sender;
@@ -86,7 +86,7 @@ final class Participants implements AutoCloseable {
     this.reader =
         network
             .topicsOf(TestNetwork.QUEUE)
-            .readSlots("participants", SlotPlace.BEGINNING, this::receive);
+            .readSlots("participants", SlotLogPosition.BEGINNING, this::receive);
   }
 
   private void receive(List<SlotEntry> entries) {
@@ -170,7 +170,7 @@ final class Participants implements AutoCloseable {
   private void write(TopicWriter writer, Topic topic, ProtocolMessage message) {
     var _ =
         writer
-            .append(Outgoing.of(topic, message))
+            .append(OutgoingMessage.of(topic, message))
             .whenComplete((_, failure) -> {
               if (failure != null) failures.add(failure);
             });

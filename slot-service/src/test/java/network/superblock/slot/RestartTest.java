@@ -25,7 +25,7 @@ import network.superblock.protocol.slot.PublisherInput.LogIsWhole;
 import network.superblock.runtime.clock.WallClock;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.inbox.InboxOptions;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.slot.SlotInput.EntryRead;
 import network.superblock.slot.SlotInput.OtherInput;
@@ -119,7 +119,9 @@ class RestartTest {
     try (var writer = clients.writer("slots")) {
       writer
           .append(
-              Arrays.stream(records).map(record -> new Outgoing(Topic.SLOT, term, record)).toList())
+              Arrays.stream(records)
+                  .map(record -> new OutgoingMessage(Topic.SLOT, term, record))
+                  .toList())
           .get();
     }
   }

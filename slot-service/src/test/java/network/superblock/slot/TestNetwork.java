@@ -30,8 +30,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.ActiveRollups;
-import network.superblock.protocol.slot.Rollups;
 import network.superblock.runtime.clock.WallClock;
 import network.superblock.runtime.kafka.KeyRing;
 import network.superblock.runtime.kafka.TopicClients;
@@ -292,7 +292,7 @@ final class TestNetwork implements AutoCloseable {
     }
 
     @Bean
-    Rollups rollups() {
+    ActiveRollupSource rollups() {
       var anchors = new TreeMap<ChainId, BlockRef>();
       for (var chain : List.of(A, B)) anchors.put(chain, anchorOf(chain));
       var active = new ActiveRollups(new L1BlockRef(1, Hash32.ZERO), anchors);

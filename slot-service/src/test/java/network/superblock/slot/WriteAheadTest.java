@@ -20,7 +20,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.runtime.failpoint.HeldPoint;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -110,7 +110,7 @@ class WriteAheadTest {
             .topicsOf(TestNetwork.STORE)
             .readSlots(
                 "look",
-                SlotPlace.BEGINNING,
+                SlotLogPosition.BEGINNING,
                 entries -> entries.stream().map(SlotEntry::record).forEach(read::add))) {
       reader.caughtUp().toCompletableFuture().get(LONG.toSeconds(), TimeUnit.SECONDS);
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.postgres.AnnouncementStore;
@@ -41,7 +41,7 @@ final class Announcer {
 
   private void append(List<Announcement> open) throws InterruptedException {
     var messages =
-        open.stream().map(each -> Outgoing.of(Topic.SUPERBLOCK, each.message())).toList();
+        open.stream().map(each -> OutgoingMessage.of(Topic.SUPERBLOCK, each.message())).toList();
     try {
       var _ = topic.append(messages).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {

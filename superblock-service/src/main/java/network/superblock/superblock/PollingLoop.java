@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.OutageLog;
@@ -22,7 +22,7 @@ import org.springframework.boot.health.contributor.Status;
 final class PollingLoop {
 
   private static final Logger log = LoggerFactory.getLogger(PollingLoop.class);
-  // This many failures take at least ten seconds, so a DependencyWatch notices an outage first.
+  // This many failures take at least ten seconds, so a DependencyMonitor notices an outage first.
   private static final int FAILURES_BEFORE_WARNING = 7;
 
   interface Task {
@@ -30,7 +30,7 @@ final class PollingLoop {
   }
 
   private final String name;
-  private final List<DependencyWatch> watches;
+  private final List<DependencyMonitor> monitors;
   private final Semaphore wakeUps = new Semaphore(0);
   private final OutageLog outage;
   private final Thread thread;
@@ -42,10 +42,10 @@ final class PollingLoop {
       String name,
       Duration interval,
       Task task,
-      List<DependencyWatch> watches,
+      List<DependencyMonitor> monitors,
       ServiceStop serviceStop) {
     this.name = name;
-    this.watches = watches;
+    this.monitors = monitors;
     this.outage = new OutageLog(log, name + " works again");
     this.thread =
         Thread.ofPlatform().daemon().name(name).start(() -> run(interval, task, serviceStop));
@@ -84,8 +84,8 @@ final class PollingLoop {
   private void report(Throwable failure) {
     if (!failing) log.info("{} will try again: {}", name, Failures.describe(failure));
     failing = true;
-    // A DependencyWatch that is down has logged the outage already, so do not warn again.
-    if (watches.stream().anyMatch(watch -> !watch.health().getStatus().equals(Status.UP)))
+    // A DependencyMonitor that is down has logged the outage already, so do not warn again.
+    if (monitors.stream().anyMatch(monitor -> !monitor.health().getStatus().equals(Status.UP)))
       unexplainedFailures = 0;
     else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING)
       outage.failed(name + " keeps failing: " + Failures.describe(failure));

@@ -13,7 +13,7 @@ import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.l1.SendAnswer;
 import network.superblock.superblock.l1.SettlementWriter;
 import network.superblock.superblock.metrics.SuperblockMetrics;
-import network.superblock.superblock.metrics.SuperblockMetrics.Sending;
+import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
 import network.superblock.superblock.postgres.SettlementStore;
 import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
 import network.superblock.superblock.publishing.L1View;
@@ -57,7 +57,7 @@ final class PublicationSender {
       PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
     return switch (action) {
       case Publish publish -> publish(publish, publish.headers(), view);
-      case Resend _ -> send(stored.orElseThrow(), Sending.REPEATED, view);
+      case Resend _ -> send(stored.orElseThrow(), SendOutcome.REPEATED, view);
       case WaitForFees(var next, var market) ->
           Optional.of(
               new Stuck(
@@ -99,12 +99,13 @@ final class PublicationSender {
               false);
       store.prepare(attempt).block();
       Failpoints.reach("superblock.publication-stored");
-      return send(attempt, publish.ordinal() == 1 ? Sending.FIRST : Sending.REPLACEMENT, view);
+      return send(
+          attempt, publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT, view);
     }
     // One bad superblock must not hold up those before it. Older contracts also lack publishAll.
     if (headers.size() > 1) return publish(publish, headers.subList(0, 1), view);
 
-    metrics.sending(Sending.REVERTING);
+    metrics.sending(SendOutcome.REVERTING);
     var reason =
         switch (estimate) {
           case GasAnswer.Estimated(var needed) ->
@@ -114,7 +115,7 @@ final class PublicationSender {
     return Optional.of(new Stuck(headers.getFirst().number(), reason));
   }
 
-  private Optional<PublishingStatus> send(StoredAttempt attempt, Sending kind, L1View view) {
+  private Optional<PublishingStatus> send(StoredAttempt attempt, SendOutcome kind, L1View view) {
     return switch (l1.send(attempt.transaction())) {
       case SendAnswer.Taken _ -> {
         Failpoints.reach("superblock.publication-sent");
@@ -129,7 +130,7 @@ final class PublicationSender {
         yield Optional.empty();
       }
       case SendAnswer.Refused(var reason) -> {
-        metrics.sending(Sending.REFUSED);
+        metrics.sending(SendOutcome.REFUSED);
         var next = view.head().number().next();
         yield Optional.of(new Stuck(next, refusal(attempt, reason)));
       }

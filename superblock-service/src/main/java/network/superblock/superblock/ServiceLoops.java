@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.lifecycle.Activity;
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.superblock.postgres.SettlementStore;
 import network.superblock.superblock.postgres.WriterFence;
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
  * results and delete old rows. They share their data through Postgres.
  */
 @Component
-final class ServiceLoops implements Activity {
+final class ServiceLoops implements ServiceTask {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -34,7 +34,7 @@ final class ServiceLoops implements Activity {
   private final PublishingProperties publishing;
   private final long deployedAt;
   private final NewEventSignal news;
-  private final List<DependencyWatch> watches;
+  private final List<DependencyMonitor> monitors;
   private final ServiceStop serviceStop;
   private final List<Runnable> closers = new ArrayList<>();
   private volatile boolean caughtUp;
@@ -48,7 +48,7 @@ final class ServiceLoops implements Activity {
       PublishingProperties publishing,
       L1Properties l1,
       NewEventSignal news,
-      List<DependencyWatch> watches,
+      List<DependencyMonitor> monitors,
       ServiceStop serviceStop) {
     this.fence = fence;
     this.follower = follower;
@@ -58,7 +58,7 @@ final class ServiceLoops implements Activity {
     this.publishing = publishing;
     this.deployedAt = l1.deployedAt();
     this.news = news;
-    this.watches = watches;
+    this.monitors = monitors;
     this.serviceStop = serviceStop;
   }
 
@@ -106,7 +106,7 @@ final class ServiceLoops implements Activity {
   }
 
   private PollingLoop loop(String name, Duration interval, PollingLoop.Task task) {
-    var loop = new PollingLoop(name, interval, task, watches, serviceStop);
+    var loop = new PollingLoop(name, interval, task, monitors, serviceStop);
     closers.add(loop::close);
     return loop;
   }

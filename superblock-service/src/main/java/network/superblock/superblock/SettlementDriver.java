@@ -26,7 +26,7 @@ import network.superblock.superblock.publishing.PublishingPlanner;
 import network.superblock.superblock.publishing.ReviewResult.Agreed;
 import network.superblock.superblock.publishing.ReviewResult.Ahead;
 import network.superblock.superblock.publishing.ReviewResult.Disagreed;
-import network.superblock.superblock.publishing.SettlementGate;
+import network.superblock.superblock.publishing.RollBackHold;
 import network.superblock.superblock.publishing.SettlementReview;
 import network.superblock.superblock.publishing.StoredSettlement;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
@@ -185,7 +185,7 @@ final class SettlementDriver {
             .next(standing, view, attempt)
             .filter(_ -> !l1.hasPublishedSince(view))
             .flatMap(action -> sender.carryOut(action, stored, view));
-    if (standing.gate() instanceof SettlementGate.Held(var rollBack)) report(new Held(rollBack));
+    if (standing.gate() instanceof RollBackHold.Held(var rollBack)) report(new Held(rollBack));
     else
       report(
           await(store.refusal())

@@ -13,7 +13,7 @@ import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.kafka.SlotReceiver;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
@@ -42,8 +42,8 @@ final class SlotFollower implements SlotReceiver {
   // After a restart this is empty until the slot's start is read again.
   private Optional<SettledState> settled;
   private long rollBacks;
-  private SlotPlace lastStart = SlotPlace.BEGINNING;
-  private SlotPlace place = SlotPlace.BEGINNING;
+  private SlotLogPosition lastStart = SlotLogPosition.BEGINNING;
+  private SlotLogPosition place = SlotLogPosition.BEGINNING;
 
   SlotFollower(
       SlotStore store, SuperblockMetrics metrics, TopicClients topics, SettledState genesis) {
@@ -54,11 +54,11 @@ final class SlotFollower implements SlotReceiver {
   }
 
   /** Starts reading, and calls the listener after it has stored a superblock. */
-  TopicReader start(SlotPlace from, Runnable listener) {
+  TopicReader start(SlotLogPosition from, Runnable listener) {
     lastStart = from;
     place = from;
     onSuperblock = listener;
-    if (!from.equals(SlotPlace.BEGINNING)) settled = Optional.empty();
+    if (!from.equals(SlotLogPosition.BEGINNING)) settled = Optional.empty();
     return topics.readSlots("slots", from, this);
   }
 
@@ -115,7 +115,7 @@ final class SlotFollower implements SlotReceiver {
               superblock,
               reason,
               lastValid);
-      case SlotResult.Passed _ -> log.debug("slot {}: nothing to publish", number);
+      case SlotResult.Skipped _ -> log.debug("slot {}: nothing to publish", number);
     }
   }
 

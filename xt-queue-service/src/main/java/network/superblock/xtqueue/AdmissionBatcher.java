@@ -31,14 +31,15 @@ public final class AdmissionBatcher implements AutoCloseable {
   private static final int MAX_BYTES_WAITING = 64 << 20;
   private static final int MAX_BYTES_PER_BATCH = 4 << 20;
 
-  private record Waiting(Passed request, int bytes, CompletableFuture<AdmissionResult> answer) {}
+  private record PendingAdmission(
+      Passed request, int bytes, CompletableFuture<AdmissionResult> answer) {}
 
   private final XtValidator validator;
   private final QueueStore store;
   private final QueueMeters meters;
   private final XtTracer tracer;
   private final Semaphore freeBytes = new Semaphore(MAX_BYTES_WAITING);
-  private final Inbox<Waiting> inbox;
+  private final Inbox<PendingAdmission> inbox;
 
   AdmissionBatcher(
       XtValidator validator,
@@ -78,7 +79,7 @@ public final class AdmissionBatcher implements AutoCloseable {
 
   private CompletableFuture<AdmissionResult> enqueue(Passed request) {
     var waiting =
-        new Waiting(
+        new PendingAdmission(
             request,
             Math.toIntExact(RequestLimits.sizeOf(request.xt())),
             new CompletableFuture<>());
@@ -89,8 +90,8 @@ public final class AdmissionBatcher implements AutoCloseable {
     throw new UnavailableException("requests come faster than they can be stored");
   }
 
-  private void storeAll(List<Waiting> batch) {
-    var bytes = batch.stream().mapToInt(Waiting::bytes).sum();
+  private void storeAll(List<PendingAdmission> batch) {
+    var bytes = batch.stream().mapToInt(PendingAdmission::bytes).sum();
     if (bytes > MAX_BYTES_PER_BATCH) {
       storeAll(batch.subList(0, batch.size() / 2));
       storeAll(batch.subList(batch.size() / 2, batch.size()));
@@ -98,7 +99,7 @@ public final class AdmissionBatcher implements AutoCloseable {
     }
     freeBytes.release(bytes);
     try {
-      var answers = store.admit(batch.stream().map(Waiting::request).toList());
+      var answers = store.admit(batch.stream().map(PendingAdmission::request).toList());
       Failpoints.reach("xt-queue.admitted");
       for (var i = 0; i < batch.size(); i++) answer(batch.get(i), answers.get(i));
     } catch (RuntimeException e) {
@@ -106,7 +107,7 @@ public final class AdmissionBatcher implements AutoCloseable {
     }
   }
 
-  private void answer(Waiting waiting, AdmissionResult admission) {
+  private void answer(PendingAdmission waiting, AdmissionResult admission) {
     if (admission instanceof AdmissionResult.Queued(var xt))
       tracer.admitted(xt, waiting.request().receivedAt());
     waiting.answer().complete(admission);

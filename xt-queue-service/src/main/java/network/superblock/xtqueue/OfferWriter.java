@@ -15,7 +15,7 @@ import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.queue.OfferWindow;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.postgres.JsonRows;
 import network.superblock.runtime.postgres.TopicPositions.Lease;
@@ -110,7 +110,8 @@ final class OfferWriter {
 
   private void write(List<? extends ProtocolMessage> messages) {
     if (messages.isEmpty()) return;
-    var written = topic.append(messages.stream().map(each -> Outgoing.of(Topic.XT, each)).toList());
+    var written =
+        topic.append(messages.stream().map(each -> OutgoingMessage.of(Topic.XT, each)).toList());
     var _ =
         written.whenComplete((_, failure) -> {
           if (failure != null) mustResend.set(true);

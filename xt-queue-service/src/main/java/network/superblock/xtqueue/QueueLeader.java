@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.superblock.runtime.inbox.InboxOptions;
 import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.kafka.Receiver;
 import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.runtime.kafka.SlotReceiver;
@@ -40,7 +40,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record SlotRead(SlotEntry entry) implements Input {}
 
-  private record TopicRead(Received record) implements Input {}
+  private record TopicRead(ReceivedRecord record) implements Input {}
 
   private record StoreChanged() implements Input {}
 

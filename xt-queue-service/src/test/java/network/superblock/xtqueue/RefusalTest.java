@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
-import network.superblock.protocol.queue.Refusal;
+import network.superblock.protocol.queue.AdmissionRefusal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,47 +43,51 @@ class RefusalTest {
     var onA = WALLET.dynamicFee(A, PRICE, 0);
     var onB = WALLET.dynamicFee(B, PRICE, 0);
     return Stream.of(
-        Arguments.of(Refusal.SINGLE_CHAIN, json()),
-        Arguments.of(Refusal.SINGLE_CHAIN, json(leg(A, onA))),
-        Arguments.of(Refusal.CHAIN_NAMED_TWICE, json(leg(A, onA), leg(A, onA))),
-        Arguments.of(Refusal.EMPTY_LEG, json(leg(A, onA), leg(B))),
-        Arguments.of(Refusal.UNKNOWN_CHAIN, json(leg(A, onA), own(new ChainId(5)))),
-        Arguments.of(Refusal.INACTIVE_CHAIN, json(leg(A, onA), own(IDLE))),
+        Arguments.of(AdmissionRefusal.SINGLE_CHAIN, json()),
+        Arguments.of(AdmissionRefusal.SINGLE_CHAIN, json(leg(A, onA))),
+        Arguments.of(AdmissionRefusal.CHAIN_NAMED_TWICE, json(leg(A, onA), leg(A, onA))),
+        Arguments.of(AdmissionRefusal.EMPTY_LEG, json(leg(A, onA), leg(B))),
+        Arguments.of(AdmissionRefusal.UNKNOWN_CHAIN, json(leg(A, onA), own(new ChainId(5)))),
+        Arguments.of(AdmissionRefusal.INACTIVE_CHAIN, json(leg(A, onA), own(IDLE))),
         Arguments.of(
-            Refusal.MALFORMED_TRANSACTION, json(leg(A, onA), leg(B, Bytes.fromHex("dead")))),
+            AdmissionRefusal.MALFORMED_TRANSACTION,
+            json(leg(A, onA), leg(B, Bytes.fromHex("dead")))),
         Arguments.of(
-            Refusal.MALFORMED_TRANSACTION, json(leg(A, onA), leg(B, Bytes.fromHex("02c0")))),
+            AdmissionRefusal.MALFORMED_TRANSACTION,
+            json(leg(A, onA), leg(B, Bytes.fromHex("02c0")))),
         Arguments.of(
-            Refusal.MALFORMED_TRANSACTION,
+            AdmissionRefusal.MALFORMED_TRANSACTION,
             json(leg(A, onA), leg(B, onB.concat(Bytes.of((byte) 0))))),
         Arguments.of(
-            Refusal.MALFORMED_TRANSACTION, json(leg(A, onA), leg(B, WALLET.unprotected(PRICE)))),
-        Arguments.of(Refusal.WRONG_CHAIN, json(leg(A, onA), leg(B, onA))),
-        Arguments.of(Refusal.WRONG_CHAIN, json(leg(A, onA), leg(B, WALLET.legacy(A, PRICE)))),
+            AdmissionRefusal.MALFORMED_TRANSACTION,
+            json(leg(A, onA), leg(B, WALLET.unprotected(PRICE)))),
+        Arguments.of(AdmissionRefusal.WRONG_CHAIN, json(leg(A, onA), leg(B, onA))),
         Arguments.of(
-            Refusal.TOO_MANY_CHAINS,
+            AdmissionRefusal.WRONG_CHAIN, json(leg(A, onA), leg(B, WALLET.legacy(A, PRICE)))),
+        Arguments.of(
+            AdmissionRefusal.TOO_MANY_CHAINS,
             json(
                 IntStream.rangeClosed(1, 33)
                     .mapToObj(chain -> leg(new ChainId(chain), onA))
                     .toArray(String[]::new))),
         Arguments.of(
-            Refusal.TOO_MANY_TRANSACTIONS,
+            AdmissionRefusal.TOO_MANY_TRANSACTIONS,
             json(leg(A, onA), leg(B, Stream.generate(() -> onB).limit(65).toArray(Bytes[]::new)))),
         Arguments.of(
-            Refusal.TOO_LARGE,
+            AdmissionRefusal.TOO_LARGE,
             json(
                 leg(A, WALLET.dynamicFee(A, PRICE, 66_000)),
                 leg(B, WALLET.dynamicFee(B, PRICE, 66_000)))),
-        Arguments.of(Refusal.BAD_EXPIRY, expiring("PT0S")),
-        Arguments.of(Refusal.BAD_EXPIRY, expiring("-PT1S")),
-        Arguments.of(Refusal.BAD_EXPIRY, expiring("PT2H")));
+        Arguments.of(AdmissionRefusal.BAD_EXPIRY, expiring("PT0S")),
+        Arguments.of(AdmissionRefusal.BAD_EXPIRY, expiring("-PT1S")),
+        Arguments.of(AdmissionRefusal.BAD_EXPIRY, expiring("PT2H")));
   }
 
   @ParameterizedTest
   @MethodSource("refused")
-  void refusesWhatIsNoXt(Refusal refusal, String body) {
+  void refusesWhatIsNoXt(AdmissionRefusal refusal, String body) {
     var answer = client.postJson("/api/v1/xts", body);
-    assertProblem(answer, refusal == Refusal.TOO_LARGE ? 413 : 422, nameOf(refusal));
+    assertProblem(answer, refusal == AdmissionRefusal.TOO_LARGE ? 413 : 422, nameOf(refusal));
     assertThat(client.get("/api/v1/xts?status=QUEUED").body().get("items")).isEmpty();
   }
 
@@ -119,7 +123,7 @@ class RefusalTest {
   void openApiNamesEveryProblemThatASubmissionMayMeet() {
     var api = client.get("/v3/api-docs").body();
     var submission = api.at("/paths/~1api~1v1~1xts/post/responses").toString();
-    for (var refusal : Refusal.values())
+    for (var refusal : AdmissionRefusal.values())
       assertThat(submission).contains("urn:superblock:problem:" + nameOf(refusal) + "\"");
     assertThat(submission).contains("malformed-body", "body-too-large", "\"202\"");
     assertThat(api.at("/paths/~1api~1v1~1xts~1simulate/post/responses").toString())
@@ -128,7 +132,7 @@ class RefusalTest {
         .contains("not-queued", "not-found");
   }
 
-  private static String nameOf(Refusal refusal) {
+  private static String nameOf(AdmissionRefusal refusal) {
     return refusal.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 

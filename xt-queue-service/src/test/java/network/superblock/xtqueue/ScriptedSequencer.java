@@ -12,7 +12,7 @@ import java.net.URI;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.runtime.simulation.LegQuestion;
+import network.superblock.runtime.simulation.SimulateLegRequest;
 import network.superblock.runtime.simulation.SimulationJson;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,7 +23,8 @@ final class ScriptedSequencer implements AutoCloseable {
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private final HttpServer server;
-  private volatile Function<LegQuestion, String> script = _ -> error(-32601, "no such method");
+  private volatile Function<SimulateLegRequest, String> script =
+      _ -> error(-32601, "no such method");
 
   ScriptedSequencer() {
     try {
@@ -40,7 +41,7 @@ final class ScriptedSequencer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  void simulates(Function<LegQuestion, SimulationResult> simulation) {
+  void simulates(Function<SimulateLegRequest, SimulationResult> simulation) {
     script = question -> "\"result\":" + SimulationJson.write(simulation.apply(question));
   }
 
@@ -64,7 +65,7 @@ final class ScriptedSequencer implements AutoCloseable {
   }
 
   private String answer(JsonNode request) {
-    if (!request.path("method").asString("").equals(LegQuestion.METHOD))
+    if (!request.path("method").asString("").equals(SimulateLegRequest.METHOD))
       return error(-32601, "no such method");
     return script.apply(SimulationJson.question(request.path("params").get(0)));
   }

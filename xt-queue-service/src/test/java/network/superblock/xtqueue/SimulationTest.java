@@ -25,7 +25,7 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
-import network.superblock.runtime.simulation.LegQuestion;
+import network.superblock.runtime.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.QueueClient.Answer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -185,7 +185,7 @@ class SimulationTest {
     return new Succeeded(List.of(accesses), 0, 21_000);
   }
 
-  private static SimulationResult reading(MailboxMessage wanted, LegQuestion question) {
+  private static SimulationResult reading(MailboxMessage wanted, SimulateLegRequest question) {
     return question.inbox().contains(wanted)
         ? succeeded(new Consumed(wanted))
         : new MissingMessage(wanted.header(), List.of());

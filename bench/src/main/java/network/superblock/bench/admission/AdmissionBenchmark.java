@@ -35,7 +35,8 @@ public final class AdmissionBenchmark implements Benchmark {
   public void run(RunFraction fraction, Results results) throws Exception {
     try (var kafka = EmbeddedKafka.start(KafkaOptions.temporary());
         var postgres = EmbeddedPostgres.start(PostgresOptions.temporary());
-        var queue = Queue.start(kafka.bootstrapServers(), postgres.createDatabase("bench"))) {
+        var queue =
+            BenchedQueueService.start(kafka.bootstrapServers(), postgres.createDatabase("bench"))) {
       var port = Integer.parseInt(queue.getEnvironment().getRequiredProperty("local.server.port"));
       results.tell("  signing");
       var warmUp = requests(0, fraction.of(WARM_UP));

@@ -3,10 +3,10 @@ package network.superblock.bench.decision;
 import java.util.HashMap;
 import java.util.Map;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.slot.Rollups;
+import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.runtime.kafka.KeyRing;
 import network.superblock.runtime.kafka.TopicsAutoConfiguration;
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import network.superblock.slot.SlotServiceApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -24,7 +24,7 @@ class BenchedSlotService {
         ServiceApplication.start(
             BenchedSlotService.class, SlotServiceApplication.NAME, settings(kafka, schedule));
     // The service creates the topics.
-    service.getBean(DependencyWatch.class).opened().toCompletableFuture().join();
+    service.getBean(DependencyMonitor.class).opened().toCompletableFuture().join();
     return service;
   }
 
@@ -51,7 +51,7 @@ class BenchedSlotService {
   }
 
   @Bean
-  Rollups rollups() {
+  ActiveRollupSource rollups() {
     return Participants.rollups();
   }
 }

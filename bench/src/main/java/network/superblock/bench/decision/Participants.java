@@ -15,8 +15,8 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.ActiveRollups;
-import network.superblock.protocol.slot.Rollups;
 import network.superblock.runtime.kafka.KeyRing;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
@@ -62,7 +62,7 @@ final class Participants {
     };
   }
 
-  static Rollups rollups() {
+  static ActiveRollupSource rollups() {
     var anchors = new TreeMap<ChainId, BlockRef>();
     for (var chain : CHAINS) anchors.put(chain, block(chain, 0));
     var active = new ActiveRollups(new L1BlockRef(1, Hash32.ZERO), anchors);

@@ -49,7 +49,7 @@ public final class DevnetProcess implements AutoCloseable {
           "anvil",
           "postgres");
 
-  private final DataDirectory.Locked data = DataDirectory.temporary().lock("devnet");
+  private final DataDirectory.LockedDirectory data = DataDirectory.temporary().lock("devnet");
   private final ForkedJvm jvm;
   private final JsonNode endpoints;
 

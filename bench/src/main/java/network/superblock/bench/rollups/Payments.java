@@ -84,7 +84,7 @@ final class Payments implements AutoCloseable {
   }
 
   /** Returns the percentage of payments that were in a block within {@code limit}. */
-  double includedWithin(Duration limit, HeadWatch heads) {
+  double includedWithin(Duration limit, HeadMonitor heads) {
     var inTime = 0;
     for (var payment : sent) {
       var block = heads.node().receipt(payment.transaction()).getBlockNumber();

@@ -87,11 +87,11 @@ public final class RollupsBenchmark implements Benchmark {
 
   private static final class MeasuredNetwork implements AutoCloseable {
 
-    final Map<ChainId, HeadWatch> heads = new TreeMap<>();
+    final Map<ChainId, HeadMonitor> heads = new TreeMap<>();
     final RunningXts xts;
 
     MeasuredNetwork(DevnetProcess devnet) {
-      devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadWatch(chain, node)));
+      devnet.nodes().forEach((chain, node) -> heads.put(chain, new HeadMonitor(chain, node)));
       this.xts = new RunningXts(devnet, heads);
     }
 
@@ -120,7 +120,7 @@ public final class RollupsBenchmark implements Benchmark {
     @Override
     public void close() {
       xts.close();
-      heads.values().forEach(HeadWatch::close);
+      heads.values().forEach(HeadMonitor::close);
     }
   }
 

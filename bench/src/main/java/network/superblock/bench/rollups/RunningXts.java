@@ -36,7 +36,7 @@ final class RunningXts implements AutoCloseable {
   private final Decisions decisions;
   private final ChainId a;
   private final ChainId b;
-  private final Map<ChainId, HeadWatch> heads;
+  private final Map<ChainId, HeadMonitor> heads;
   private final SecureRandom random = new SecureRandom();
   private int sent;
 
@@ -45,7 +45,7 @@ final class RunningXts implements AutoCloseable {
 
   Latencies included = new Latencies();
 
-  RunningXts(DevnetProcess devnet, Map<ChainId, HeadWatch> heads) {
+  RunningXts(DevnetProcess devnet, Map<ChainId, HeadMonitor> heads) {
     this.demos = new Demos(devnet.sequencers(), random);
     this.queue = new XtApi(devnet.xtQueueService());
     this.decisions = new Decisions(devnet.kafka());

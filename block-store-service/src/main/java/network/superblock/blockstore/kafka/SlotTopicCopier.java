@@ -9,8 +9,8 @@ import network.superblock.blockstore.postgres.SlotLogRepository;
 import network.superblock.blockstore.postgres.SlotLogRepository.CopiedRecord;
 import network.superblock.protocol.Bytes;
 import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.BackOff;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.postgres.JsonRows;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
  * one of them is away.
  */
 @Component
-final class SlotTopicCopier implements Activity {
+final class SlotTopicCopier implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(SlotTopicCopier.class);
   private static final Duration POLL = Duration.ofSeconds(10);

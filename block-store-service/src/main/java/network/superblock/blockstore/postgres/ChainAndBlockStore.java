@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.blockstore.BlockEvent;
-import network.superblock.blockstore.Judgement;
+import network.superblock.blockstore.BlockWithVerdict;
 import network.superblock.blockstore.SettlementChange;
 import network.superblock.blockstore.postgres.BlockQueries.BlockBody;
 import network.superblock.protocol.BlockNumber;
@@ -93,7 +93,7 @@ public final class ChainAndBlockStore {
       Lease lease,
       LogPosition position,
       ChainChanges changes,
-      List<Judgement> judgements,
+      List<BlockWithVerdict> judgements,
       List<SettlementChange> settlements,
       Instant now) {
     var accepted = new ArrayList<BlockRow>();
@@ -111,7 +111,7 @@ public final class ChainAndBlockStore {
                 new JsonRows(changes.chains),
                 new JsonRows(changes.endedRuns),
                 new JsonRows(changes.judged),
-                JsonRows.of(judgements, Judgement::verdict),
+                JsonRows.of(judgements, BlockWithVerdict::verdict),
                 new JsonRows(events)),
             chunks(changes.runs).concatMap(rows::saveRuns),
             chunks(changes.waiting).concatMap(rows::addWaiting),
@@ -161,7 +161,7 @@ public final class ChainAndBlockStore {
     };
   }
 
-  private static BlockEvent event(Judgement judgement, Instant now) {
+  private static BlockEvent event(BlockWithVerdict judgement, Instant now) {
     var block = judgement.block();
     var rejected = judgement.verdict() instanceof Rejected verdict ? verdict : null;
     return new BlockEvent(

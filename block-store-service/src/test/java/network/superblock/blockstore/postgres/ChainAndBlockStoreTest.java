@@ -38,7 +38,7 @@ import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.DeposedException;
 import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.runtime.postgres.TestRepositories;
@@ -81,7 +81,7 @@ class ChainAndBlockStoreTest {
     var position = takeOver().position();
 
     assertThat(position.slot())
-        .isEqualTo(new SlotPlace(5, Optional.of(new Leader(new Term(4), "a")), 9));
+        .isEqualTo(new SlotLogPosition(5, Optional.of(new Leader(new Term(4), "a")), 9));
     assertThat(position.others().next()).containsExactly(entry("p", 7L));
   }
 
@@ -89,7 +89,7 @@ class ChainAndBlockStoreTest {
   void findsEveryStateAgain() {
     var found = takeOver();
     assertThat(store.chains()).isEmpty();
-    assertThat(found.position().slot()).isEqualTo(SlotPlace.BEGINNING);
+    assertThat(found.position().slot()).isEqualTo(SlotLogPosition.BEGINNING);
 
     ChainState state = ChainState.unknown(CHAIN);
     for (var next : states()) {

@@ -6,7 +6,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.slot.SlotLog;
+import network.superblock.protocol.slot.SlotLogApplier;
 import network.superblock.protocol.slot.SlotState;
 import network.superblock.wire.Decoding;
 import network.superblock.wire.MessageCodec;
@@ -40,8 +40,8 @@ public final class Replay {
           isLed = true;
           state =
               record instanceof SlotRecord.Opens opens && state.isEmpty()
-                  ? Optional.of(SlotLog.startingWith(opens))
-                  : state.map(before -> SlotLog.fold(before, record));
+                  ? Optional.of(SlotLogApplier.startingWith(opens))
+                  : state.map(before -> SlotLogApplier.fold(before, record));
           return record;
         });
   }

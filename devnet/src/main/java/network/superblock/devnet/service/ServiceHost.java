@@ -9,9 +9,9 @@ public interface ServiceHost {
    *
    * @param ended is told why, when the service ends without having been closed
    */
-  Running start(ServiceSpec service, Consumer<String> ended);
+  StartedService start(ServiceSpec service, Consumer<String> ended);
 
-  interface Running extends AutoCloseable {
+  interface StartedService extends AutoCloseable {
 
     @Override
     void close();

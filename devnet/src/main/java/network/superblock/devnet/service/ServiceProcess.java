@@ -16,7 +16,7 @@ import network.superblock.runtime.failpoint.Failpoints;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs a service from its executable jar, and restarts it unless it dies too often. */
-public final class ServiceProcess implements ServiceHost.Running {
+public final class ServiceProcess implements ServiceHost.StartedService {
   static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   // These flags make a JVM start quickly. The serial collector's pauses would delay blocks.

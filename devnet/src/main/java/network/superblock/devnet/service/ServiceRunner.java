@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import network.superblock.devnet.infrastructure.ShutdownSequence;
 import network.superblock.devnet.rest.RestClient;
-import network.superblock.devnet.service.ServiceHost.Running;
+import network.superblock.devnet.service.ServiceHost.StartedService;
 import network.superblock.embedded.Polling;
 import network.superblock.embedded.StartFailedException;
 
@@ -24,7 +24,7 @@ public final class ServiceRunner {
   private final ShutdownSequence shutdown;
   private final Consumer<String> progress;
   private final CompletableFuture<String> failed = new CompletableFuture<>();
-  private final Map<String, Running> running = new ConcurrentHashMap<>();
+  private final Map<String, StartedService> running = new ConcurrentHashMap<>();
 
   public ServiceRunner(ServiceHost host, ShutdownSequence shutdown, Consumer<String> progress) {
     this.host = host;

@@ -2,7 +2,7 @@ package network.superblock.devnet.service;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import network.superblock.devnet.service.ServiceHost.Running;
+import network.superblock.devnet.service.ServiceHost.StartedService;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import org.springframework.boot.logging.LoggingSystem;
@@ -29,7 +29,7 @@ public record SharedJvm() implements ServiceHost {
   }
 
   @Override
-  public Running start(ServiceSpec service, Consumer<String> ended) {
+  public StartedService start(ServiceSpec service, Consumer<String> ended) {
     var context = context(service);
     var closing = new AtomicBoolean();
     ApplicationListener<ContextClosedEvent> listener =

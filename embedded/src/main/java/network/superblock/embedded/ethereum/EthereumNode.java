@@ -28,7 +28,7 @@ public final class EthereumNode implements AutoCloseable {
 
   private final String program;
   private final NodeCommand command;
-  private final DataDirectory.Locked directory;
+  private final DataDirectory.LockedDirectory directory;
   private final Port port;
   private final JsonRpcProbe probe;
   private volatile Optional<Process> process = Optional.empty();
@@ -36,7 +36,7 @@ public final class EthereumNode implements AutoCloseable {
   EthereumNode(
       String program,
       NodeCommand command,
-      DataDirectory.Locked directory,
+      DataDirectory.LockedDirectory directory,
       Port port,
       long chainId) {
     this.program = program;
@@ -48,7 +48,7 @@ public final class EthereumNode implements AutoCloseable {
   }
 
   /** Locks the directory, and ends a node that a killed JVM left running in it. */
-  static DataDirectory.Locked lock(DataDirectory data, String program) {
+  static DataDirectory.LockedDirectory lock(DataDirectory data, String program) {
     var directory = data.lock("node");
     ServerProcess.find(directory.resolve(program + ".pid"), directory.root())
         .ifPresent(orphan -> orphan.stop("TERM"));

@@ -13,7 +13,11 @@ import network.superblock.embedded.Port;
 
 /** Gives geth's command line and writes its genesis. */
 record GethCommand(
-    Path program, GethOptions options, DataDirectory.Locked directory, Port port, Port enginePort)
+    Path program,
+    GethOptions options,
+    DataDirectory.LockedDirectory directory,
+    Port port,
+    Port enginePort)
     implements NodeCommand {
   private static final String APIS = "eth,net,web3,debug,txpool,testing";
 

@@ -33,10 +33,10 @@ public final class EmbeddedKafka implements AutoCloseable {
   private final Port port;
   private final KafkaRaftServer server;
   private final ProcessExit exit;
-  private final DataDirectory.Locked directory;
+  private final DataDirectory.LockedDirectory directory;
 
   private EmbeddedKafka(
-      KafkaOptions options, DataDirectory.Locked directory, Port port, Port controller) {
+      KafkaOptions options, DataDirectory.LockedDirectory directory, Port port, Port controller) {
     this.port = port;
     this.directory = directory;
     this.exit = ProcessExit.watch();
@@ -80,7 +80,8 @@ public final class EmbeddedKafka implements AutoCloseable {
     return settings;
   }
 
-  private static void format(DataDirectory.Locked directory, Properties settings, List<String> more)
+  private static void format(
+      DataDirectory.LockedDirectory directory, Properties settings, List<String> more)
       throws IOException {
     var file = directory.resolve("server.properties");
     try (var out = Files.newBufferedWriter(file)) {

@@ -35,12 +35,12 @@ public final class EmbeddedPostgres implements AutoCloseable {
           "timezone", "UTC",
           "log_timezone", "UTC");
 
-  private final DataDirectory.Locked directory;
+  private final DataDirectory.LockedDirectory directory;
   private final Port port;
   private final Closeable server;
   private final ProcessWatchdog watchdog;
 
-  private EmbeddedPostgres(DataDirectory.Locked directory, Port port, Duration timeout) {
+  private EmbeddedPostgres(DataDirectory.LockedDirectory directory, Port port, Duration timeout) {
     this.directory = directory;
     this.port = port;
     try {
@@ -74,8 +74,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
     return ServerProcess.find(directory.resolve("data/postmaster.pid"), directory);
   }
 
-  private static Closeable launch(DataDirectory.Locked directory, Port port, Duration timeout)
-      throws IOException {
+  private static Closeable launch(
+      DataDirectory.LockedDirectory directory, Port port, Duration timeout) throws IOException {
     var data = Files.createDirectories(directory.resolve("data"));
     var output = Redirect.appendTo(directory.resolve(LOG).toFile());
     var builder =

@@ -24,7 +24,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.PreconfirmationRecord;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Outage;
@@ -121,7 +121,7 @@ final class GossipToKafka {
       throws Exception {
     if (known.unknown(ids).isEmpty()) return true;
     readToEnd.call();
-    var batch = new LinkedHashMap<Hash32, Outgoing>();
+    var batch = new LinkedHashMap<Hash32, OutgoingMessage>();
     var size = 0;
     for (var id : known.unknown(ids)) {
       var signed = commitments.get(id);
@@ -134,9 +134,9 @@ final class GossipToKafka {
       batch.put(
           id,
           signed == null
-              ? Outgoing.of(
+              ? OutgoingMessage.of(
                   Topic.PRECONF_TXLIST, new PreconfirmationRecord.TxList(chain, id, bytes))
-              : Outgoing.of(
+              : OutgoingMessage.of(
                   Topic.PRECONF_COMMITMENT, new PreconfirmationRecord.Commitment(chain, bytes)));
       size += bytes.size();
       if (size >= MAX_BATCH_BYTES) break;

@@ -20,13 +20,13 @@ import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.runtime.failpoint.Failpoints;
 import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicProperties;
 import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.runtime.postgres.LogPosition;
@@ -41,7 +41,7 @@ import org.springframework.stereotype.Component;
 @Component
 @Order(1)
 @Conditional(OnNetwork.class)
-final class KafkaBridge implements Activity {
+final class KafkaBridge implements ServiceTask {
 
   private static final Set<Topic> TOPICS = Set.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST);
   private static final String PURPOSE = "preconfirmations";
@@ -121,7 +121,8 @@ final class KafkaBridge implements Activity {
     closers.add(writer::close);
   }
 
-  private void receive(List<Received> batch, Collection<KnownRecords> known, ReaderPosition stored)
+  private void receive(
+      List<ReceivedRecord> batch, Collection<KnownRecords> known, ReaderPosition stored)
       throws InterruptedException {
     var byChain =
         batch.stream()

@@ -17,7 +17,7 @@ import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.PreconfirmationRecord;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.lifecycle.OutageLog;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.wire.Sender;
@@ -57,7 +57,7 @@ final class KafkaToGossip {
     this.outage = new OutageLog(log, "chain " + sdk.config().chain() + " is published again");
   }
 
-  void receive(List<Received> records) throws InterruptedException {
+  void receive(List<ReceivedRecord> records) throws InterruptedException {
     var ids = new ArrayList<Hash32>();
     var lists = new LinkedHashMap<Hash32, RawTxList>();
     var commitments = new ArrayList<SignedCommitment>();

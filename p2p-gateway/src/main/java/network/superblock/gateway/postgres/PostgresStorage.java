@@ -26,7 +26,7 @@ import network.superblock.preconfirmation.storage.Equivocation;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.preconfirmation.storage.PendingCommitment;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
-import network.superblock.preconfirmation.storage.Rewind;
+import network.superblock.preconfirmation.storage.ReorgChanges;
 import network.superblock.preconfirmation.storage.StorageSize;
 import network.superblock.preconfirmation.storage.TxListWrite;
 import network.superblock.protocol.Bytes;
@@ -159,7 +159,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public synchronized void rewind(Rewind rewind) {
+  public synchronized void rewind(ReorgChanges rewind) {
     var rows = new ArrayList<Map<String, ?>>();
     rewind.gone().forEach(hash -> rows.add(Map.of("hash", hash)));
     rewind.waiting().forEach((hash, missing) -> rows.add(Map.of("hash", hash, "missing", missing)));

@@ -13,7 +13,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.wire.Topic;
 
@@ -39,7 +39,7 @@ final class FinalBlocks {
   }
 
   private record Closed(
-      Hash32 superblock, SortedMap<ChainId, BlockNumber> heads, SlotPlace after) {}
+      Hash32 superblock, SortedMap<ChainId, BlockNumber> heads, SlotLogPosition after) {}
 
   private record FinalSuperblock(long number, Hash32 hash, long offset) {}
 

@@ -14,13 +14,13 @@ import network.superblock.preconfirmation.SdkException;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.Outage;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.runtime.postgres.TopicPositions;
 import network.superblock.runtime.settings.OnNetwork;
@@ -35,7 +35,7 @@ import org.springframework.stereotype.Component;
 @Component
 @Order(2)
 @Conditional(OnNetwork.class)
-final class SettlementFollower implements Activity {
+final class SettlementFollower implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(SettlementFollower.class);
   private static final String PURPOSE = "settlement";
@@ -79,7 +79,7 @@ final class SettlementFollower implements Activity {
       return clients.readSlots(PURPOSE, stored.start().slot(), it -> onSlots(it, stored));
     } catch (IllegalArgumentException e) {
       log.warn("reading the slot topic from its beginning: {}", e.getMessage());
-      return clients.readSlots(PURPOSE, SlotPlace.BEGINNING, it -> onSlots(it, stored));
+      return clients.readSlots(PURPOSE, SlotLogPosition.BEGINNING, it -> onSlots(it, stored));
     }
   }
 
@@ -87,7 +87,7 @@ final class SettlementFollower implements Activity {
     for (var entry : entries) blocks.read(entry).ifPresent(decided -> tellAll(decided, stored));
   }
 
-  private synchronized void onStatuses(List<Received> records, ReaderPosition stored) {
+  private synchronized void onStatuses(List<ReceivedRecord> records, ReaderPosition stored) {
     for (var record : records) {
       if (record.message() instanceof SuperblockStatus.Finalized superblock)
         blocks.read(superblock, record.offset()).ifPresent(decided -> tellAll(decided, stored));

@@ -28,7 +28,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.wire.Topic;
 import org.junit.jupiter.api.Test;
@@ -98,8 +98,8 @@ class FinalBlocksTest {
     return new SlotEntry(offset, Instant.EPOCH, LEADER, record, after(offset));
   }
 
-  private static SlotPlace after(long offset) {
-    return new SlotPlace(offset + 1, Optional.of(LEADER), 0);
+  private static SlotLogPosition after(long offset) {
+    return new SlotLogPosition(offset + 1, Optional.of(LEADER), 0);
   }
 
   private static Ledger ledger(long number, int hash) {

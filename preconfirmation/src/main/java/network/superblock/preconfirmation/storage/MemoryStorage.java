@@ -119,7 +119,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public synchronized void rewind(Rewind rewind) {
+  public synchronized void rewind(ReorgChanges rewind) {
     for (var known : List.copyOf(commitments.values())) {
       var missing = rewind.waiting().get(known.hash());
       if (missing != null || rewind.gone().contains(known.hash()))

@@ -37,7 +37,7 @@ public interface PreconfirmationStorage {
   List<KnownCommitment> allFrom(UInt256 from);
 
   /** Removes commitments or makes them pending. Their lists stay. */
-  void rewind(Rewind rewind);
+  void rewind(ReorgChanges rewind);
 
   /** The commitment of the highest block below this one. */
   Optional<KnownCommitment> latestBelow(UInt256 blockNumber);

@@ -111,7 +111,7 @@ public abstract class Section6StorageContract {
     assertThat(storage.missingTxLists(10)).isEmpty();
     assertThat(storage.allFrom(UInt256.of(1))).containsExactly(first, other);
     var both = Set.of(first.hash(), other.hash());
-    storage.rewind(new Rewind(both, Map.of(), NOW, PreconfHead.NONE));
+    storage.rewind(new ReorgChanges(both, Map.of(), NOW, PreconfHead.NONE));
     assertThat(storage.allFrom(UInt256.of(1))).isEmpty();
     assertThat(storage.head()).isEqualTo(PreconfHead.NONE);
     assertThat(storage.txList(txList(1).hash())).contains(txList(1).txList());
@@ -179,7 +179,7 @@ public abstract class Section6StorageContract {
     assertThat(storage.txList(txList(2).hash())).isEmpty();
     assertThat(storage.txList(txList(1).hash())).as("it is named").isPresent();
 
-    storage.rewind(new Rewind(Set.of(block.hash()), Map.of(), late, PreconfHead.NONE));
+    storage.rewind(new ReorgChanges(Set.of(block.hash()), Map.of(), late, PreconfHead.NONE));
     storage.prune(UInt256.ZERO, late.plus(CACHES.pendingTtl()));
     assertThat(storage.txList(txList(1).hash())).as("its time begins here").isPresent();
     storage.prune(UInt256.ZERO, late.plus(CACHES.pendingTtl()).plusMillis(1));
@@ -201,7 +201,7 @@ public abstract class Section6StorageContract {
     assertThat(storage.head()).isEqualTo(PreconfHead.NONE);
     assertThat(storage.confirmedTip()).isEmpty();
     var head = new PreconfHead(UInt256.of(Long.MAX_VALUE).next(), UInt256.of(5));
-    storage.rewind(new Rewind(Set.of(), Map.of(), NOW, head));
+    storage.rewind(new ReorgChanges(Set.of(), Map.of(), NOW, head));
     assertThat(storage.head()).isEqualTo(head);
     for (var tip :
         List.of(ConfirmedTip.at(3), new ConfirmedTip(UInt256.of(4), Optional.of(hash(4))))) {
@@ -336,7 +336,7 @@ public abstract class Section6StorageContract {
     storage.storeTxList(txList(4), NOW);
     var head = PreconfHead.of(blocks.get(1).preconfirmation());
     var waits = Map.of(blocks.get(2).hash(), PendingCommitment.Missing.SCHEDULE);
-    storage.rewind(new Rewind(Set.of(blocks.get(3).hash()), waits, NOW, head));
+    storage.rewind(new ReorgChanges(Set.of(blocks.get(3).hash()), waits, NOW, head));
     assertThat(storage.allFrom(UInt256.ZERO)).containsExactlyElementsOf(blocks.subList(0, 2));
     assertThat(storage.head()).isEqualTo(head);
     assertThat(storage.pendingSchedule(0, 9))

@@ -16,7 +16,7 @@ import network.superblock.protocol.block.BundleProgress.VotedOn;
 import network.superblock.protocol.block.ChainEffect.Adopt;
 import network.superblock.protocol.block.ChainEffect.Execute;
 import network.superblock.protocol.block.ChainEffect.PublishVerdict;
-import network.superblock.protocol.block.ChainEffect.ReadOn;
+import network.superblock.protocol.block.ChainEffect.ReadToEnd;
 import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.block.ChainInput.FoundInvalid;
@@ -60,13 +60,14 @@ public final class BlockJudge {
       case When(Executing s, Sent sent) ->
           Step.to(during(s, s.known().waitingFor(queued(s.known().waiting(), sent))));
 
-      case When(var s, LogRead(Opens record)) when ChainLog.startsAnew(s, record.opening()) ->
-          judge(ChainLog.start(s, record.opening()));
+      case When(var s, LogRead(Opens record))
+          when ChainLogApplier.startsAnew(s, record.opening()) ->
+          judge(ChainLogApplier.start(s, record.opening()));
       case When(Known s, LogRead(AdoptCandidate record)) when record.chain().equals(s.chain()) ->
-          Step.to(s, new ReadOn(record));
-      case When(Known s, LogRead(var record)) -> judge(ChainLog.fold(s, record));
+          Step.to(s, new ReadToEnd(record));
+      case When(Known s, LogRead(var record)) -> judge(ChainLogApplier.fold(s, record));
       case When(Executing s, LogRead(var record)) ->
-          Step.to(during(s, ChainLog.fold(s.known(), record)));
+          Step.to(during(s, ChainLogApplier.fold(s.known(), record)));
       case When(Known s, ReadUpTo(var record)) -> judge(adopting(s, record));
 
       case When(Executing s, FoundValid(var block)) when s.isOn(block) -> executed(s);
@@ -107,8 +108,8 @@ public final class BlockJudge {
     for (var i = 0; i < waiting.size(); i++) {
       var sent = waiting.get(i);
       var before = waiting.subList(0, i);
-      var place = BlockPlace.of(sent, before, chain);
-      if (place instanceof BlockPlace.Early) continue;
+      var place = BlockEligibility.of(sent, before, chain);
+      if (place instanceof BlockEligibility.Early) continue;
       var others = new ArrayList<>(waiting);
       others.remove(i);
       return Optional.of(take(chain.waitingFor(others), sent, place));
@@ -116,11 +117,11 @@ public final class BlockJudge {
     return Optional.empty();
   }
 
-  private Step<ChainState, ChainEffect> take(Known chain, Sent sent, BlockPlace place) {
+  private Step<ChainState, ChainEffect> take(Known chain, Sent sent, BlockEligibility place) {
     return switch (place) {
-      case BlockPlace.Due(var xts) -> check(chain, sent, xts);
-      case BlockPlace.Refused(var fault, var detail) -> reject(chain, sent, fault, detail);
-      case BlockPlace.Past _, BlockPlace.Early _ -> Step.to(chain);
+      case BlockEligibility.Due(var xts) -> check(chain, sent, xts);
+      case BlockEligibility.Refused(var fault, var detail) -> reject(chain, sent, fault, detail);
+      case BlockEligibility.Past _, BlockEligibility.Early _ -> Step.to(chain);
     };
   }
 
@@ -148,9 +149,9 @@ public final class BlockJudge {
 
   private Step<ChainState, ChainEffect> executed(Executing s) {
     // The log may have released the candidate block's vote in the meantime.
-    var place = BlockPlace.of(s.sent(), List.of(), s.known());
+    var place = BlockEligibility.of(s.sent(), List.of(), s.known());
     var step =
-        place instanceof BlockPlace.Due
+        place instanceof BlockEligibility.Due
             ? accept(s.known(), s.sent(), s.validity())
             : Step.<ChainState, ChainEffect>to(s.interrupted());
     return step.then(this::judge);

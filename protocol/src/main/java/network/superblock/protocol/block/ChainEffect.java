@@ -23,5 +23,5 @@ public sealed interface ChainEffect {
    * Read the rollup's partition of the block topic to its current end, then answer with {@link
    * ChainInput.ReadUpTo}.
    */
-  record ReadOn(SlotRecord.AdoptCandidate record) implements ChainEffect {}
+  record ReadToEnd(SlotRecord.AdoptCandidate record) implements ChainEffect {}
 }

@@ -38,7 +38,7 @@ public sealed interface ChainInput {
     }
   }
 
-  /** The rollup's part of the block topic is read as far as {@link ChainEffect.ReadOn} asks. */
+  /** The rollup's part of the block topic is read as far as {@link ChainEffect.ReadToEnd} asks. */
   record ReadUpTo(SlotRecord.AdoptCandidate record) implements ChainInput {}
 
   /** The verifying client says VALID. */

@@ -15,9 +15,9 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockEvidence.StorageProof;
 import network.superblock.protocol.trie.AccountState;
-import network.superblock.protocol.trie.Proven.Absent;
-import network.superblock.protocol.trie.Proven.Invalid;
-import network.superblock.protocol.trie.Proven.Present;
+import network.superblock.protocol.trie.ProofResult.Absent;
+import network.superblock.protocol.trie.ProofResult.Invalid;
+import network.superblock.protocol.trie.ProofResult.Present;
 import network.superblock.protocol.trie.StateProof;
 
 /** Checks a block's proofs of the mailbox against its state root. */

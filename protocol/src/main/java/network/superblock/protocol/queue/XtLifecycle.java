@@ -17,7 +17,6 @@ import network.superblock.protocol.queue.XtEvent.SlotStarted;
 import network.superblock.protocol.queue.XtEvent.StartedAs;
 import network.superblock.protocol.queue.XtEvent.WithdrawalRequested;
 import network.superblock.protocol.queue.XtStatus.Aborted;
-import network.superblock.protocol.queue.XtStatus.Blocks;
 import network.superblock.protocol.queue.XtStatus.Committed;
 import network.superblock.protocol.queue.XtStatus.Exhausted;
 import network.superblock.protocol.queue.XtStatus.Expired;
@@ -30,6 +29,7 @@ import network.superblock.protocol.queue.XtStatus.Settled;
 import network.superblock.protocol.queue.XtStatus.Started;
 import network.superblock.protocol.queue.XtStatus.Withdrawing;
 import network.superblock.protocol.queue.XtStatus.Withdrawn;
+import network.superblock.protocol.queue.XtStatus.XtBlocks;
 
 /**
  * Moves an xT from status to status. The events come from several topics in no common order, and
@@ -45,12 +45,12 @@ public final class XtLifecycle {
   }
 
   /** The facts of an xT that are fixed at its admission. */
-  public record Terms(SortedSet<ChainId> participants, Instant expiresAt) {}
+  public record XtConstraints(SortedSet<ChainId> participants, Instant expiresAt) {}
 
   private record When(XtStatus status, XtEvent event) {}
 
   /** The status after {@code event}; the same one when the event changes nothing. */
-  public XtStatus on(XtStatus status, XtEvent event, Terms terms, Instant now) {
+  public XtStatus on(XtStatus status, XtEvent event, XtConstraints terms, Instant now) {
     var isExpired = !now.isBefore(terms.expiresAt());
     return switch (new When(status, event)) {
       case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
@@ -65,7 +65,7 @@ public final class XtLifecycle {
           new Queued(s.attempts() - 1);
       case When(Started s, DecidedAs e) when e.instance().equals(s.instance()) ->
           switch (e.decision()) {
-            case Decision.Commit _ -> new Committed(Blocks.none(s.instance()));
+            case Decision.Commit _ -> new Committed(XtBlocks.none(s.instance()));
             case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> new Aborted(reason);
             case Decision.Abort _ when isExpired -> new Expired();
             case Decision.Abort _ when s.attempts() >= maxAttempts -> new Exhausted(s.attempts());
@@ -73,7 +73,7 @@ public final class XtLifecycle {
           };
 
       case When(Started s, IncludedIn e) when e.instance().equals(s.instance()) ->
-          include(Blocks.none(s.instance()), e, terms);
+          include(XtBlocks.none(s.instance()), e, terms);
       case When(Committed s, IncludedIn e) -> include(s.blocks(), e, terms);
       case When(Included s, IncludedIn e) -> include(s.blocks(), e, terms);
       case When(Settled s, IncludedIn e) ->
@@ -84,7 +84,7 @@ public final class XtLifecycle {
           new Finalized(s.blocks().with(e.chain(), e.block()), s.superblock(), s.l1Transaction());
 
       case When(Started s, SettledBy e) when e.instance().equals(s.instance()) ->
-          new Settled(Blocks.none(s.instance()), e.superblock());
+          new Settled(XtBlocks.none(s.instance()), e.superblock());
       case When(Committed s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
       case When(Included s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
 
@@ -119,7 +119,7 @@ public final class XtLifecycle {
     };
   }
 
-  private static Final include(Blocks known, IncludedIn e, Terms terms) {
+  private static Final include(XtBlocks known, IncludedIn e, XtConstraints terms) {
     var blocks = known.with(e.chain(), e.block());
     return blocks.byChain().keySet().containsAll(terms.participants())
         ? new Included(blocks)

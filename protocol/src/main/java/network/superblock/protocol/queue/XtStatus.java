@@ -28,7 +28,7 @@ public sealed interface XtStatus {
 
   /** It was decided 1, and that is final: it will be in a block of each participant. */
   sealed interface Final extends XtStatus {
-    Blocks blocks();
+    XtBlocks blocks();
   }
 
   /**
@@ -37,36 +37,36 @@ public sealed interface XtStatus {
    * @param instance the run that was decided 1
    * @param byChain those that are known so far
    */
-  record Blocks(InstanceId instance, SortedMap<ChainId, BlockRef> byChain) {
+  record XtBlocks(InstanceId instance, SortedMap<ChainId, BlockRef> byChain) {
 
-    public Blocks {
+    public XtBlocks {
       byChain = Collections.unmodifiableSortedMap(new TreeMap<>(byChain));
     }
 
-    static Blocks none(InstanceId instance) {
-      return new Blocks(instance, Collections.emptySortedMap());
+    static XtBlocks none(InstanceId instance) {
+      return new XtBlocks(instance, Collections.emptySortedMap());
     }
 
-    Blocks with(ChainId chain, BlockRef block) {
+    XtBlocks with(ChainId chain, BlockRef block) {
       var more = new TreeMap<>(byChain);
       more.put(chain, block);
-      return new Blocks(instance, more);
+      return new XtBlocks(instance, more);
     }
   }
 
   /** Some participants' blocks with the xT are still to come. */
-  record Committed(Blocks blocks) implements Final {}
+  record Committed(XtBlocks blocks) implements Final {}
 
   /** An accepted block of each participant holds it. */
-  record Included(Blocks blocks) implements Final {}
+  record Included(XtBlocks blocks) implements Final {}
 
   /** A superblock holds it that is not on L1 yet. */
-  record Settled(Blocks blocks, SuperblockNumber superblock) implements Final {}
+  record Settled(XtBlocks blocks, SuperblockNumber superblock) implements Final {}
 
-  record Published(Blocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
+  record Published(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
       implements Final {}
 
-  record Finalized(Blocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
+  record Finalized(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
       implements Final {}
 
   /** It was decided 0 through its own fault. */

@@ -59,7 +59,8 @@ final class LegChecks {
   }
 
   /** Refuses a leg that no longer writes a message that was sent: a peer may have consumed it. */
-  private static Optional<VoteRefusal> toSilence(Exchange exchange, List<MailboxMessage> written) {
+  private static Optional<VoteRefusal> toSilence(
+      LegMessages exchange, List<MailboxMessage> written) {
     return exchange.sent().stream()
         .filter(sent -> !written.contains(sent))
         .findFirst()
@@ -70,7 +71,8 @@ final class LegChecks {
    * Refuses a leg that does not read exactly its delivered messages. No digest would cover a
    * message that an earlier xT left in the mailbox, or one that stays unread.
    */
-  private static Optional<VoteRefusal> toReads(Exchange exchange, List<MailboxMessage> consumed) {
+  private static Optional<VoteRefusal> toReads(
+      LegMessages exchange, List<MailboxMessage> consumed) {
     for (var message : consumed)
       if (!exchange.delivered().contains(message))
         return refusal(EXECUTION_FAILED, "not delivered for it: " + message.header());

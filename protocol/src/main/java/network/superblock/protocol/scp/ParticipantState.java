@@ -13,23 +13,23 @@ public sealed interface ParticipantState {
 
   /** The leg can still commit. */
   sealed interface Running extends ParticipantState {
-    Exchange exchange();
+    LegMessages exchange();
 
-    Running with(Exchange next);
+    Running with(LegMessages next);
   }
 
   /** The leg is to be executed on the head, behind the messages that the exchange delivers. */
-  record Executing(Leg leg, Exchange exchange) implements Running {
+  record Executing(Leg leg, LegMessages exchange) implements Running {
     @Override
-    public Executing with(Exchange next) {
+    public Executing with(LegMessages next) {
       return new Executing(leg, next);
     }
   }
 
   /** The last execution asked for a message that has not arrived. */
-  record AwaitingMessage(Leg leg, Exchange exchange, MailboxHeader missing) implements Running {
+  record AwaitingMessage(Leg leg, LegMessages exchange, MailboxHeader missing) implements Running {
     @Override
-    public AwaitingMessage with(Exchange next) {
+    public AwaitingMessage with(LegMessages next) {
       return new AwaitingMessage(leg, next, missing);
     }
 
@@ -43,10 +43,10 @@ public sealed interface ParticipantState {
    *
    * @param accesses its reads and writes of the mailbox, in order
    */
-  record Executed(Leg leg, Exchange exchange, List<MailboxAccess> accesses) implements Running {
+  record Executed(Leg leg, LegMessages exchange, List<MailboxAccess> accesses) implements Running {
 
     @Override
-    public Executed with(Exchange next) {
+    public Executed with(LegMessages next) {
       return new Executed(leg, next, accesses);
     }
   }

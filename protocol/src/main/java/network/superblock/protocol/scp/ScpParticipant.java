@@ -26,7 +26,7 @@ public final class ScpParticipant {
   private ScpParticipant() {}
 
   public static Executing start(Leg leg) {
-    return new Executing(leg, Exchange.NONE);
+    return new Executing(leg, LegMessages.NONE);
   }
 
   /** Takes a peer's message, and delivers it if the leg waits for it. */
@@ -65,7 +65,7 @@ public final class ScpParticipant {
   }
 
   /** Sends each written message once, however often the leg is executed. */
-  private static Step<Exchange, CircMessage> send(Executing s, List<MailboxMessage> written) {
+  private static Step<LegMessages, CircMessage> send(Executing s, List<MailboxMessage> written) {
     var unsent = s.exchange().unsent(written);
     var messages = unsent.stream().map(message -> new CircMessage(s.leg().xt(), message)).toList();
     return new Step<>(s.exchange().sending(unsent), messages);

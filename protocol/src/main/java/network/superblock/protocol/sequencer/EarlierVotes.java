@@ -9,7 +9,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.sequencer.XtRun.Inherited;
+import network.superblock.protocol.sequencer.BundleParticipation.Inherited;
 
 /**
  * Finds, after a restart, the instance that the rollup may still be in. The topics are read in

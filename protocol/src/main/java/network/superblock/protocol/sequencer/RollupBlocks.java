@@ -25,7 +25,7 @@ final class RollupBlocks {
 
   private final SequencerRules rules;
   private final KnownBlocks known = new KnownBlocks();
-  private final Restoration restoration = new Restoration(known);
+  private final BlockRestorer restoration = new BlockRestorer(known);
   private final BlockProduction production;
   private final BlockOutbox outbox;
 

@@ -37,6 +37,12 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.sequencer.BundleParticipation.Inherited;
+import network.superblock.protocol.sequencer.BundleParticipation.Taken;
+import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
+import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
+import network.superblock.protocol.sequencer.BundleParticipation.Voted;
+import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Failed;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
@@ -62,12 +68,6 @@ import network.superblock.protocol.sequencer.SequencerState.Ready;
 import network.superblock.protocol.sequencer.SequencerState.Submission;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
-import network.superblock.protocol.sequencer.XtRun.Inherited;
-import network.superblock.protocol.sequencer.XtRun.Taken;
-import network.superblock.protocol.sequencer.XtRun.Unanswered;
-import network.superblock.protocol.sequencer.XtRun.Unvoted;
-import network.superblock.protocol.sequencer.XtRun.Voted;
-import network.superblock.protocol.sequencer.XtRun.Withdrawn;
 
 /**
  * One rollup's sequencer. It takes one input after the other and says what must be done; it has no
@@ -113,7 +113,7 @@ public final class Sequencer {
     var before = blocks.head();
     state = next(input, now);
     if (!blocks.head().equals(before) && blocks.head().number().compareTo(before.number()) <= 0)
-      effects.add(new Report(new Alarm.BlocksReplaced(before, blocks.head())));
+      effects.add(new Report(new SequencerAlert.BlocksReplaced(before, blocks.head())));
     if (blocks.next().takeMove()) state = headMoved(now);
     if (!tenure.isLost()) pursue(now);
     wakeAt = tenure.isLost() ? Optional.empty() : nextAlarm(now);
@@ -242,7 +242,7 @@ public final class Sequencer {
       }
       // Q9
       case When(_, VerdictRead(Rejected v)) -> {
-        effects.add(new Report(new Alarm.BlockRejected(v)));
+        effects.add(new Report(new SequencerAlert.BlockRejected(v)));
         outstanding.reject(v.block());
         blocks.reject(v.block(), outstanding);
         yield settled();
@@ -290,7 +290,7 @@ public final class Sequencer {
         && outstanding.isOpen(end.instance());
   }
 
-  private static boolean isOf(XtRun run, Decided end) {
+  private static boolean isOf(BundleParticipation run, Decided end) {
     return run.instance().equals(end.instance());
   }
 
@@ -352,7 +352,7 @@ public final class Sequencer {
       blocks.join(accepted.get());
     }
     if (slot.version() > SlotOpening.VERSION)
-      effects.add(new Report(new Alarm.Outdated(slot.version())));
+      effects.add(new Report(new SequencerAlert.Outdated(slot.version())));
     return ready();
   }
 
@@ -371,10 +371,11 @@ public final class Sequencer {
   }
 
   /** Q3, Q4: the client has executed the bundle, or could not. */
-  private XtRun simulated(Unvoted run, Build order, ClientAnswer answer, Instant now) {
+  private BundleParticipation simulated(
+      Unvoted run, Build order, ClientAnswer answer, Instant now) {
     // Blocks may go on while every xT fails, for example when the coordinator has no funds.
     if (answer instanceof Failed(var why) && !hasRunFailed)
-      effects.add(new Report(new Alarm.ClientFailed(why)));
+      effects.add(new Report(new SequencerAlert.ClientFailed(why)));
     hasRunFailed = answer instanceof Failed;
     return switch (answer) {
       case Built built -> executed(run, order, built, now);
@@ -393,7 +394,7 @@ public final class Sequencer {
     };
   }
 
-  private XtRun executed(Unvoted run, Build order, Built built, Instant now) {
+  private BundleParticipation executed(Unvoted run, Build order, Built built, Instant now) {
     blocks.next().noteTrial(order, Duration.between(client.givenAt(), now));
     var end = built.results().size();
     var next = voting.executed(run, built.results().subList(end - run.legs().top().size(), end));
@@ -433,7 +434,8 @@ public final class Sequencer {
       return new BuildingLocked(simulated(run, build, answer, now));
     var trouble = blocks.answered(order, answer, now);
     if (trouble.isEmpty()) client.succeed();
-    else if (client.fail(now)) effects.add(new Report(new Alarm.ClientFailed(trouble.get())));
+    else if (client.fail(now))
+      effects.add(new Report(new SequencerAlert.ClientFailed(trouble.get())));
     return state;
   }
 

@@ -30,5 +30,5 @@ public sealed interface SequencerEffect {
    */
   record HeadMoved(BlockRef head, Instant timestamp) implements SequencerEffect {}
 
-  record Report(Alarm alarm) implements SequencerEffect {}
+  record Report(SequencerAlert alarm) implements SequencerEffect {}
 }

@@ -107,7 +107,7 @@ final class SequencerElection {
 
   private SequencerEffect lose(SequencerClaim claim) {
     phase = Phase.LOST;
-    return new SequencerEffect.Report(new Alarm.Replaced(claim));
+    return new SequencerEffect.Report(new SequencerAlert.Replaced(claim));
   }
 
   private Claim claimIn(OwnTopic topic) {

@@ -24,10 +24,10 @@ import network.superblock.protocol.scp.ParticipantState;
 import network.superblock.protocol.scp.ParticipantState.Running;
 import network.superblock.protocol.scp.ScpParticipant;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.protocol.sequencer.XtRun.Refused;
-import network.superblock.protocol.sequencer.XtRun.Unvoted;
-import network.superblock.protocol.sequencer.XtRun.Voted;
-import network.superblock.protocol.sequencer.XtRun.Withdrawn;
+import network.superblock.protocol.sequencer.BundleParticipation.Refused;
+import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
+import network.superblock.protocol.sequencer.BundleParticipation.Voted;
+import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
 
 /** Writes a sequencer's mailbox messages, votes and withdrawals for one instance. */
 final class XtVoting {
@@ -44,7 +44,7 @@ final class XtVoting {
    * Takes the result of each leg and sends their new messages. If some cannot commit, it votes
    * against the bundle and blames them.
    */
-  XtRun executed(Unvoted run, List<SimulationResult> results) {
+  BundleParticipation executed(Unvoted run, List<SimulationResult> results) {
     var running = new ArrayList<Running>();
     var refused = new LinkedHashMap<XtId, VoteRefusal>();
     var messages = new ArrayList<CircMessage>();

@@ -102,7 +102,7 @@ final class BundleScheduler {
   }
 
   /** An offer that waits for a rollup to catch up must not hold the others meanwhile. */
-  private List<XtOffer> readyOffers(SlotRun run, Instant now) {
+  private List<XtOffer> readyOffers(OpenSlotState run, Instant now) {
     var known = new HashMap<ChainId, Boolean>();
     Predicate<ChainId> ready = chain -> known.computeIfAbsent(chain, _ -> keepsUp(run, chain, now));
     return run.offers().byRank().stream()
@@ -114,7 +114,8 @@ final class BundleScheduler {
   /**
    * Bundles the first offer with later ones for the same rollups, and keeps each wallet's order.
    */
-  private Bundle fill(List<XtOffer> offers, Set<WalletOnChain> earlier, SlotRun run, Instant now) {
+  private Bundle fill(
+      List<XtOffer> offers, Set<WalletOnChain> earlier, OpenSlotState run, Instant now) {
     var history = run.offers();
 
     var first = offers.getFirst();
@@ -153,12 +154,12 @@ final class BundleScheduler {
   }
 
   /** Whether xTs may start with the rollup. */
-  boolean isReady(SlotRun run, ChainId chain, Instant now) {
+  boolean isReady(OpenSlotState run, ChainId chain, Instant now) {
     return keepsUp(run, chain, now)
         && !pastBundles.isFull(chain, requireNonNull(run.ledger().rollups().get(chain)));
   }
 
-  private boolean keepsUp(SlotRun run, ChainId chain, Instant now) {
+  private boolean keepsUp(OpenSlotState run, ChainId chain, Instant now) {
     var ledger = run.ledger();
     var rollup = ledger.rollups().get(chain);
     return rollup != null

@@ -45,7 +45,7 @@ public final class Publisher {
   private final SlotRules rules;
   private final LeadershipRules replicas;
   private final Leadership leadership;
-  private final Rollups rollups;
+  private final ActiveRollupSource rollups;
   private final List<PublisherEffect> effects = new ArrayList<>();
   private final List<SlotRecord> unwritten = new ArrayList<>();
   private SlotState followed;
@@ -57,12 +57,13 @@ public final class Publisher {
   private Optional<SlotDriver> leader = Optional.empty();
   private Instant alarm = Instant.MIN;
 
-  public Publisher(SlotRules rules, LeadershipRules replicas, Ledger genesis, Rollups rollups) {
+  public Publisher(
+      SlotRules rules, LeadershipRules replicas, Ledger genesis, ActiveRollupSource rollups) {
     this.rules = rules;
     this.replicas = replicas;
     this.leadership = new Leadership(replicas);
     this.rollups = rollups;
-    this.followed = SlotLog.beforeFirst(genesis);
+    this.followed = SlotLogApplier.beforeFirst(genesis);
   }
 
   /**
@@ -112,10 +113,11 @@ public final class Publisher {
 
   private void follow(SlotRecord record, Instant now) {
     if (record instanceof SlotRecord.Opens opens) {
-      followed = isLogKnown ? SlotLog.fold(followed, opens) : SlotLog.startingWith(opens);
+      followed =
+          isLogKnown ? SlotLogApplier.fold(followed, opens) : SlotLogApplier.startingWith(opens);
       inputs = opens.opening().inputs();
       isLogKnown = true;
-    } else if (isLogKnown) followed = SlotLog.fold(followed, record);
+    } else if (isLogKnown) followed = SlotLogApplier.fold(followed, record);
     if (isCaughtUp)
       apply(
           record instanceof SlotRecord.LeaderClaim claim

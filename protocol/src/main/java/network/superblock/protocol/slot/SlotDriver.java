@@ -34,7 +34,7 @@ final class SlotDriver {
 
   private final SlotRules rules;
   private final SlotSchedule schedule;
-  private final Rollups rollups;
+  private final ActiveRollupSource rollups;
   private final SlotProtocol protocol;
   private final SortedMap<String, Long> inputs;
   private final SortedMap<InstanceId, Instant> deadlines = new TreeMap<>();
@@ -45,7 +45,12 @@ final class SlotDriver {
   private boolean hasReadInputs;
 
   /** Takes over at {@code now}; the first records decide everything that still runs. */
-  SlotDriver(SlotRules rules, Rollups rollups, SlotState state, InputOffsets from, Instant now) {
+  SlotDriver(
+      SlotRules rules,
+      ActiveRollupSource rollups,
+      SlotState state,
+      InputOffsets from,
+      Instant now) {
     this.rules = rules;
     this.schedule = rules.schedule();
     this.rollups = rollups;

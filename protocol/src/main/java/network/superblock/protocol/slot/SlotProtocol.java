@@ -244,6 +244,6 @@ final class SlotProtocol {
 
   private static Step<SlotState, SlotRecord> write(
       Step<SlotState, SlotRecord> step, SlotRecord record) {
-    return step.then(state -> Step.to(SlotLog.fold(state, record), record));
+    return step.then(state -> Step.to(SlotLogApplier.fold(state, record), record));
   }
 }

@@ -32,11 +32,11 @@ public sealed interface SlotState {
   }
 
   sealed interface InSlot extends SlotState {
-    SlotRun run();
+    OpenSlotState run();
 
     SortedMap<InstanceId, Instance> running();
 
-    InSlot with(SlotRun run, SortedMap<InstanceId, Instance> running);
+    InSlot with(OpenSlotState run, SortedMap<InstanceId, Instance> running);
 
     @Override
     default LedgerState ledger() {
@@ -48,7 +48,7 @@ public sealed interface SlotState {
       return with(run().with(next));
     }
 
-    default InSlot with(SlotRun next) {
+    default InSlot with(OpenSlotState next) {
       return with(next, running());
     }
 
@@ -83,19 +83,19 @@ public sealed interface SlotState {
   sealed interface Building extends InSlot {
 
     @Override
-    default Building with(SlotRun run, SortedMap<InstanceId, Instance> running) {
+    default Building with(OpenSlotState run, SortedMap<InstanceId, Instance> running) {
       return running.isEmpty() ? new Free(run) : new Locked(run, running);
     }
   }
 
-  record Free(SlotRun run) implements Building {
+  record Free(OpenSlotState run) implements Building {
     @Override
     public SortedMap<InstanceId, Instance> running() {
       return Collections.emptySortedMap();
     }
   }
 
-  record Locked(SlotRun run, SortedMap<InstanceId, Instance> running) implements Building {
+  record Locked(OpenSlotState run, SortedMap<InstanceId, Instance> running) implements Building {
     public Locked {
       if (running.isEmpty()) throw new IllegalArgumentException("nothing is being voted on");
       running = Collections.unmodifiableSortedMap(new TreeMap<>(running));
@@ -106,13 +106,13 @@ public sealed interface SlotState {
    * The cutover is near, so no xT starts, but running ones are still decided. Only the leader has
    * this state. Readers of the log see Free or Locked until the seal.
    */
-  record Sealing(SlotRun run, SortedMap<InstanceId, Instance> running) implements InSlot {
+  record Sealing(OpenSlotState run, SortedMap<InstanceId, Instance> running) implements InSlot {
     public Sealing {
       running = Collections.unmodifiableSortedMap(new TreeMap<>(running));
     }
 
     @Override
-    public Sealing with(SlotRun nextRun, SortedMap<InstanceId, Instance> nextRunning) {
+    public Sealing with(OpenSlotState nextRun, SortedMap<InstanceId, Instance> nextRunning) {
       return new Sealing(nextRun, nextRunning);
     }
   }

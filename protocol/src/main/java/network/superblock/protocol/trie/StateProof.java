@@ -8,21 +8,22 @@ import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.rlp.MalformedRlpException;
 import network.superblock.protocol.rlp.RlpDecoder;
 import network.superblock.protocol.rlp.RlpLimits;
-import network.superblock.protocol.trie.Proven.Absent;
-import network.superblock.protocol.trie.Proven.Invalid;
-import network.superblock.protocol.trie.Proven.Present;
+import network.superblock.protocol.trie.ProofResult.Absent;
+import network.superblock.protocol.trie.ProofResult.Invalid;
+import network.superblock.protocol.trie.ProofResult.Present;
 
 /** Verifies the proofs of {@code eth_getProof}. See EIP-1186. */
 public final class StateProof {
 
   private StateProof() {}
 
-  public static Proven<AccountState> account(Hash32 stateRoot, Address address, List<Bytes> nodes) {
+  public static ProofResult<AccountState> account(
+      Hash32 stateRoot, Address address, List<Bytes> nodes) {
     return read(
         TriePath.follow(stateRoot, Keccak256.hash(address.bytes()), nodes), AccountState::decode);
   }
 
-  public static Proven<Hash32> storage(Hash32 storageRoot, Hash32 slot, List<Bytes> nodes) {
+  public static ProofResult<Hash32> storage(Hash32 storageRoot, Hash32 slot, List<Bytes> nodes) {
     return read(
         TriePath.follow(storageRoot, Keccak256.hash(slot.bytes()), nodes), StateProof::word);
   }
@@ -36,7 +37,7 @@ public final class StateProof {
     return Hash32.of(word);
   }
 
-  private static <T> Proven<T> read(Proven<Bytes> leaf, LeafReader<T> reader) {
+  private static <T> ProofResult<T> read(ProofResult<Bytes> leaf, LeafReader<T> reader) {
     return switch (leaf) {
       case Absent<Bytes> _ -> new Absent<>();
       case Invalid<Bytes>(var reason) -> new Invalid<>(reason);

@@ -9,9 +9,9 @@ import network.superblock.protocol.rlp.RlpItem;
 import network.superblock.protocol.rlp.RlpLimits;
 import network.superblock.protocol.rlp.RlpList;
 import network.superblock.protocol.rlp.RlpString;
-import network.superblock.protocol.trie.Proven.Absent;
-import network.superblock.protocol.trie.Proven.Invalid;
-import network.superblock.protocol.trie.Proven.Present;
+import network.superblock.protocol.trie.ProofResult.Absent;
+import network.superblock.protocol.trie.ProofResult.Invalid;
+import network.superblock.protocol.trie.ProofResult.Present;
 
 /**
  * Follows a key of 32 bytes through the nodes of a proof. Each node must be the one its parent
@@ -32,7 +32,7 @@ final class TriePath {
     this.nodes = nodes;
   }
 
-  static Proven<Bytes> follow(Hash32 root, Hash32 key, List<Bytes> nodes) {
+  static ProofResult<Bytes> follow(Hash32 root, Hash32 key, List<Bytes> nodes) {
     var path = Nibbles.of(key.bytes());
     if (nodes.size() > path.size() + 1) return new Invalid<>("more nodes than a key has nibbles");
     if (root.equals(PatriciaTrie.EMPTY_ROOT)) return followNothing(nodes);
@@ -44,15 +44,15 @@ final class TriePath {
   }
 
   // Clients prove an empty trie either with no node or with the empty node.
-  private static Proven<Bytes> followNothing(List<Bytes> nodes) {
+  private static ProofResult<Bytes> followNothing(List<Bytes> nodes) {
     return nodes.isEmpty() || nodes.equals(List.of(EMPTY_NODE))
         ? new Absent<>()
         : new Invalid<>("nodes below an empty root");
   }
 
-  private Proven<Bytes> followAll(Hash32 root) throws MalformedRlpException {
+  private ProofResult<Bytes> followAll(Hash32 root) throws MalformedRlpException {
     RlpItem reference = RlpString.of(root);
-    Proven<Bytes> found = new Absent<>();
+    ProofResult<Bytes> found = new Absent<>();
     while (!reference.equals(RlpString.EMPTY)) {
       var node = resolve(reference);
       if (node.size() == BRANCH_SIZE) {
@@ -111,7 +111,7 @@ final class TriePath {
     return child;
   }
 
-  private Proven<Bytes> valueOf(RlpList leaf, NodePath step) throws MalformedRlpException {
+  private ProofResult<Bytes> valueOf(RlpList leaf, NodePath step) throws MalformedRlpException {
     var value = leaf.string(1).value();
     if (step.nibbles().size() != path.size() - depth)
       throw new MalformedRlpException("a leaf's key has another length");

@@ -20,7 +20,7 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.block.ChainEffect.Adopt;
 import network.superblock.protocol.block.ChainEffect.Execute;
 import network.superblock.protocol.block.ChainEffect.PublishVerdict;
-import network.superblock.protocol.block.ChainEffect.ReadOn;
+import network.superblock.protocol.block.ChainEffect.ReadToEnd;
 import network.superblock.protocol.block.ChainInput.FoundInvalid;
 import network.superblock.protocol.block.ChainInput.FoundValid;
 import network.superblock.protocol.block.ChainInput.ReadUpTo;
@@ -272,7 +272,7 @@ class BlockJudgeTest {
 
     @Test
     void getsItsCandidateBlockAsItsBlock() {
-      story.reads(record).then(new ReadOn(record));
+      story.reads(record).then(new ReadToEnd(record));
       story.when(new ReadUpTo(record)).thenAccepts(candidate);
       var late = new SyntheticBlock(ChainStory.ANCHOR).local("late").seal();
       story.sends(late).thenRejects(late, HEIGHT_TAKEN);

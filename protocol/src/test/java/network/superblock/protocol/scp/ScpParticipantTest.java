@@ -129,7 +129,7 @@ class ScpParticipantTest {
                 .with(message(STRANGER, A, "X", "01"))
                 .with(message(B, C, "X", "01")))
         .when(arrival(message(STRANGER, A, "PONG", "bb")))
-        .endsIn(new Executing(LEG, Exchange.NONE));
+        .endsIn(new Executing(LEG, LegMessages.NONE));
   }
 
   @Test

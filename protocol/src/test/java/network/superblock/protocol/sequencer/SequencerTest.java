@@ -126,7 +126,7 @@ class SequencerTest {
     rollup.startSlot(SlotOpening.VERSION + 1, US, PEER);
     rollup.start("x");
     rollup.blocksDue(1);
-    assertThat(rollup.alarms).containsExactly(new Alarm.Outdated(SlotOpening.VERSION + 1));
+    assertThat(rollup.alarms).containsExactly(new SequencerAlert.Outdated(SlotOpening.VERSION + 1));
     assertThat(refusal(rollup).cause()).isEqualTo(Cause.RECOVERING);
     assertThat(rollup.client.contentOf(1)).isEmpty();
     rollup.assertSentUpTo(1);
@@ -192,7 +192,7 @@ class SequencerTest {
     rollup.start("x");
     rollup.answerHeld(new ClientAnswer.Failed("away"));
     assertThat(refusal(rollup)).isEqualTo(new VoteRefusal(Cause.NODE_UNAVAILABLE, "away"));
-    assertThat(rollup.alarms).containsExactly(new Alarm.ClientFailed("away"));
+    assertThat(rollup.alarms).containsExactly(new SequencerAlert.ClientFailed("away"));
   }
 
   @Test
@@ -376,7 +376,8 @@ class SequencerTest {
     assertThat(rollup.client.head().ref().number().value()).isEqualTo(3);
     rollup.assertSentUpTo(3);
     assertThat(rollup.alarms)
-        .hasExactlyElementsOfTypes(Alarm.BlockRejected.class, Alarm.BlocksReplaced.class);
+        .hasExactlyElementsOfTypes(
+            SequencerAlert.BlockRejected.class, SequencerAlert.BlocksReplaced.class);
   }
 
   /** A process that was started again may have missed the first verdict. */
@@ -414,7 +415,7 @@ class SequencerTest {
     rollup.reject(rollup.lastSent(L2Block.class));
     assertThat(rollup.blocksSent()).hasSize(3);
     assertThat(rollup.client.contentOf(2)).isEqualTo("a b");
-    assertThat(rollup.alarms).filteredOn(Alarm.BlockRejected.class::isInstance).hasSize(3);
+    assertThat(rollup.alarms).filteredOn(SequencerAlert.BlockRejected.class::isInstance).hasSize(3);
   }
 
   @Test
@@ -455,7 +456,7 @@ class SequencerTest {
     rollup.answerHeld(new ClientAnswer.Failed("syncing"));
     rollup.advance(Duration.ofMillis(100));
     rollup.releaseClient();
-    assertThat(rollup.alarms).containsExactly(new Alarm.ClientFailed("syncing"));
+    assertThat(rollup.alarms).containsExactly(new SequencerAlert.ClientFailed("syncing"));
     rollup.assertSentUpTo(1);
   }
 
@@ -466,7 +467,7 @@ class SequencerTest {
     rollup.blockDue();
     rollup.claimByAnother();
     rollup.blocksDue(1);
-    assertThat(rollup.alarms).hasSize(1).first().isInstanceOf(Alarm.Replaced.class);
+    assertThat(rollup.alarms).hasSize(1).first().isInstanceOf(SequencerAlert.Replaced.class);
     assertThat(rollup.client.head().ref().number().value()).isZero();
     assertThat(rollup.status().outOfStep()).isPresent();
     assertThat(rollup.status().state()).isInstanceOf(BuildingLocked.class);

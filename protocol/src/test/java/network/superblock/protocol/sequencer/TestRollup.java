@@ -70,7 +70,7 @@ final class TestRollup {
       new BlockClock(Duration.ofSeconds(1), Address.of(new byte[20]));
 
   final TestClient client = new TestClient(GENESIS);
-  final List<Alarm> alarms = new ArrayList<>();
+  final List<SequencerAlert> alarms = new ArrayList<>();
 
   /** All that the rollup has sent, in order. */
   final List<ProtocolMessage> sent = new ArrayList<>();

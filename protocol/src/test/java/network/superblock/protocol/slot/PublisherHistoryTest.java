@@ -211,9 +211,9 @@ class PublisherHistoryTest {
       world.run(Duration.ofMillis(200));
       var openings = world.logged(Opens.class);
       var last = openings.getLast();
-      SlotState state = SlotLog.startingWith(last);
+      SlotState state = SlotLogApplier.startingWith(last);
       for (SlotRecord record : world.log.subList(world.log.lastIndexOf(last) + 1, world.log.size()))
-        state = SlotLog.fold(state, record);
+        state = SlotLogApplier.fold(state, record);
       var from = last.opening().inputs();
       var leader = new SlotDriver(Fixtures.RULES, _ -> Optional.empty(), state, from, world.now());
       for (int i = Math.toIntExact(PublisherWorld.next(from)); i < world.inputs.size(); i++)

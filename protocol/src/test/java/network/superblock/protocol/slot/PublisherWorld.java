@@ -51,11 +51,11 @@ final class PublisherWorld {
   private final List<Entry> topic = new ArrayList<>();
   private final List<Term> heartbeats = new ArrayList<>();
   private final SlotRules rules;
-  private final Rollups rollups;
+  private final ActiveRollupSource rollups;
   private LeaderFilter filter = LeaderFilter.atStart();
   private Instant now = Fixtures.GENESIS;
 
-  PublisherWorld(SlotRules rules, Rollups rollups) {
+  PublisherWorld(SlotRules rules, ActiveRollupSource rollups) {
     this.rules = rules;
     this.rollups = rollups;
   }

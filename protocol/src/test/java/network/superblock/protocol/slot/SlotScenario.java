@@ -16,7 +16,7 @@ import network.superblock.protocol.slot.SlotEvent.SlotDue;
 final class SlotScenario {
 
   private final SlotProtocol protocol;
-  private SlotState state = SlotLog.beforeFirst(Fixtures.GENESIS_LEDGER);
+  private SlotState state = SlotLogApplier.beforeFirst(Fixtures.GENESIS_LEDGER);
   private SlotState followed = state;
   private List<SlotRecord> written = List.of();
   private Instant now = Fixtures.SCHEDULE.startOf(Fixtures.SLOT);
@@ -49,7 +49,7 @@ final class SlotScenario {
     var step = protocol.on(state, event, now);
     state = step.state();
     written = step.effects();
-    for (var record : written) followed = SlotLog.fold(followed, record);
+    for (var record : written) followed = SlotLogApplier.fold(followed, record);
     assertThat(logged(followed)).as("the fold of the records").isEqualTo(logged(state));
     return this;
   }

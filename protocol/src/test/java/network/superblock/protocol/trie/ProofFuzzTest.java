@@ -11,9 +11,9 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.rlp.MalformedRlpException;
 import network.superblock.protocol.rlp.RlpDecoder;
 import network.superblock.protocol.rlp.RlpLimits;
-import network.superblock.protocol.trie.Proven.Absent;
-import network.superblock.protocol.trie.Proven.Invalid;
-import network.superblock.protocol.trie.Proven.Present;
+import network.superblock.protocol.trie.ProofResult.Absent;
+import network.superblock.protocol.trie.ProofResult.Invalid;
+import network.superblock.protocol.trie.ProofResult.Present;
 import org.junit.jupiter.api.Test;
 
 /** No proof, however broken, proves anything but the truth or throws. */

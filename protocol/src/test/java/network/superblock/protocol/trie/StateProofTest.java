@@ -10,9 +10,9 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Vectors;
 import network.superblock.protocol.rlp.RlpString;
-import network.superblock.protocol.trie.Proven.Absent;
-import network.superblock.protocol.trie.Proven.Invalid;
-import network.superblock.protocol.trie.Proven.Present;
+import network.superblock.protocol.trie.ProofResult.Absent;
+import network.superblock.protocol.trie.ProofResult.Invalid;
+import network.superblock.protocol.trie.ProofResult.Present;
 import org.junit.jupiter.api.Test;
 
 class StateProofTest {
@@ -27,7 +27,7 @@ class StateProofTest {
         continue;
       }
       int number = Integer.parseInt(line.get(0));
-      Proven<AccountState> proven =
+      ProofResult<AccountState> proven =
           StateProof.account(root, new Address(Vectors.value(number, 20)), Vectors.bytes(line, 2));
       assertThat(proven)
           .isEqualTo(
@@ -101,7 +101,7 @@ class StateProofTest {
         .isEqualTo(new Invalid<>("the input has 1048576 bytes, at most 1024"));
   }
 
-  private static Proven<Hash32> empty(Hash32 slot, List<Bytes> nodes) {
+  private static ProofResult<Hash32> empty(Hash32 slot, List<Bytes> nodes) {
     return StateProof.storage(PatriciaTrie.EMPTY_ROOT, slot, nodes);
   }
 

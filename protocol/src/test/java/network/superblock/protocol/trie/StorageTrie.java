@@ -36,7 +36,7 @@ public record StorageTrie(SortedMap<Hash32, Hash32> words, PatriciaTrie trie) {
     return trie.proof(Keccak256.hash(slot.bytes()).bytes());
   }
 
-  Proven<Hash32> prove(Hash32 slot) {
+  ProofResult<Hash32> prove(Hash32 slot) {
     return StateProof.storage(root(), slot, proof(slot));
   }
 

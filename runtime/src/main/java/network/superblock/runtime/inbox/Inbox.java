@@ -13,7 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import network.superblock.runtime.clock.AnnouncedClock;
+import network.superblock.runtime.clock.ObservableClock;
 
 /**
  * A bounded queue of messages and timers, with one thread that handles them in the order in which
@@ -55,7 +55,7 @@ public final class Inbox<E> implements AutoCloseable {
   public static <E> Inbox<E> start(
       InboxOptions options, InstantSource clock, BatchConsumer<E> consumer) {
     var inbox = new Inbox<>(options, clock, consumer);
-    if (clock instanceof AnnouncedClock announced) announced.onMove(inbox::wake);
+    if (clock instanceof ObservableClock announced) announced.onMove(inbox::wake);
     inbox.thread.start();
     return inbox;
   }

@@ -111,10 +111,10 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     return new TopicReader.OffsetRange(starts, ends);
   }
 
-  TopicReader.OffsetRange slotRange(SlotPlace from) {
+  TopicReader.OffsetRange slotRange(SlotLogPosition from) {
     requireSlotsUpTo(from.next());
     var all = range(List.of(SLOTS), ReadFrom.beginning());
-    if (from.equals(SlotPlace.BEGINNING)) return all;
+    if (from.equals(SlotLogPosition.BEGINNING)) return all;
     var oldest = all.from().firstEntry();
     if (from.next() < oldest.getValue())
       throw new IllegalArgumentException(

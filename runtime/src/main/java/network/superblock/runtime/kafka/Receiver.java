@@ -10,7 +10,7 @@ public interface Receiver {
    * gets the same records again. A stopped inbox ends the reading, and any other failure stops the
    * service.
    */
-  void receive(List<Received> records) throws Exception;
+  void receive(List<ReceivedRecord> records) throws Exception;
 
   /** Runs once, after all records that existed when the reader was opened. */
   default void caughtUp() throws Exception {}

@@ -48,7 +48,7 @@ final class RecordDecoder {
    *
    * @throws UnavailableException if a record of the slot topic cannot be verified without L1
    */
-  Optional<Received> decode(ConsumerRecord<byte[], byte[]> record, SenderKeys keys) {
+  Optional<ReceivedRecord> decode(ConsumerRecord<byte[], byte[]> record, SenderKeys keys) {
     var topic = Topic.named(record.topic()).orElseThrow();
     var time = Instant.ofEpochMilli(record.timestamp());
     return switch (verify(topic, record, new EnvelopeVerifier(network, keys))) {
@@ -58,7 +58,7 @@ final class RecordDecoder {
         tracer.received(topic, message, time, header(record, EnvelopeHeader.TRACE_PARENT));
         clocks.read(sender, time);
         yield Optional.of(
-            new Received(
+            new ReceivedRecord(
                 topic, record.partition(), record.offset(), time, sender, valid.term(), message));
       }
       case Refused refused -> {

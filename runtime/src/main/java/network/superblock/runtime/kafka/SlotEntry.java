@@ -12,4 +12,4 @@ import network.superblock.protocol.message.SlotRecord;
  * @param after the position after this record; store it together with the record's effects
  */
 public record SlotEntry(
-    long offset, Instant timestamp, Leader leader, SlotRecord record, SlotPlace after) {}
+    long offset, Instant timestamp, Leader leader, SlotRecord record, SlotLogPosition after) {}

@@ -32,7 +32,7 @@ final class SlotFilter implements Receiver {
   private boolean refusedSlotStart;
 
   SlotFilter(
-      SlotPlace from,
+      SlotLogPosition from,
       RecordDecoder decoder,
       KeyRing ring,
       SlotReceiver receiver,
@@ -49,7 +49,7 @@ final class SlotFilter implements Receiver {
     this.next = from.next();
   }
 
-  Optional<Received> decode(ConsumerRecord<byte[], byte[]> record) {
+  Optional<ReceivedRecord> decode(ConsumerRecord<byte[], byte[]> record) {
     var received = decoder.decode(record, keys);
     var type = RecordDecoder.header(record, EnvelopeHeader.MESSAGE_TYPE).orElse("");
     if (received.isEmpty()) refusedSlotStart |= type.equals(MessageType.START_SLOT.wireName());
@@ -58,7 +58,7 @@ final class SlotFilter implements Receiver {
     return received;
   }
 
-  private void add(Received received) {
+  private void add(ReceivedRecord received) {
     next = received.offset() + 1;
     var record = (SlotRecord) received.message();
     var writer = new Leader(received.term(), received.sender().name());
@@ -71,12 +71,12 @@ final class SlotFilter implements Receiver {
       keys = ring.in(opens.opening());
       keysChanged.accept(keys);
     }
-    var after = new SlotPlace(next, Optional.of(writer), l1Block);
+    var after = new SlotLogPosition(next, Optional.of(writer), l1Block);
     pending.add(new SlotEntry(received.offset(), received.timestamp(), writer, record, after));
   }
 
   @Override
-  public void receive(List<Received> records) throws Exception {
+  public void receive(List<ReceivedRecord> records) throws Exception {
     if (!pending.isEmpty()) receiver.receive(List.copyOf(pending));
     pending.clear();
   }

@@ -137,7 +137,7 @@ public final class TopicClients {
    * @throws UnavailableException if the topic has lost records and now ends before {@code from}
    * @throws IllegalArgumentException if retention has deleted the record at {@code from}
    */
-  public TopicReader readSlots(String purpose, SlotPlace from, SlotReceiver receiver) {
+  public TopicReader readSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, false);
     return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
   }
@@ -146,7 +146,7 @@ public final class TopicClients {
    * Works like {@link #readSlots}, but stops the service if the topic holds slots and none of them
    * can be verified. A publisher would take such a log for empty or lost.
    */
-  public TopicReader readOwnSlots(String purpose, SlotPlace from, SlotReceiver receiver) {
+  public TopicReader readOwnSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, true);
     return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
   }
@@ -166,13 +166,13 @@ public final class TopicClients {
   }
 
   /** Returns the place in the slot topic where this service's replicas resume. */
-  public SharedSlotPlace sharedSlotPlace(String purpose) {
+  public SharedSlotLogPosition sharedSlotPlace(String purpose) {
     var owner =
         switch (signer.sender()) {
           case Sender.Sequencer sequencer -> sequencer.id().replace('/', '-');
           case Sender.Publisher publisher -> publisher.role().wireName();
         };
-    return new SharedSlotPlace(broker, network + "-" + owner + "-" + purpose);
+    return new SharedSlotLogPosition(broker, network + "-" + owner + "-" + purpose);
   }
 
   /** Returns the offset after the last record of each partition. */
@@ -189,7 +189,7 @@ public final class TopicClients {
       String purpose,
       OffsetRange range,
       Map<String, ?> overrides,
-      Function<ConsumerRecord<byte[], byte[]>, Optional<Received>> decode,
+      Function<ConsumerRecord<byte[], byte[]>, Optional<ReceivedRecord>> decode,
       Receiver receiver) {
     var consumer = settings.consumer(purpose, range.from().size());
     consumer.putAll(overrides);

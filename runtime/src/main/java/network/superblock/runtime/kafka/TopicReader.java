@@ -55,7 +55,7 @@ public final class TopicReader implements AutoCloseable {
   private final String name;
   private final Map<String, Long> ends;
   private final SortedMap<String, Long> next;
-  private final Function<ConsumerRecord<byte[], byte[]>, Optional<Received>> decoder;
+  private final Function<ConsumerRecord<byte[], byte[]>, Optional<ReceivedRecord>> decoder;
   private final Receiver receiver;
   private final ServiceStop serviceStop;
   private final OutageLog outage;
@@ -69,7 +69,7 @@ public final class TopicReader implements AutoCloseable {
       String name,
       OffsetRange range,
       ConsumerFactory<byte[], byte[]> consumers,
-      Function<ConsumerRecord<byte[], byte[]>, Optional<Received>> decoder,
+      Function<ConsumerRecord<byte[], byte[]>, Optional<ReceivedRecord>> decoder,
       Receiver receiver,
       ServiceStop serviceStop) {
     this.name = name;

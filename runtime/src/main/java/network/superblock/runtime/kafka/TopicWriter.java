@@ -64,11 +64,11 @@ public final class TopicWriter implements AutoCloseable {
     template.setProducerListener(new FailureListener());
   }
 
-  public CompletableFuture<Appended> append(Outgoing message) {
+  public CompletableFuture<AppendedRecord> append(OutgoingMessage message) {
     return append(List.of(message)).thenApply(List::getFirst);
   }
 
-  public CompletableFuture<List<Appended>> append(List<Outgoing> messages) {
+  public CompletableFuture<List<AppendedRecord>> append(List<OutgoingMessage> messages) {
     return append(messages, clock.instant());
   }
 
@@ -79,7 +79,8 @@ public final class TopicWriter implements AutoCloseable {
    * @param at the records' time, to the millisecond
    * @throws IllegalArgumentException if readers would refuse one of them; nothing is appended
    */
-  public CompletableFuture<List<Appended>> append(List<Outgoing> messages, Instant at) {
+  public CompletableFuture<List<AppendedRecord>> append(
+      List<OutgoingMessage> messages, Instant at) {
     var signed =
         messages.stream()
             .map(message -> signer.sign(message.topic(), message.term(), message.message()))
@@ -88,7 +89,7 @@ public final class TopicWriter implements AutoCloseable {
         messages.stream()
             .map(message -> tracer.sending(message.topic(), message.message()))
             .toList();
-    var sent = new ArrayList<CompletableFuture<Appended>>(signed.size());
+    var sent = new ArrayList<CompletableFuture<AppendedRecord>>(signed.size());
     synchronized (this) {
       for (var i = 0; i < signed.size(); i++) {
         var one = send(signed.get(i), traced.get(i), at);
@@ -110,7 +111,7 @@ public final class TopicWriter implements AutoCloseable {
     producers.destroy();
   }
 
-  private CompletableFuture<Appended> send(
+  private CompletableFuture<AppendedRecord> send(
       SignedRecord signed, XtTracer.SendSpans traced, Instant at) {
     var earlier = failure;
     if (stopsAtFailure && earlier != null) return CompletableFuture.failedFuture(earlier);
@@ -153,8 +154,8 @@ public final class TopicWriter implements AutoCloseable {
     return record;
   }
 
-  private static Appended appended(SignedRecord signed, RecordMetadata where) {
-    return new Appended(
+  private static AppendedRecord appended(SignedRecord signed, RecordMetadata where) {
+    return new AppendedRecord(
         signed.topic(), where.partition(), where.offset(), Instant.ofEpochMilli(where.timestamp()));
   }
 

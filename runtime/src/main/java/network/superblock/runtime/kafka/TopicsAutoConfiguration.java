@@ -1,6 +1,6 @@
 package network.superblock.runtime.kafka;
 
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import network.superblock.runtime.settings.OnNetwork;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Import;
 public class TopicsAutoConfiguration {
 
   @Bean
-  DependencyWatch kafkaHealthIndicator(KafkaBroker broker) {
-    return DependencyWatch.of(broker);
+  DependencyMonitor kafkaHealthIndicator(KafkaBroker broker) {
+    return DependencyMonitor.of(broker);
   }
 }

@@ -1,7 +1,7 @@
 package network.superblock.runtime.l1;
 
 import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -21,8 +21,8 @@ public class L1AutoConfiguration {
   }
 
   @Bean
-  DependencyWatch l1HealthIndicator(
+  DependencyMonitor l1HealthIndicator(
       L1Endpoints endpoints, RegistryReader registry, L1Properties properties) {
-    return new DependencyWatch(endpoints.before(registry), BackOff.DEFAULT, properties.poll());
+    return new DependencyMonitor(endpoints.before(registry), BackOff.DEFAULT, properties.poll());
   }
 }

@@ -20,7 +20,7 @@ import org.springframework.http.client.ReactorResourceFactory;
       "org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration",
       "org.springframework.boot.http.client.autoconfigure.reactive.ReactiveHttpClientAutoConfiguration"
     })
-@Import(Activities.class)
+@Import(ServiceTasks.class)
 public class LifecycleAutoConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(ServiceStop.class);

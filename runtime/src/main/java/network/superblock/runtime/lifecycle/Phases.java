@@ -5,7 +5,7 @@ public final class Phases {
 
   public static final int DEPENDENCIES = 0;
 
-  public static final int ACTIVITIES = 1000;
+  public static final int SERVICE_TASKS = 1000;
 
   private Phases() {}
 }

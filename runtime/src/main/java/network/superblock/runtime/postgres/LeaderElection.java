@@ -11,12 +11,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.lifecycle.Activity;
 import network.superblock.runtime.lifecycle.BackOff;
 import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.runtime.lifecycle.Outage;
 import network.superblock.runtime.lifecycle.OutageLog;
 import network.superblock.runtime.lifecycle.ServiceStop;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ import reactor.core.publisher.Mono;
  * Postgres ends the session of a silent replica, and {@link TopicPositions} then refuses its
  * writes. The session also hears the channel {@code <schema>_news}, which wakes the event streams.
  */
-public final class LeaderElection implements Activity {
+public final class LeaderElection implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(LeaderElection.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -105,7 +105,7 @@ public final class LeaderElection implements Activity {
 
   /** Follows, then leads, and throws the failure that ended it. */
   private Void holdSession() throws InterruptedException {
-    try (var session = new Session()) {
+    try (var session = new LockSession()) {
       session.listen();
       while (!session.ask(TRY_LOCK)) {
         outage.worked();
@@ -115,7 +115,7 @@ public final class LeaderElection implements Activity {
     }
   }
 
-  private Throwable lead(Session session) throws InterruptedException {
+  private Throwable lead(LockSession session) throws InterruptedException {
     var loop = loops.getObject();
     loop.start(clock);
     leader = loop;
@@ -145,7 +145,7 @@ public final class LeaderElection implements Activity {
   }
 
   /** A connection outside the pool, because Postgres ties locks and listening to a session. */
-  private final class Session implements AutoCloseable {
+  private final class LockSession implements AutoCloseable {
 
     final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     private final PostgresqlConnection connection =
@@ -174,7 +174,7 @@ public final class LeaderElection implements Activity {
     }
 
     private static <T> T answer(Mono<T> call) {
-      return requireNonNull(call.timeout(TIMEOUT).onErrorMap(Session::lost).block());
+      return requireNonNull(call.timeout(TIMEOUT).onErrorMap(LockSession::lost).block());
     }
 
     private static UnavailableException lost(Throwable cause) {

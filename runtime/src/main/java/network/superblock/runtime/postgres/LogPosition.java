@@ -2,9 +2,9 @@ package network.superblock.runtime.postgres;
 
 import java.util.TreeMap;
 import network.superblock.protocol.message.InputOffsets;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 
 /**
  * How far a service has read the topics.
@@ -12,16 +12,17 @@ import network.superblock.runtime.kafka.SlotPlace;
  * @param slot the place after the last record of the slot topic
  * @param others the next offset in each partition of the other topics
  */
-public record LogPosition(SlotPlace slot, InputOffsets others) {
+public record LogPosition(SlotLogPosition slot, InputOffsets others) {
 
-  public static final LogPosition START = new LogPosition(SlotPlace.BEGINNING, InputOffsets.NONE);
+  public static final LogPosition START =
+      new LogPosition(SlotLogPosition.BEGINNING, InputOffsets.NONE);
 
   /** Says whether the record lies before this position. Readers may deliver a record twice. */
   public boolean isPast(SlotEntry entry) {
     return entry.offset() < slot.next();
   }
 
-  public boolean isPast(Received record) {
+  public boolean isPast(ReceivedRecord record) {
     return record.offset() < others.next().getOrDefault(partition(record), 0L);
   }
 
@@ -29,13 +30,13 @@ public record LogPosition(SlotPlace slot, InputOffsets others) {
     return new LogPosition(entry.after(), others);
   }
 
-  public LogPosition after(Received record) {
+  public LogPosition after(ReceivedRecord record) {
     var next = new TreeMap<>(others.next());
     next.put(partition(record), record.offset() + 1);
     return new LogPosition(slot, new InputOffsets(next));
   }
 
-  private static String partition(Received record) {
+  private static String partition(ReceivedRecord record) {
     return record.topic().topicName() + "-" + record.partition();
   }
 }

@@ -20,7 +20,7 @@ final class Postgres implements Dependency {
   private final Flyway flyway;
   private final DatabaseClient database;
 
-  record Session(int id, boolean standby, boolean readOnly) {}
+  record SessionStatus(int id, boolean standby, boolean readOnly) {}
 
   Postgres(Flyway flyway, ConnectionFactory connections) {
     this.flyway = flyway;
@@ -45,7 +45,7 @@ final class Postgres implements Dependency {
             .sql(
                 "SELECT pg_backend_pid() AS id, pg_is_in_recovery() AS standby,"
                     + " current_setting('transaction_read_only')::boolean AS read_only")
-            .mapProperties(Session.class)
+            .mapProperties(SessionStatus.class)
             .one()
             .blockOptional(PROBE_TIMEOUT)
             .orElseThrow();
@@ -59,7 +59,7 @@ final class Postgres implements Dependency {
    * Ends a read-only session. A session keeps the setting that it began with, so only a new one
    * shows that the database is writable again.
    */
-  private void end(Session session) {
+  private void end(SessionStatus session) {
     database
         .sql("SELECT pg_terminate_backend(:id)")
         .bind("id", session.id())

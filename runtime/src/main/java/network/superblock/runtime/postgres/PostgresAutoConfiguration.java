@@ -1,7 +1,7 @@
 package network.superblock.runtime.postgres;
 
 import io.r2dbc.spi.ConnectionFactory;
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import network.superblock.runtime.lifecycle.LifecycleAutoConfiguration;
 import org.flywaydb.core.Flyway;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -27,15 +27,15 @@ import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 @Import(TopicPositions.class)
 public class PostgresAutoConfiguration {
 
-  /** A service starts without Postgres; the watch migrates when it comes. */
+  /** A service starts without Postgres; the monitor migrates when it comes. */
   @Bean
   FlywayMigrationStrategy migrateWhenReachable() {
     return _ -> {};
   }
 
   @Bean
-  DependencyWatch postgresHealthIndicator(Flyway flyway, ConnectionFactory connections) {
-    return DependencyWatch.of(new Postgres(flyway, connections));
+  DependencyMonitor postgresHealthIndicator(Flyway flyway, ConnectionFactory connections) {
+    return DependencyMonitor.of(new Postgres(flyway, connections));
   }
 
   @Bean

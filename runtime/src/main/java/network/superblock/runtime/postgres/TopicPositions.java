@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.message.InputOffsets;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
 import reactor.core.publisher.Mono;
@@ -95,6 +95,7 @@ public final class TopicPositions {
         Optional.of(new Leader(stored.term(), stored.leader()))
             .filter(_ -> !stored.leader().isEmpty());
     return new LogPosition(
-        new SlotPlace(stored.next(), leader, stored.l1Block()), new InputOffsets(stored.offsets()));
+        new SlotLogPosition(stored.next(), leader, stored.l1Block()),
+        new InputOffsets(stored.offsets()));
   }
 }

@@ -39,7 +39,7 @@ public final class SimulationJson {
   })
   private interface Accesses {}
 
-  public static JsonNode write(LegQuestion question) {
+  public static JsonNode write(SimulateLegRequest question) {
     return JSON.valueToTree(question);
   }
 
@@ -52,8 +52,8 @@ public final class SimulationJson {
    *
    * @throws IllegalArgumentException if it is malformed, or asks for too much
    */
-  public static LegQuestion question(JsonNode json) {
-    return read(json, LegQuestion.class);
+  public static SimulateLegRequest question(JsonNode json) {
+    return read(json, SimulateLegRequest.class);
   }
 
   /**

@@ -47,7 +47,7 @@ public class TracingAutoConfiguration {
   /** The queue is bounded: it drops the spans that the collector does not take in time. */
   private static BatchSpanProcessor batches(URI endpoint) {
     var exporter = OtlpHttpSpanExporter.builder().setEndpoint(endpoint.toString()).build();
-    return BatchSpanProcessor.builder(new CollectorWatch(exporter, endpoint.toString()))
+    return BatchSpanProcessor.builder(new OutageLoggingExporter(exporter, endpoint.toString()))
         .setScheduleDelay(Duration.ofSeconds(1))
         .build();
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A clock that stands still until it is moved. For tests; safe for use by many threads. */
-public final class ManualClock implements AnnouncedClock {
+public final class ManualClock implements ObservableClock {
 
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile Instant now;

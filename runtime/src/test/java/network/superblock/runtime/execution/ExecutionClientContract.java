@@ -25,7 +25,7 @@ import network.superblock.protocol.ethereum.EthereumBlock;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.trie.AccountState;
 import network.superblock.protocol.trie.OrderedRoot;
-import network.superblock.protocol.trie.Proven.Present;
+import network.superblock.protocol.trie.ProofResult.Present;
 import network.superblock.protocol.trie.StateProof;
 import network.superblock.runtime.execution.BuildResult.Built;
 import network.superblock.runtime.execution.BuildResult.Cause;

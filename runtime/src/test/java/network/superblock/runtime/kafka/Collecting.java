@@ -8,14 +8,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Keeps what it receives. */
 final class Collecting implements Receiver {
 
-  final List<Received> all = new CopyOnWriteArrayList<>();
+  final List<ReceivedRecord> all = new CopyOnWriteArrayList<>();
 
   @Override
-  public void receive(List<Received> records) {
+  public void receive(List<ReceivedRecord> records) {
     all.addAll(records);
   }
 
-  List<Received> awaitSize(int size) {
+  List<ReceivedRecord> awaitSize(int size) {
     await().until(() -> all.size() >= size);
     return all;
   }

@@ -62,7 +62,7 @@ class KeyRotationTest {
             await().atMost(SOON).until(() -> signer.address().equals(next.address()));
             writer.append(outgoing(3)).get();
             assertThat(received.awaitSize(3))
-                .extracting(Received::message)
+                .extracting(ReceivedRecord::message)
                 .containsExactly(xt(1), xt(2), xt(3));
           });
     }

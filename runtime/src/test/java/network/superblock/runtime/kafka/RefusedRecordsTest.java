@@ -58,7 +58,7 @@ class RefusedRecordsTest extends TopicReading {
     var reader = read(Set.of(Topic.XT), here, collecting);
     reader.caughtUp().toCompletableFuture().get(20, TimeUnit.SECONDS);
     assertThat(collecting.all)
-        .extracting(Received::message)
+        .extracting(ReceivedRecord::message)
         .containsExactlyInAnyOrder(xt(1), xt(3));
     assertThat(network.keys.refreshed).hasValue(1);
     await().until(() -> network.dump("sbcp.xt.dlt").size() == 3);
@@ -99,7 +99,7 @@ class RefusedRecordsTest extends TopicReading {
       var collecting = new Collecting();
       var reader = read(Set.of(Topic.XT), here, collecting);
       reader.caughtUp().toCompletableFuture().get(20, TimeUnit.SECONDS);
-      assertThat(collecting.all).extracting(Received::message).containsExactly(xt(4));
+      assertThat(collecting.all).extracting(ReceivedRecord::message).containsExactly(xt(4));
       await().until(() -> !network.dump("sbcp.xt.dlt").isEmpty());
       var letter = network.dump("sbcp.xt.dlt").getFirst();
       assertThat(new String(letter.key(), UTF_8))
@@ -136,7 +136,7 @@ class RefusedRecordsTest extends TopicReading {
             B,
             new VoteNumber(1),
             ballot);
-    assertThatThrownBy(() -> writer.append(Outgoing.of(Topic.VOTE, vote)))
+    assertThatThrownBy(() -> writer.append(OutgoingMessage.of(Topic.VOTE, vote)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(network.dump("sbcp.vote")).isEmpty();
   }

@@ -72,7 +72,7 @@ class SlotTopicReaderTest {
     append(a, ONE, new RequestSeal(new Slot(1), List.of()));
     append(b, TWO, new RequestSeal(new Slot(1), List.of()));
 
-    read(SlotPlace.BEGINNING);
+    read(SlotLogPosition.BEGINNING);
     assertThat(entries)
         .extracting(SlotEntry::record)
         .containsExactly(
@@ -90,9 +90,10 @@ class SlotTopicReaderTest {
   void goesOnFromAPlaceThatWasKept() throws Exception {
     var a = writer(A, key(A, 0, Long.MAX_VALUE));
     append(a, ONE, new LeaderClaim(ONE, "a"), start(1, 7));
-    read(SlotPlace.BEGINNING);
+    read(SlotLogPosition.BEGINNING);
     var place = entries.getLast().after();
-    assertThat(place).isEqualTo(new SlotPlace(first + 2, Optional.of(new Leader(ONE, "a")), 7));
+    assertThat(place)
+        .isEqualTo(new SlotLogPosition(first + 2, Optional.of(new Leader(ONE, "a")), 7));
     append(a, ONE, new RequestSeal(new Slot(1), List.of()));
 
     entries.clear();
@@ -113,7 +114,7 @@ class SlotTopicReaderTest {
     append(a, new Term(3), new LeaderClaim(new Term(3), "a"));
     append(b, TWO, new RequestSeal(new Slot(2), List.of()));
 
-    read(SlotPlace.BEGINNING);
+    read(SlotLogPosition.BEGINNING);
     assertThat(entries)
         .extracting(SlotEntry::offset)
         .containsExactly(first, first + 1, first + 2, first + 3, first + 5);
@@ -127,7 +128,8 @@ class SlotTopicReaderTest {
     network.keys.register(queue, old, 0, 20);
     var a = writer(A, key(A, 0, Long.MAX_VALUE));
     append(a, ONE, new LeaderClaim(ONE, "a"), start(1, 10));
-    var slots = network.closing(reading.readSlots("slots", SlotPlace.BEGINNING, entries::addAll));
+    var slots =
+        network.closing(reading.readSlots("slots", SlotLogPosition.BEGINNING, entries::addAll));
     slots.caughtUp().toCompletableFuture().get(20, TimeUnit.SECONDS);
 
     var collecting = new Collecting();
@@ -149,7 +151,7 @@ class SlotTopicReaderTest {
     var reader =
         reading.readSlots(
             "slots",
-            SlotPlace.BEGINNING,
+            SlotLogPosition.BEGINNING,
             batch -> {
               seen.add(batch);
               if (seen.size() < 3)
@@ -166,7 +168,7 @@ class SlotTopicReaderTest {
     var newcomer = TestNetwork.newKey();
     append(writer(B, newcomer), TWO, new LeaderClaim(TWO, "b"));
     network.keys.l1IsAway = true;
-    var reader = reading.readSlots("slots", SlotPlace.BEGINNING, entries::addAll);
+    var reader = reading.readSlots("slots", SlotLogPosition.BEGINNING, entries::addAll);
     network.closing(reader);
     await().until(() -> network.keys.refreshed.get() >= 2);
     network.keys.register(B, newcomer, 0, Long.MAX_VALUE);
@@ -179,7 +181,7 @@ class SlotTopicReaderTest {
 
   @Test
   void waitsForRecordsThatTheTopicHasLost() {
-    var beyond = new SlotPlace(first + 99, Optional.empty(), 0);
+    var beyond = new SlotLogPosition(first + 99, Optional.empty(), 0);
     assertThatThrownBy(() -> reading.readSlots("slots", beyond, entries::addAll))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("has lost its last records");
@@ -195,7 +197,7 @@ class SlotTopicReaderTest {
     return network.closing(network.clients(sender, key, Map.of()).writer("slots"));
   }
 
-  private void read(SlotPlace from) throws Exception {
+  private void read(SlotLogPosition from) throws Exception {
     try (var reader = reading.readSlots("slots", from, entries::addAll)) {
       reader.caughtUp().toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
@@ -203,8 +205,8 @@ class SlotTopicReaderTest {
 
   private static void append(TopicWriter writer, Term term, SlotRecord... records)
       throws Exception {
-    var outgoing = new ArrayList<Outgoing>();
-    for (var record : records) outgoing.add(new Outgoing(Topic.SLOT, term, record));
+    var outgoing = new ArrayList<OutgoingMessage>();
+    for (var record : records) outgoing.add(new OutgoingMessage(Topic.SLOT, term, record));
     writer.append(outgoing).get();
   }
 

@@ -229,8 +229,8 @@ final class TestNetwork implements AutoCloseable {
             new TransactionRequest(B, List.of(Bytes.of((byte) 2)))));
   }
 
-  static Outgoing outgoing(int n) {
-    return Outgoing.of(Topic.XT, xt(n));
+  static OutgoingMessage outgoing(int n) {
+    return OutgoingMessage.of(Topic.XT, xt(n));
   }
 
   @Override

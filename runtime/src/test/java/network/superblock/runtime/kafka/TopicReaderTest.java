@@ -43,7 +43,7 @@ class TopicReaderTest extends TopicReading {
     var received = collecting.awaitSize(1).getFirst();
     assertThat(received)
         .isEqualTo(
-            new Received(
+            new ReceivedRecord(
                 Topic.XT, appended.partition(), appended.offset(), at, QUEUE, new Term(0), xt(1)));
     assertThat(appended.timestamp()).isEqualTo(at);
   }
@@ -59,10 +59,11 @@ class TopicReaderTest extends TopicReading {
     for (var partition = 0; partition < 8; partition++) {
       var here = partition;
       var read = received.stream().filter(each -> each.partition() == here).toList();
-      var messages = read.stream().map(Received::message).toList();
+      var messages = read.stream().map(ReceivedRecord::message).toList();
       assertThat(messages)
-          .isEqualTo(all.stream().map(Outgoing::message).filter(messages::contains).toList());
-      assertThat(read).extracting(Received::offset).isSorted();
+          .isEqualTo(
+              all.stream().map(OutgoingMessage::message).filter(messages::contains).toList());
+      assertThat(read).extracting(ReceivedRecord::offset).isSorted();
     }
   }
 
@@ -82,7 +83,7 @@ class TopicReaderTest extends TopicReading {
             List.of(),
             BlockEvidence.NONE);
     var sequencer = network.join(new Sender.Sequencer(A));
-    closing(sequencer.writer("test")).append(Outgoing.of(Topic.BLOCK, block)).get();
+    closing(sequencer.writer("test")).append(OutgoingMessage.of(Topic.BLOCK, block)).get();
     var collecting = new Collecting();
     var store = network.join(new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "reads-blocks"));
     closing(store.read("test", Set.of(Topic.BLOCK), ReadFrom.beginning(), collecting));
@@ -101,7 +102,7 @@ class TopicReaderTest extends TopicReading {
     writer.append(outgoing(2)).get();
     var second = new Collecting();
     read(Set.of(Topic.XT), ReadFrom.offsets(next), second);
-    assertThat(second.awaitSize(1)).extracting(Received::message).containsExactly(xt(2));
+    assertThat(second.awaitSize(1)).extracting(ReceivedRecord::message).containsExactly(xt(2));
     assertThat(first.all).hasSize(1);
     var read = first.all.getFirst();
     assertThat(next.next())
@@ -117,7 +118,7 @@ class TopicReaderTest extends TopicReading {
     var reader = read(Set.of(Topic.XT), ReadFrom.end(), collecting);
     assertThat(reader.caughtUp().toCompletableFuture()).isCompleted();
     writer.append(outgoing(2)).get();
-    assertThat(collecting.awaitSize(1)).extracting(Received::message).containsExactly(xt(2));
+    assertThat(collecting.awaitSize(1)).extracting(ReceivedRecord::message).containsExactly(xt(2));
   }
 
   /** A service that is stopped while it opens a reader waits for the opening thread to end. */
@@ -126,7 +127,7 @@ class TopicReaderTest extends TopicReading {
     var receiver =
         new Receiver() {
           @Override
-          public void receive(List<Received> records) {}
+          public void receive(List<ReceivedRecord> records) {}
 
           @Override
           public void caughtUp() {
@@ -150,7 +151,7 @@ class TopicReaderTest extends TopicReading {
     var receiver =
         new Receiver() {
           @Override
-          public void receive(List<Received> records) {
+          public void receive(List<ReceivedRecord> records) {
             for (var _ : records) calls.add("record");
           }
 
@@ -181,14 +182,14 @@ class TopicReaderTest extends TopicReading {
     assertThat(reader.next().next()).containsOnlyKeys("sbcp.block-verdict-" + ours.partition());
   }
 
-  private static Outgoing verdict(ChainId chain) {
-    return Outgoing.of(
+  private static OutgoingMessage verdict(ChainId chain) {
+    return OutgoingMessage.of(
         Topic.BLOCK_VERDICT,
         new BlockVerdict.Rejected(
             chain, new BlockRef(new BlockNumber(1), Hash32.ZERO), "late", ""));
   }
 
-  private static boolean isOfA(Received received) {
+  private static boolean isOfA(ReceivedRecord received) {
     return received.message() instanceof BlockVerdict verdict && verdict.chain().equals(A);
   }
 }

@@ -22,8 +22,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.runtime.kafka.SlotPlace;
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.kafka.SlotLogPosition;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import network.superblock.runtime.lifecycle.ServiceApplication;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -100,7 +100,7 @@ class RepositoriesTest {
                 database.user(),
                 "superblock.postgres.password",
                 database.password()));
-    service.getBean(DependencyWatch.class).opened().toCompletableFuture().join();
+    service.getBean(DependencyMonitor.class).opened().toCompletableFuture().join();
   }
 
   @AfterAll
@@ -140,7 +140,7 @@ class RepositoriesTest {
     assertThat(first.position()).isEqualTo(LogPosition.START);
     var position =
         new LogPosition(
-            new SlotPlace(7, Optional.of(new Leader(new Term(2), "a")), 9),
+            new SlotLogPosition(7, Optional.of(new Leader(new Term(2), "a")), 9),
             new InputOffsets(new TreeMap<>(Map.of("sbcp.block-0", 4L))));
     positions.save(first, position).block();
 

@@ -13,7 +13,7 @@ import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.execution.rpc.Hex;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.simulation.LegQuestion;
+import network.superblock.runtime.simulation.SimulateLegRequest;
 import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.SequencerProperties;
 import org.springframework.stereotype.Component;
@@ -57,7 +57,7 @@ final class RpcMethods {
       case "eth_sendRawTransaction" -> blocking(() -> send(bytes(given)));
       case "eth_sendXTransaction" ->
           publisher.submit(given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
-      case LegQuestion.METHOD ->
+      case SimulateLegRequest.METHOD ->
           blocking(() -> simulations.answer(parsed(() -> SimulationJson.question(given.path(0)))));
       case "eth_accounts", "eth_requestAccounts" -> Mono.just(NODES.arrayNode());
       case "eth_getTransactionCount" ->

@@ -18,7 +18,7 @@ import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.simulation.LegQuestion;
+import network.superblock.runtime.simulation.SimulateLegRequest;
 import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.building.BlockBuilder;
 import org.springframework.stereotype.Component;
@@ -51,7 +51,7 @@ final class SimulateLegRpcMethod {
    *
    * @throws JsonRpcException if too many simulations are running
    */
-  JsonNode answer(LegQuestion question) {
+  JsonNode answer(SimulateLegRequest question) {
     if (!free.tryAcquire())
       throw JsonRpcException.limitExceeded("too many simulations are running");
     try {
@@ -61,7 +61,7 @@ final class SimulateLegRpcMethod {
     }
   }
 
-  private SimulationResult result(LegQuestion question) {
+  private SimulationResult result(SimulateLegRequest question) {
     var head = builder.head();
     var attributes = blockClock.after(head.head(), head.timestamp(), clock.instant());
     var leg = new Leg(NEVER, NOBODYS, chain, Collections.emptySortedSet(), question.transactions());

@@ -22,10 +22,10 @@ import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.inbox.InboxStoppedException;
 import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.Received;
-import network.superblock.runtime.kafka.SharedSlotPlace;
+import network.superblock.runtime.kafka.ReceivedRecord;
+import network.superblock.runtime.kafka.SharedSlotLogPosition;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.kafka.SlotReceiver;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
@@ -108,22 +108,23 @@ public final class SequencerInputReader implements AutoCloseable {
     }
   }
 
-  private TopicReader slots(SharedSlotPlace place) {
-    var from = place.read().orElse(SlotPlace.BEGINNING);
+  private TopicReader slots(SharedSlotLogPosition place) {
+    var from = place.read().orElse(SlotLogPosition.BEGINNING);
     try {
       return clients.readSlots("slots", from, new Slots(place, from));
     } catch (IllegalArgumentException e) {
       log.warn("reading the slot topic from its beginning: {}", e.getMessage());
-      return clients.readSlots("slots", SlotPlace.BEGINNING, new Slots(place, SlotPlace.BEGINNING));
+      return clients.readSlots(
+          "slots", SlotLogPosition.BEGINNING, new Slots(place, SlotLogPosition.BEGINNING));
     }
   }
 
   private final class Slots implements SlotReceiver {
 
-    private final SharedSlotPlace shared;
-    private SlotPlace place;
+    private final SharedSlotLogPosition shared;
+    private SlotLogPosition place;
 
-    Slots(SharedSlotPlace shared, SlotPlace from) {
+    Slots(SharedSlotLogPosition shared, SlotLogPosition from) {
       this.shared = shared;
       this.place = from;
     }
@@ -145,7 +146,7 @@ public final class SequencerInputReader implements AutoCloseable {
     public void caughtUp() {}
   }
 
-  private void receive(List<Received> records, Instant oldest) throws InterruptedException {
+  private void receive(List<ReceivedRecord> records, Instant oldest) throws InterruptedException {
     for (var received : records) {
       // A verdict may be repeated. An old block must not get a second preconfirmation.
       var isOld =
@@ -157,7 +158,7 @@ public final class SequencerInputReader implements AutoCloseable {
     }
   }
 
-  private Optional<SequencerInput> inputOf(Received received) {
+  private Optional<SequencerInput> inputOf(ReceivedRecord received) {
     return switch (received.message()) {
       case Vote vote when vote.from().equals(chain) -> own(received);
       case VoteWithdrawn withdrawn when withdrawn.from().equals(chain) -> own(received);
@@ -178,7 +179,7 @@ public final class SequencerInputReader implements AutoCloseable {
     };
   }
 
-  private static Optional<SequencerInput> own(Received received) {
+  private static Optional<SequencerInput> own(ReceivedRecord received) {
     return Optional.of(new SequencerInput.OwnRecordRead(received.term(), received.message()));
   }
 }

@@ -17,7 +17,7 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.OwnTopic;
 import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.BackOff;
@@ -37,7 +37,7 @@ public final class SequencerWriter implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofDays(7);
 
   private final TopicWriter writer;
-  private final List<Outgoing> pending = new ArrayList<>();
+  private final List<OutgoingMessage> pending = new ArrayList<>();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("outbox").factory());
 
@@ -46,11 +46,11 @@ public final class SequencerWriter implements AutoCloseable {
   }
 
   public void send(Term term, ProtocolMessage message) {
-    pending.add(new Outgoing(topicOf(message), term, message));
+    pending.add(new OutgoingMessage(topicOf(message), term, message));
   }
 
   public void claim(OwnTopic topic, SequencerClaim claim) {
-    pending.add(new Outgoing(topicOf(topic), claim.term(), claim));
+    pending.add(new OutgoingMessage(topicOf(topic), claim.term(), claim));
   }
 
   /** Writes the messages of one step of the sequencer as one batch. */
@@ -71,8 +71,8 @@ public final class SequencerWriter implements AutoCloseable {
    * Hands the batch to the producer, which retries by itself. This fails while no broker's name
    * resolves, or while a remote signer is away.
    */
-  private void write(List<Outgoing> batch) throws InterruptedException {
-    var messages = batch.stream().map(Outgoing::message).toList();
+  private void write(List<OutgoingMessage> batch) throws InterruptedException {
+    var messages = batch.stream().map(OutgoingMessage::message).toList();
     var kind = messages.getLast().getClass().getSimpleName();
     var written =
         BackOff.DEFAULT.retry(
@@ -95,7 +95,7 @@ public final class SequencerWriter implements AutoCloseable {
         });
   }
 
-  private CompletableFuture<?> begin(List<Outgoing> batch) {
+  private CompletableFuture<?> begin(List<OutgoingMessage> batch) {
     try {
       return writer.append(batch);
     } catch (RuntimeException e) {

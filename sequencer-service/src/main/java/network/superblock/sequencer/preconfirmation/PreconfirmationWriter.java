@@ -28,7 +28,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.sequencer.BlockPreconfirmer;
@@ -165,11 +165,12 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
               chain, list.get().hash(), Bytes.of(list.get().txList().toByteArray()));
       sent =
           sent.thenComposeAsync(
-              _ -> writer.append(Outgoing.of(Topic.PRECONF_TXLIST, txList)), thread);
+              _ -> writer.append(OutgoingMessage.of(Topic.PRECONF_TXLIST, txList)), thread);
     }
     sent =
         sent.thenComposeAsync(
-                _ -> writer.append(Outgoing.of(Topic.PRECONF_COMMITMENT, commitment)), thread)
+                _ -> writer.append(OutgoingMessage.of(Topic.PRECONF_COMMITMENT, commitment)),
+                thread)
             .handle((_, failure) -> {
               if (failure != null && !mayHaveLost.getAndSet(true))
                 log.warn(

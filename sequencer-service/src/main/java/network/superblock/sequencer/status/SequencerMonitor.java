@@ -19,8 +19,8 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
-import network.superblock.protocol.sequencer.Alarm;
 import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerStatus;
 import network.superblock.runtime.http.NewEventSignal;
 import network.superblock.runtime.http.RecentEvents;
@@ -59,7 +59,7 @@ public final class SequencerMonitor {
             .publishPercentileHistogram()
             .serviceLevelObjectives(Duration.ofMillis(250))
             .register(meters);
-    for (var kind : Alarm.class.getPermittedSubclasses())
+    for (var kind : SequencerAlert.class.getPermittedSubclasses())
       meters.counter("superblock.sequencer.alarms", "kind", kind.getSimpleName());
     gauge("superblock.sequencer.outstanding", s -> s.outstanding().size());
     gauge("superblock.sequencer.kept.back", SequencerStatus::keptBack);
@@ -103,7 +103,7 @@ public final class SequencerMonitor {
     }
   }
 
-  public void alarmed(Alarm alarm, Instant now) {
+  public void alarmed(SequencerAlert alarm, Instant now) {
     var kind = alarm.getClass().getSimpleName();
     meters.counter("superblock.sequencer.alarms", "kind", kind).increment();
     synchronized (alarms) {

@@ -12,7 +12,8 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.message.VoteRefusal.Cause;
 import network.superblock.protocol.message.VoteWithdrawn;
-import network.superblock.protocol.sequencer.Alarm;
+import network.superblock.protocol.sequencer.BundleParticipation;
+import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerEffect;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
@@ -21,7 +22,6 @@ import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.Ready;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
-import network.superblock.protocol.sequencer.XtRun;
 
 /** The rows of docs/protocol.md, "The sequencer", told apart by how they end. */
 public enum SequencerRow {
@@ -67,13 +67,15 @@ public enum SequencerRow {
     return rows;
   }
 
-  private static List<SequencerRow> answered(XtRun run, SequencerInput input, long keptBack) {
+  private static List<SequencerRow> answered(
+      BundleParticipation run, SequencerInput input, long keptBack) {
     if (!(input instanceof SlotRecordRead(var record))) return List.of();
     return switch (record) {
-      case VoteReleased _ when run instanceof XtRun.Withdrawn -> List.of(Q7_RELEASED);
+      case VoteReleased _ when run instanceof BundleParticipation.Withdrawn -> List.of(Q7_RELEASED);
       case Decided decided when decided.instance().equals(run.instance()) -> {
         var isCommit = decided.decision() instanceof Decision.Commit;
-        if (!(run instanceof XtRun.Unanswered)) yield List.of(isCommit ? Q5_COMMIT : Q5_FORGET);
+        if (!(run instanceof BundleParticipation.Unanswered))
+          yield List.of(isCommit ? Q5_COMMIT : Q5_FORGET);
         yield isCommit && keptBack > 0
             ? List.of(Q7_DECIDED, Q8_DECIDED_AFTER_ALL)
             : List.of(Q7_DECIDED);
@@ -85,8 +87,9 @@ public enum SequencerRow {
   static List<SequencerRow> of(SequencerEffect effect) {
     return switch (effect) {
       case SequencerEffect.Send(var _, var message) -> of(message);
-      case SequencerEffect.Report(Alarm.Replaced _) -> List.of(REPLACED_BY_ANOTHER_PROCESS);
-      case SequencerEffect.Report(Alarm.BlockRejected _) -> List.of(Q9_REJECTED);
+      case SequencerEffect.Report(SequencerAlert.Replaced _) ->
+          List.of(REPLACED_BY_ANOTHER_PROCESS);
+      case SequencerEffect.Report(SequencerAlert.BlockRejected _) -> List.of(Q9_REJECTED);
       case SequencerEffect.Report _,
           SequencerEffect.GiveOrder _,
           SequencerEffect.Claim _,

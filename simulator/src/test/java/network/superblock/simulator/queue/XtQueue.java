@@ -45,7 +45,7 @@ public final class XtQueue {
 
   private static final QueueRules RULES = QueueRules.DEFAULT;
 
-  private record Queued(XtRequest xt, long rank, Instant at, XtLifecycle.Terms terms) {}
+  private record Queued(XtRequest xt, long rank, Instant at, XtLifecycle.XtConstraints terms) {}
 
   private final Topics topics;
   private final XtLifecycle lifecycle = new XtLifecycle(RULES);
@@ -79,7 +79,7 @@ public final class XtQueue {
   public void submit(XtRequest xt, int tip, Duration expiresIn) {
     var now = now();
     var rank = QueueOrder.rank(now, BigInteger.valueOf(tip), 0, RULES);
-    var terms = new XtLifecycle.Terms(xt.chains(), now.plus(expiresIn));
+    var terms = new XtLifecycle.XtConstraints(xt.chains(), now.plus(expiresIn));
     if (xts.putIfAbsent(xt.id(), new Queued(xt, rank, now, terms)) != null) return;
     statuses.put(xt.id(), new XtStatus.Queued(0));
     offerMore();

@@ -19,10 +19,10 @@ import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
-import network.superblock.protocol.sequencer.Alarm;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.OwnTopic;
+import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerEffect;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.simulator.clock.RunningProcess;
@@ -188,7 +188,7 @@ public final class SequencerProcess {
           partitionOf(topic).send(process, new Signed(chain, claim.term(), claim));
       case SequencerEffect.HeadMoved(var head, var timestamp) ->
           plan(blockClock.after(head, timestamp, process.now()));
-      case SequencerEffect.Report(Alarm.Replaced _) -> process.exit();
+      case SequencerEffect.Report(SequencerAlert.Replaced _) -> process.exit();
       case SequencerEffect.Report _ -> {}
     }
   }

@@ -166,7 +166,7 @@ public final class BlockStore {
             verifyingClient.execute(running(), block, answer -> on(chain, answer));
         case ChainEffect.PublishVerdict(var block, var verdict) -> tell(rollup, block, verdict);
         case ChainEffect.Adopt _ -> {}
-        case ChainEffect.ReadOn(var record) -> {
+        case ChainEffect.ReadToEnd(var record) -> {
           var answer = new ChainInput.ReadUpTo(record);
           var end = topics.blocks().of(chain).end();
           if (rollup.place >= end) on(chain, answer);

@@ -8,11 +8,11 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.ActiveRollups;
-import network.superblock.protocol.slot.Rollups;
 
 /** The rollups on L1: which take part, and from which block the network follows them. */
-final class Registry implements Rollups {
+final class Registry implements ActiveRollupSource {
 
   private final SortedMap<ChainId, BlockRef> registered = new TreeMap<>();
 

@@ -10,7 +10,7 @@ import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.runtime.inbox.Inbox;
 import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.Received;
+import network.superblock.runtime.kafka.ReceivedRecord;
 import network.superblock.runtime.kafka.Receiver;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
@@ -69,7 +69,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     }
   }
 
-  private void hear(List<Received> heartbeats) throws InterruptedException {
+  private void hear(List<ReceivedRecord> heartbeats) throws InterruptedException {
     for (var heartbeat : heartbeats)
       inbox.put(new SlotInput.OtherInput(new PublisherInput.HeartbeatRead(heartbeat.term())));
   }
@@ -83,7 +83,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     }
 
     @Override
-    public void receive(List<Received> records) throws InterruptedException {
+    public void receive(List<ReceivedRecord> records) throws InterruptedException {
       for (var received : records)
         inbox.put(
             new SlotInput.OtherInput(

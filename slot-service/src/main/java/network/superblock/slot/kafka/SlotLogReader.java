@@ -7,13 +7,13 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.slot.PublisherInput;
 import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.kafka.SharedSlotPlace;
+import network.superblock.runtime.kafka.SharedSlotLogPosition;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.kafka.SlotReceiver;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.lifecycle.Activity;
+import network.superblock.runtime.lifecycle.ServiceTask;
 import network.superblock.slot.SlotInput;
 import network.superblock.wire.Topic;
 import org.slf4j.Logger;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Feeds the slot topic to the publisher. It starts a few slots back, or at the oldest record if it
  * finds no stored place.
  */
-public final class SlotLogReader implements Activity {
+public final class SlotLogReader implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(SlotLogReader.class);
   private static final String PURPOSE = "slots";
@@ -49,22 +49,22 @@ public final class SlotLogReader implements Activity {
   @Override
   public synchronized void start() {
     var shared = clients.sharedSlotPlace(PURPOSE);
-    reader = Optional.of(readFrom(shared.read().orElse(SlotPlace.BEGINNING), shared));
+    reader = Optional.of(readFrom(shared.read().orElse(SlotLogPosition.BEGINNING), shared));
   }
 
-  private TopicReader readFrom(SlotPlace from, SharedSlotPlace shared) {
+  private TopicReader readFrom(SlotLogPosition from, SharedSlotLogPosition shared) {
     try {
       return clients.readOwnSlots(PURPOSE, from, new ToInbox(from, shared));
     } catch (IllegalArgumentException e) {
       log.warn("reading the slot topic from its beginning: {}", e.getMessage());
       return clients.readOwnSlots(
-          PURPOSE, SlotPlace.BEGINNING, new ToInbox(SlotPlace.BEGINNING, shared));
+          PURPOSE, SlotLogPosition.BEGINNING, new ToInbox(SlotLogPosition.BEGINNING, shared));
     }
   }
 
   /** Says whether reading starts at offset 0, even if the record there will be refused. */
-  private boolean isWhole(SlotPlace from) {
-    if (!from.equals(SlotPlace.BEGINNING)) return false;
+  private boolean isWhole(SlotLogPosition from) {
+    if (!from.equals(SlotLogPosition.BEGINNING)) return false;
     var oldest = clients.starts(Set.of(Topic.SLOT)).next().values();
     return oldest.stream().allMatch(offset -> offset == 0);
   }
@@ -77,12 +77,12 @@ public final class SlotLogReader implements Activity {
 
   private final class ToInbox implements SlotReceiver {
 
-    private final SharedSlotPlace shared;
+    private final SharedSlotLogPosition shared;
     private final SlotStartOffsets recent;
     private boolean tellsOfWhole;
     private boolean caughtUp;
 
-    ToInbox(SlotPlace from, SharedSlotPlace shared) {
+    ToInbox(SlotLogPosition from, SharedSlotLogPosition shared) {
       this.shared = shared;
       this.recent = new SlotStartOffsets(slots, from);
       this.tellsOfWhole = isWhole(from);

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.runtime.kafka.Outgoing;
+import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.wire.Topic;
@@ -47,7 +47,8 @@ public final class SlotLogWriter implements AutoCloseable {
    * that this replica has read: they must come back before anything else is written.
    */
   public CompletableFuture<?> append(Term term, List<SlotRecord> records) {
-    var batch = records.stream().map(record -> new Outgoing(Topic.SLOT, term, record)).toList();
+    var batch =
+        records.stream().map(record -> new OutgoingMessage(Topic.SLOT, term, record)).toList();
     var known = read.getAsLong();
     // The log's end is checked once a term. After that, the offset of a new record shows a loss.
     var appended =
@@ -68,7 +69,7 @@ public final class SlotLogWriter implements AutoCloseable {
    * the log instead, so that only the log decides whether the leadership ends.
    */
   public CompletableFuture<?> sendHeartbeat(SlotRecord.LeaderClaim claim) {
-    var heartbeat = new Outgoing(Topic.HEARTBEAT, claim.term(), claim);
+    var heartbeat = new OutgoingMessage(Topic.HEARTBEAT, claim.term(), claim);
     // An append blocks while Kafka does not know the topic.
     return CompletableFuture.completedFuture(heartbeat)
         .thenComposeAsync(heartbeats::append, Thread::startVirtualThread)

@@ -5,26 +5,26 @@ import java.util.Deque;
 import java.util.Optional;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 
 /** Remembers where the last slots start in the log: a replica may begin in front of any of them. */
 final class SlotStartOffsets {
 
   private final int kept;
-  private final Deque<SlotPlace> starts = new ArrayDeque<>();
-  private SlotPlace end;
+  private final Deque<SlotLogPosition> starts = new ArrayDeque<>();
+  private SlotLogPosition end;
 
-  SlotStartOffsets(int kept, SlotPlace from) {
+  SlotStartOffsets(int kept, SlotLogPosition from) {
     this.kept = kept;
     this.end = from;
   }
 
-  SlotPlace end() {
+  SlotLogPosition end() {
     return end;
   }
 
   /** Notes the entry. If it starts a slot, returns the place where a new replica may begin. */
-  Optional<SlotPlace> read(SlotEntry entry) {
+  Optional<SlotLogPosition> read(SlotEntry entry) {
     var before = end;
     end = entry.after();
     if (!(entry.record() instanceof SlotRecord.Opens)) return Optional.empty();

@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.BlockRef;
+import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.ActiveRollups;
-import network.superblock.protocol.slot.Rollups;
 import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.runtime.lifecycle.UnavailableException;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 /** Finds the active rollups in the registry at the last finalized L1 block. */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class RegistryRollups implements Rollups {
+final class RegistryRollups implements ActiveRollupSource {
 
   private final RegistryReader registry;
 

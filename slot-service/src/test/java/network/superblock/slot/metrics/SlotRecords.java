@@ -33,9 +33,9 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
-import network.superblock.protocol.slot.SlotLog;
+import network.superblock.protocol.slot.SlotLogApplier;
 import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.slot.SlotObserver;
 
 /** Records of a network of two rollups, as its replicas read them. */
@@ -54,8 +54,8 @@ final class SlotRecords {
   /** Tells the observer of a record that was written now. */
   static void read(SlotObserver observer, SlotRecord record, Instant now) {
     var leader = new Leader(new Term(1), "one");
-    var after = new SlotPlace(1, Optional.of(leader), 1);
-    observer.read(new SlotEntry(0, now, leader, record, after), SlotLog.beforeFirst(LEDGER));
+    var after = new SlotLogPosition(1, Optional.of(leader), 1);
+    observer.read(new SlotEntry(0, now, leader, record, after), SlotLogApplier.beforeFirst(LEDGER));
   }
 
   /** A slot that starts when the last block of A is as old as that, and of B. */

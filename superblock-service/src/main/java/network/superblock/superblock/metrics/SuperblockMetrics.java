@@ -13,7 +13,7 @@ import network.superblock.superblock.PublishingStatus;
 import network.superblock.superblock.assembly.ClosedSlot;
 import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.l1.SettlementWriter;
-import network.superblock.superblock.metrics.SuperblockMetrics.Sending;
+import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
 import network.superblock.superblock.postgres.SettlementStore.Applied;
 import network.superblock.superblock.postgres.SlotStore.SlotResult;
 import network.superblock.superblock.publishing.L1Change.Finalized;
@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 public final class SuperblockMetrics {
 
   /** The outcomes of sending a transaction. One that would revert is not sent. */
-  public enum Sending {
+  public enum SendOutcome {
     FIRST,
     REPLACEMENT,
     REPEATED,
@@ -84,7 +84,7 @@ public final class SuperblockMetrics {
         halted.set(1);
       }
       case SlotResult.Outdated _ -> superblock("outdated");
-      case SlotResult.Passed _ -> {}
+      case SlotResult.Skipped _ -> {}
     }
   }
 
@@ -111,7 +111,7 @@ public final class SuperblockMetrics {
     }
   }
 
-  public void sending(Sending outcome) {
+  public void sending(SendOutcome outcome) {
     meters
         .counter(
             "superblock.l1.publish.attempts", "outcome", outcome.name().toLowerCase(Locale.ROOT))

@@ -18,7 +18,7 @@ import network.superblock.superblock.publishing.L1Inclusion;
 import network.superblock.superblock.publishing.Nonce;
 import network.superblock.superblock.publishing.PublishAttempt;
 import network.superblock.superblock.publishing.PublishAttempt.Delivery;
-import network.superblock.superblock.publishing.SettlementGate;
+import network.superblock.superblock.publishing.RollBackHold;
 import network.superblock.superblock.publishing.StoredSettlement;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 import org.springframework.stereotype.Component;
@@ -97,9 +97,7 @@ public final class SettlementStore {
             settlement.get(),
             (pending, row) -> {
               var gate =
-                  row.held() == null
-                      ? new SettlementGate.Open()
-                      : new SettlementGate.Held(row.held());
+                  row.held() == null ? new RollBackHold.Open() : new RollBackHold.Held(row.held());
               return new StoredSettlement(
                   base, new TreeMap<>(pending), row.rollBacks(), gate, row.followed());
             });

@@ -12,7 +12,7 @@ import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.JsonRows;
 import network.superblock.superblock.EventType;
 import network.superblock.superblock.SuperblockState;
@@ -40,7 +40,7 @@ public final class SlotStore {
     record Outdated(SuperblockNumber number) implements SlotResult {}
 
     /** It has no superblock, or was stored before. */
-    record Passed() implements SlotResult {}
+    record Skipped() implements SlotResult {}
   }
 
   private record NewSuperblock(
@@ -75,14 +75,14 @@ public final class SlotStore {
   }
 
   /** Stores a slot's end and the place from which to resume. Storing it again changes nothing. */
-  public Mono<SlotResult> keep(ClosedSlot slot, SlotPlace resume) {
+  public Mono<SlotResult> keep(ClosedSlot slot, SlotLogPosition resume) {
     if (!(slot instanceof ClosedSlot.Built built))
-      return fence.savePlace(resume).thenReturn(new SlotResult.Passed());
+      return fence.savePlace(resume).thenReturn(new SlotResult.Skipped());
     return fence.write(
         superblocks
             .last()
             .filter(last -> !slot.closed().slot().isAfter(last.slot()))
-            .<SlotResult>map(_ -> new SlotResult.Passed())
+            .<SlotResult>map(_ -> new SlotResult.Skipped())
             .switchIfEmpty(fence.savePlace(resume).then(store(built))));
   }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import network.superblock.protocol.message.InputOffsets;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.runtime.postgres.TopicPositions;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ public final class WriterFence {
   }
 
   /** Takes over from the previous process, and returns its place in the slot topic. */
-  public Mono<SlotPlace> claim() {
+  public Mono<SlotLogPosition> claim() {
     return positions
         .takeOver("slots")
         .timeout(TIMEOUT)
@@ -51,7 +51,7 @@ public final class WriterFence {
     return transactions.transactional(locked).timeout(TIMEOUT).doOnTerminate(afterWrite);
   }
 
-  Mono<Void> savePlace(SlotPlace place) {
+  Mono<Void> savePlace(SlotLogPosition place) {
     return positions
         .save(requireNonNull(lease), new LogPosition(place, InputOffsets.NONE))
         .timeout(TIMEOUT);

@@ -29,7 +29,7 @@ public final class SettlementReview {
           standing.base().number(),
           "L1 counts %d rollbacks, of which %d were final"
               .formatted(view.rollBacks(), standing.rollBacks()));
-    var chain = SettlementChain.of(view, standing.rollBacks());
+    var chain = SettlementHistory.of(view, standing.rollBacks());
     // Final rollbacks change everything else, so the next review starts from their result.
     if (!chain.finalRollBacks().isEmpty()) return new Agreed(List.copyOf(chain.finalRollBacks()));
 
@@ -60,23 +60,23 @@ public final class SettlementReview {
   private static List<L1Change> gateChanges(StoredSettlement standing, long counted) {
     var unsettled = counted > standing.rollBacks();
     return switch (standing.gate()) {
-      case SettlementGate.Open _ ->
+      case RollBackHold.Open _ ->
           unsettled ? List.of(new RollBackSeen(counted)) : List.<L1Change>of();
-      case SettlementGate.Held(var ordinal) when !unsettled ->
+      case RollBackHold.Held(var ordinal) when !unsettled ->
           // A rollback that became final was reported already.
           ordinal > standing.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
-      case SettlementGate.Held(var ordinal) when counted > ordinal ->
+      case RollBackHold.Held(var ordinal) when counted > ordinal ->
           List.of(new RollBackSeen(counted));
       // Report the remaining rollback first, so that publishing does not resume in between.
-      case SettlementGate.Held(var ordinal) when counted < ordinal ->
+      case RollBackHold.Held(var ordinal) when counted < ordinal ->
           List.of(new RollBackSeen(counted), new RollBackReorgedOut(ordinal));
-      case SettlementGate.Held _ -> List.of();
+      case RollBackHold.Held _ -> List.of();
     };
   }
 
   private static List<L1Change> progress(
       PendingSuperblock candidate,
-      Optional<SettlementChain.PublishedEvent> entry,
+      Optional<SettlementHistory.PublishedEvent> entry,
       long finalBlock) {
     var changes = new ArrayList<L1Change>();
     var number = candidate.number();
@@ -101,7 +101,7 @@ public final class SettlementReview {
   private static Optional<Disagreed> disagreement(
       StoredSettlement standing,
       L1View view,
-      SortedMap<SuperblockNumber, SettlementChain.PublishedEvent> published) {
+      SortedMap<SuperblockNumber, SettlementHistory.PublishedEvent> published) {
     for (var entry : published.values()) {
       var header = entry.log().header();
       var candidate = standing.candidates().get(header.number());

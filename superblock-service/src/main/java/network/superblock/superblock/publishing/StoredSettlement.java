@@ -20,7 +20,7 @@ public record StoredSettlement(
     SuperblockRef base,
     SortedMap<SuperblockNumber, PendingSuperblock> candidates,
     long rollBacks,
-    SettlementGate gate,
+    RollBackHold gate,
     long followed) {
 
   public record SuperblockRef(SuperblockNumber number, Hash32 hash) {}
@@ -49,6 +49,6 @@ public record StoredSettlement(
   }
 
   boolean isHeld() {
-    return gate instanceof SettlementGate.Held;
+    return gate instanceof RollBackHold.Held;
   }
 }

@@ -31,7 +31,7 @@ import network.superblock.superblock.publishing.L1Inclusion;
 import network.superblock.superblock.publishing.L1Progress;
 import network.superblock.superblock.publishing.Nonce;
 import network.superblock.superblock.publishing.PublishAttempt.Delivery;
-import network.superblock.superblock.publishing.SettlementGate;
+import network.superblock.superblock.publishing.RollBackHold;
 import network.superblock.superblock.publishing.StoredSettlement;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,13 +96,13 @@ class SettlementStoreTest {
   @Test
   void holdsAndReleases() {
     apply(new RollBackSeen(1));
-    assertThat(standing().gate()).isEqualTo(new SettlementGate.Held(1));
+    assertThat(standing().gate()).isEqualTo(new RollBackHold.Held(1));
 
     apply(new RollBackSeen(2), new RollBackReorgedOut(1));
-    assertThat(standing().gate()).isEqualTo(new SettlementGate.Held(2));
+    assertThat(standing().gate()).isEqualTo(new RollBackHold.Held(2));
 
     apply(new RollBackReorgedOut(2));
-    assertThat(standing().gate()).isEqualTo(new SettlementGate.Open());
+    assertThat(standing().gate()).isEqualTo(new RollBackHold.Open());
     assertThat(database.announced())
         .containsExactly(
             new SettlementEvent.RollBackSeen(1),
@@ -116,7 +116,7 @@ class SettlementStoreTest {
     apply(new RollBackSeen(1));
     apply(rolledBack(1, first.number(), first.hash()));
 
-    assertThat(standing().gate()).isEqualTo(new SettlementGate.Open());
+    assertThat(standing().gate()).isEqualTo(new RollBackHold.Open());
     assertThat(standing().rollBacks()).isEqualTo(1);
     assertThat(standing().highest()).isEqualTo(first.number());
     assertThat(database.announced())

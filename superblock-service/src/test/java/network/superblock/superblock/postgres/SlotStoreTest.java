@@ -12,7 +12,7 @@ import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.DeposedException;
 import network.superblock.runtime.postgres.TestRepositories;
 import network.superblock.superblock.assembly.ClosedSlot;
@@ -33,7 +33,7 @@ class SlotStoreTest {
 
   @Test
   void beginsAtTheBeginning() {
-    assertThat(database.fence.claim().block()).isEqualTo(SlotPlace.BEGINNING);
+    assertThat(database.fence.claim().block()).isEqualTo(SlotLogPosition.BEGINNING);
     assertThat(standing().candidates()).isEmpty();
   }
 
@@ -74,7 +74,7 @@ class SlotStoreTest {
     var slot = TestDatabase.check(script.build());
     database.keepAt(slot, 17);
 
-    assertThat(database.keepAt(slot, 17)).isEqualTo(new SlotResult.Passed());
+    assertThat(database.keepAt(slot, 17)).isEqualTo(new SlotResult.Skipped());
     assertThat(database.events()).containsExactly("superblock-queued");
   }
 
@@ -82,7 +82,7 @@ class SlotStoreTest {
   void movesOnAfterASlotWithoutASuperblock() {
     var unbuilt = new ClosedSlot.Unbuilt(script.pass().closed(), TestDatabase.CLOSED);
 
-    assertThat(database.keepAt(unbuilt, 9)).isEqualTo(new SlotResult.Passed());
+    assertThat(database.keepAt(unbuilt, 9)).isEqualTo(new SlotResult.Skipped());
     assertThat(database.fence.claim().block()).isEqualTo(TestDatabase.placeAt(9));
   }
 

@@ -15,7 +15,7 @@ import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.runtime.clock.ManualClock;
-import network.superblock.runtime.kafka.SlotPlace;
+import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.TestRepositories;
 import network.superblock.superblock.assembly.ClosedSlot;
 import network.superblock.superblock.assembly.SlotCheck;
@@ -107,8 +107,8 @@ public final class TestDatabase {
     return get(slots.keep(slot, placeAt(next)));
   }
 
-  static SlotPlace placeAt(long next) {
-    return new SlotPlace(next, Optional.of(new Leader(new Term(3), "slot-1")), 42);
+  static SlotLogPosition placeAt(long next) {
+    return new SlotLogPosition(next, Optional.of(new Leader(new Term(3), "slot-1")), 42);
   }
 
   List<ProtocolMessage> announced() {

@@ -23,7 +23,7 @@ final class Scene {
   private SuperblockRef base = new SuperblockRef(number(0), AbiWord.of(0x9e));
   private final List<PendingSuperblock> candidates = new ArrayList<>();
   private final List<L1Event> events = new ArrayList<>();
-  private SettlementGate gate = new SettlementGate.Open();
+  private RollBackHold gate = new RollBackHold.Open();
   private long rollBacks;
   private SuperblockRef head = base;
   private long counted;
@@ -80,7 +80,7 @@ final class Scene {
   }
 
   Scene holding(long ordinal) {
-    gate = new SettlementGate.Held(ordinal);
+    gate = new RollBackHold.Held(ordinal);
     return this;
   }
 

@@ -1,7 +1,7 @@
 package network.superblock.xtqueue.admission;
 
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.Refusal;
+import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.xtqueue.xt.StatusName;
 
 /** The queue's answer to a submission. */
@@ -14,5 +14,5 @@ public sealed interface AdmissionResult {
   record AlreadyKnown(XtId xt, StatusName status) implements AdmissionResult {}
 
   /** The queue does not take the xT. The detail is for people. */
-  record Refused(Refusal reason, String detail) implements AdmissionResult, XtValidation {}
+  record Refused(AdmissionRefusal reason, String detail) implements AdmissionResult, XtValidation {}
 }

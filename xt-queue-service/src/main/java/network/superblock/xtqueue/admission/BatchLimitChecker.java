@@ -12,9 +12,9 @@ import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.QueueOrder;
 import network.superblock.protocol.queue.QueueRules;
-import network.superblock.protocol.queue.Refusal;
 import network.superblock.wire.MessageCodec;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
@@ -75,16 +75,17 @@ public final class BatchLimitChecker {
     var status = known.get(request.id());
     if (status != null) return new AdmissionResult.AlreadyKnown(request.id(), status);
     if (paused)
-      return new Refused(Refusal.ADMISSION_PAUSED, "An operator has paused the admission");
+      return new Refused(AdmissionRefusal.ADMISSION_PAUSED, "An operator has paused the admission");
     if (request.objection().isPresent()) return request.objection().get();
     if (waiting + entered.size() >= rules.maxQueued())
       return new Refused(
-          Refusal.QUEUE_FULL, "The queue holds " + rules.maxQueued() + " xTs; try again later");
+          AdmissionRefusal.QUEUE_FULL,
+          "The queue holds " + rules.maxQueued() + " xTs; try again later");
     var signers = request.signers().stream().map(each -> requireNonNull(loads.get(each))).toList();
     for (var load : signers)
       if (load.waiting() >= rules.maxPerSigner())
         return new Refused(
-            Refusal.SIGNER_LIMIT,
+            AdmissionRefusal.SIGNER_LIMIT,
             "%d xTs signed by %s wait already".formatted(rules.maxPerSigner(), load.signer()));
     enter(request, signers);
     return new AdmissionResult.Queued(request.id());

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.queue.Refusal;
+import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.wire.transaction.TransactionDecoder;
 import network.superblock.wire.transaction.TransactionDecoding.Decoded;
@@ -59,7 +59,7 @@ public final class XtValidator {
     var expiresIn = requireNonNullElse(submission.expiresIn(), rules.defaultExpiry());
     if (!expiresIn.isPositive() || expiresIn.compareTo(rules.maxExpiry()) > 0)
       return new Refused(
-          Refusal.BAD_EXPIRY,
+          AdmissionRefusal.BAD_EXPIRY,
           "expiresIn must be positive and at most %s, not %s"
               .formatted(rules.maxExpiry(), expiresIn));
 
@@ -80,10 +80,12 @@ public final class XtValidator {
           }
           case WrongChain wrong -> {
             return new Refused(
-                Refusal.WRONG_CHAIN, place(leg, i) + " is signed for chain " + wrong.signedFor());
+                AdmissionRefusal.WRONG_CHAIN,
+                place(leg, i) + " is signed for chain " + wrong.signedFor());
           }
           case Malformed(var message) -> {
-            return new Refused(Refusal.MALFORMED_TRANSACTION, place(leg, i) + ": " + message);
+            return new Refused(
+                AdmissionRefusal.MALFORMED_TRANSACTION, place(leg, i) + ": " + message);
           }
         }
     }
@@ -96,21 +98,23 @@ public final class XtValidator {
   public static Optional<Refused> misshapen(XtSubmission submission) {
     var legs = submission.transactions();
     if (legs.size() < 2)
-      return refuse(Refusal.SINGLE_CHAIN, "An xT spans at least two chains, not " + legs.size());
+      return refuse(
+          AdmissionRefusal.SINGLE_CHAIN, "An xT spans at least two chains, not " + legs.size());
     if (legs.size() > RequestLimits.MAX_CHAINS)
       return refuse(
-          Refusal.TOO_MANY_CHAINS,
+          AdmissionRefusal.TOO_MANY_CHAINS,
           "It names %d chains; the limit is %d".formatted(legs.size(), RequestLimits.MAX_CHAINS));
     var chains = new TreeSet<ChainId>();
     var bytes = 0L;
     for (var leg : legs) {
       if (!chains.add(leg.chainId()))
-        return refuse(Refusal.CHAIN_NAMED_TWICE, "Chain " + leg.chainId() + " is named twice");
+        return refuse(
+            AdmissionRefusal.CHAIN_NAMED_TWICE, "Chain " + leg.chainId() + " is named twice");
       if (leg.rawTransactions().isEmpty())
-        return refuse(Refusal.EMPTY_LEG, "Chain " + leg.chainId() + " has no transaction");
+        return refuse(AdmissionRefusal.EMPTY_LEG, "Chain " + leg.chainId() + " has no transaction");
       if (leg.rawTransactions().size() > RequestLimits.MAX_TRANSACTIONS_PER_CHAIN)
         return refuse(
-            Refusal.TOO_MANY_TRANSACTIONS,
+            AdmissionRefusal.TOO_MANY_TRANSACTIONS,
             "Chain %s has %d transactions; the limit is %d"
                 .formatted(
                     leg.chainId(),
@@ -120,7 +124,7 @@ public final class XtValidator {
     }
     if (bytes > RequestLimits.MAX_BYTES)
       return refuse(
-          Refusal.TOO_LARGE,
+          AdmissionRefusal.TOO_LARGE,
           "The transactions have %d bytes; the limit is %d"
               .formatted(bytes, RequestLimits.MAX_BYTES));
     return Optional.empty();
@@ -129,21 +133,21 @@ public final class XtValidator {
   private Optional<Refused> objection(SortedSet<ChainId> chains) {
     if (rollups.traffic() == RollupDirectory.Traffic.HALTED)
       return refuse(
-          Refusal.ADMISSION_PAUSED, "An operator has halted all cross-chain transactions");
+          AdmissionRefusal.ADMISSION_PAUSED, "An operator has halted all cross-chain transactions");
     for (var chain : chains)
       switch (rollups.registrationOf(chain)) {
         case ACTIVE -> {}
         case INACTIVE -> {
-          return refuse(Refusal.INACTIVE_CHAIN, "Chain " + chain + " takes no part now");
+          return refuse(AdmissionRefusal.INACTIVE_CHAIN, "Chain " + chain + " takes no part now");
         }
         case UNKNOWN -> {
-          return refuse(Refusal.UNKNOWN_CHAIN, "Chain " + chain + " is not registered");
+          return refuse(AdmissionRefusal.UNKNOWN_CHAIN, "Chain " + chain + " is not registered");
         }
       }
     return Optional.empty();
   }
 
-  private static Optional<Refused> refuse(Refusal reason, String detail) {
+  private static Optional<Refused> refuse(AdmissionRefusal reason, String detail) {
     return Optional.of(new Refused(reason, detail));
   }
 

@@ -16,7 +16,7 @@ import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import network.superblock.protocol.queue.Refusal;
+import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.runtime.http.ProblemType;
 import network.superblock.xtqueue.simulation.SimulationException;
 import org.springdoc.core.customizers.OpenApiCustomizer;
@@ -46,7 +46,7 @@ class ProblemDocumentation implements OpenApiCustomizer {
               ProblemType.MALFORMED_BODY,
               ProblemType.BODY_TOO_LARGE,
               ProblemType.UNSUPPORTED_MEDIA_TYPE));
-      for (var refusal : Refusal.values()) problems.add(RefusalProblems.of(refusal));
+      for (var refusal : AdmissionRefusal.values()) problems.add(RefusalProblems.of(refusal));
     }
     if (path.endsWith("/simulate"))
       for (var kind : SimulationException.Kind.values()) problems.add(RefusalProblems.of(kind));

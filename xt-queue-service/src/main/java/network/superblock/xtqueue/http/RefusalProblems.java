@@ -1,7 +1,7 @@
 package network.superblock.xtqueue.http;
 
 import java.util.Locale;
-import network.superblock.protocol.queue.Refusal;
+import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.runtime.http.ProblemType;
 import network.superblock.xtqueue.simulation.SimulationException;
 import org.springframework.http.HttpStatus;
@@ -11,7 +11,7 @@ final class RefusalProblems {
 
   private RefusalProblems() {}
 
-  static ProblemType of(Refusal refusal) {
+  static ProblemType of(AdmissionRefusal refusal) {
     return switch (refusal) {
       case SINGLE_CHAIN -> invalid(refusal, "An xT spans at least two chains");
       case CHAIN_NAMED_TWICE -> invalid(refusal, "A chain is named twice");
@@ -57,11 +57,11 @@ final class RefusalProblems {
     };
   }
 
-  private static ProblemType invalid(Refusal refusal, String title) {
+  private static ProblemType invalid(AdmissionRefusal refusal, String title) {
     return type(refusal, HttpStatus.UNPROCESSABLE_CONTENT, title);
   }
 
-  private static ProblemType type(Refusal refusal, HttpStatus status, String title) {
+  private static ProblemType type(AdmissionRefusal refusal, HttpStatus status, String title) {
     return new ProblemType(
         refusal.name().toLowerCase(Locale.ROOT).replace('_', '-'), status, title);
   }

@@ -2,7 +2,7 @@ package network.superblock.xtqueue.http;
 
 import java.util.List;
 import network.superblock.runtime.http.ProblemType;
-import network.superblock.runtime.lifecycle.DependencyWatch;
+import network.superblock.runtime.lifecycle.DependencyMonitor;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
@@ -13,10 +13,11 @@ import reactor.core.publisher.Mono;
 @Component
 class UntilMigratedFilter implements WebFilter {
 
-  private final List<DependencyWatch> stores;
+  private final List<DependencyMonitor> stores;
 
-  UntilMigratedFilter(List<DependencyWatch> dependencies) {
-    this.stores = dependencies.stream().filter(watch -> watch.name().equals("postgres")).toList();
+  UntilMigratedFilter(List<DependencyMonitor> dependencies) {
+    this.stores =
+        dependencies.stream().filter(monitor -> monitor.name().equals("postgres")).toList();
   }
 
   @Override
@@ -27,6 +28,6 @@ class UntilMigratedFilter implements WebFilter {
   }
 
   private boolean isOpen() {
-    return stores.stream().allMatch(watch -> watch.opened().toCompletableFuture().isDone());
+    return stores.stream().allMatch(monitor -> monitor.opened().toCompletableFuture().isDone());
   }
 }

@@ -58,7 +58,7 @@ final class L1HaltWatcher implements AutoCloseable {
     return failure instanceof JsonRpcException error && error.nodeMessage().contains("revert");
   }
 
-  /** After the first answer, the watch over L1 reports outages. */
+  /** After the first answer, the monitor of L1 reports outages. */
   private void report(Throwable failure) {
     if (traffic == Traffic.NOT_READ_YET && !hasWarned)
       log.warn(

@@ -46,7 +46,7 @@ record XtRow(
     return new XtEntry(
         seq,
         id,
-        new XtLifecycle.Terms(chains, expiresAt),
+        new XtLifecycle.XtConstraints(chains, expiresAt),
         status,
         Optional.ofNullable(offeredSlot));
   }

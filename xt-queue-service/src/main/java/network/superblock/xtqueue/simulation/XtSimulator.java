@@ -15,7 +15,7 @@ import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.jsonrpc.MalformedResponseException;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.runtime.simulation.LegQuestion;
+import network.superblock.runtime.simulation.SimulateLegRequest;
 import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.xtqueue.SequencerEndpoints;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
@@ -69,7 +69,7 @@ public final class XtSimulator {
     if (questions.isEmpty()) return Mono.just(SimulationReport.of(xt, run));
     if (round > MAX_ROUNDS
         || questions.values().stream()
-            .anyMatch(leg -> leg.exchange().delivered().size() > LegQuestion.MAX_MESSAGES))
+            .anyMatch(leg -> leg.exchange().delivered().size() > SimulateLegRequest.MAX_MESSAGES))
       return fail(Kind.TOO_DEEP, "The xT exchanges more messages than a simulation allows");
     return Flux.fromIterable(questions.entrySet())
         // Errors are raised in chain order, so the result does not depend on who answers first.
@@ -81,13 +81,13 @@ public final class XtSimulator {
   }
 
   private Mono<Map.Entry<ChainId, SimulationResult>> ask(ChainId chain, Executing leg) {
-    var question = new LegQuestion(leg.leg().transactions(), leg.exchange().delivered());
+    var question = new SimulateLegRequest(leg.leg().transactions(), leg.exchange().delivered());
     var who = "The sequencer of chain " + chain + ": ";
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
         .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, who + "no endpoint is registered for it"))
         .publishOn(JsonRpcClient.THREADS)
         .map(endpoint ->
-            client(chain, endpoint).call(LegQuestion.METHOD, SimulationJson.write(question)))
+            client(chain, endpoint).call(SimulateLegRequest.METHOD, SimulationJson.write(question)))
         .map(result -> Map.entry(chain, SimulationJson.answer(result)))
         .onErrorResume(failure ->
             switch (failure) {

@@ -14,7 +14,7 @@ import network.superblock.protocol.queue.XtStatus;
  * @param offeredIn the slot for which it is offered; empty once that slot has decided it or is over
  */
 public record XtEntry(
-    long seq, XtId id, XtLifecycle.Terms terms, XtStatus status, Optional<Slot> offeredIn) {
+    long seq, XtId id, XtLifecycle.XtConstraints terms, XtStatus status, Optional<Slot> offeredIn) {
 
   /** Says whether it takes up a place in the queue. */
   public boolean isWaiting() {

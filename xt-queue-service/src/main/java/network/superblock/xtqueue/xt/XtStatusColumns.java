@@ -12,7 +12,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.queue.XtStatus;
-import network.superblock.protocol.queue.XtStatus.Blocks;
+import network.superblock.protocol.queue.XtStatus.XtBlocks;
 import org.jspecify.annotations.Nullable;
 
 /** A status as plain columns, for tables and JSON. A column that the status lacks is null. */
@@ -54,7 +54,10 @@ public record XtStatusColumns(
   }
 
   private static XtStatusColumns settled(
-      StatusName name, Blocks blocks, SuperblockNumber superblock, @Nullable Hash32 l1Transaction) {
+      StatusName name,
+      XtBlocks blocks,
+      SuperblockNumber superblock,
+      @Nullable Hash32 l1Transaction) {
     var instance = blocks.instance();
     return new XtStatusColumns(
         name, null, instance.slot(), instance.sequence(), superblock, l1Transaction);
@@ -93,8 +96,8 @@ public record XtStatusColumns(
     return Optional.ofNullable(slot).map(_ -> new InstanceId(known(slot), known(sequence)));
   }
 
-  private Blocks in(SortedMap<ChainId, BlockRef> blocks) {
-    return new Blocks(instance().orElseThrow(), blocks);
+  private XtBlocks in(SortedMap<ChainId, BlockRef> blocks) {
+    return new XtBlocks(instance().orElseThrow(), blocks);
   }
 
   private <T> T known(@Nullable T fact) {

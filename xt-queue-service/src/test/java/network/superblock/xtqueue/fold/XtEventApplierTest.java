@@ -74,7 +74,7 @@ class XtEventApplierTest {
 
   @BeforeEach
   void queue() {
-    var terms = new XtLifecycle.Terms(XT.chains(), NOW.plusSeconds(600));
+    var terms = new XtLifecycle.XtConstraints(XT.chains(), NOW.plusSeconds(600));
     entries.put(XT.id(), new XtEntry(1, XT.id(), terms, new XtStatus.Queued(0), Optional.of(SLOT)));
   }
 
@@ -121,8 +121,8 @@ class XtEventApplierTest {
     return Objects.requireNonNull(entries.get(XT.id())).status();
   }
 
-  private static XtStatus.Blocks blocks() {
-    return new XtStatus.Blocks(INSTANCE, new TreeMap<>(Map.of(A, BLOCK, B, BLOCK)));
+  private static XtStatus.XtBlocks blocks() {
+    return new XtStatus.XtBlocks(INSTANCE, new TreeMap<>(Map.of(A, BLOCK, B, BLOCK)));
   }
 
   /** All orders in which two topics can be read. */

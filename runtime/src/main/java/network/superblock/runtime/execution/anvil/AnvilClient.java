@@ -63,7 +63,7 @@ public final class AnvilClient implements ExecutionClient {
   private final AnvilReads reads;
 
   /** Set while the anvil's newest block may be one that is not adopted. */
-  private Optional<Trial> trial = Optional.empty();
+  private Optional<TrialBlock> trial = Optional.empty();
 
   /**
    * A block that anvil has mined only to execute it. It is rolled back unless it is adopted.
@@ -71,7 +71,7 @@ public final class AnvilClient implements ExecutionClient {
    * @param parent the adopted head
    * @param block empty until the anvil has said what it mined
    */
-  private record Trial(BlockHeader parent, Optional<Payload> block) {}
+  private record TrialBlock(BlockHeader parent, Optional<Payload> block) {}
 
   /** Anvil needs these values before it mines a block. It chooses the randomness itself. */
   private record Environment(
@@ -163,7 +163,7 @@ public final class AnvilClient implements ExecutionClient {
             attributes.feeRecipient(),
             parent.gasLimit(),
             parent.nextBaseFee());
-    trial = Optional.of(new Trial(parent, Optional.empty()));
+    trial = Optional.of(new TrialBlock(parent, Optional.empty()));
     var refusals = mine(environment, top, pool);
     var payload = rpc.newest(Stream.concat(top.stream(), pool.stream()).toList());
     var mined = payload.block().transactions();
@@ -171,7 +171,7 @@ public final class AnvilClient implements ExecutionClient {
       if (i == mined.size() || !mined.get(i).equals(top.get(i)))
         return refusal(top.get(i), payload.header(), refusals);
     }
-    trial = Optional.of(new Trial(parent, Optional.of(payload)));
+    trial = Optional.of(new TrialBlock(parent, Optional.of(payload)));
     return new Built(payload);
   }
 
@@ -210,9 +210,9 @@ public final class AnvilClient implements ExecutionClient {
     var head = head();
     if (isAdopted(payload.header())) return new Valid();
     if (!head.hash().equals(payload.header().parentHash())) return missing(payload.header());
-    trial = Optional.of(new Trial(head, Optional.empty()));
+    trial = Optional.of(new TrialBlock(head, Optional.empty()));
     var status = mine(payload);
-    if (status instanceof Valid) trial = Optional.of(new Trial(head, Optional.of(payload)));
+    if (status instanceof Valid) trial = Optional.of(new TrialBlock(head, Optional.of(payload)));
     return status;
   }
 
@@ -239,7 +239,7 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   private boolean isOnTrial(Payload payload) {
-    return trial.flatMap(Trial::block).filter(payload::equals).isPresent();
+    return trial.flatMap(TrialBlock::block).filter(payload::equals).isPresent();
   }
 
   @Override

@@ -28,7 +28,7 @@ final class AnvilFilters {
 
   private sealed interface Filter {}
 
-  private record Blocks(long seen) implements Filter {}
+  private record BlockFilter(long seen) implements Filter {}
 
   private record Logs(long seen, ObjectNode criteria) implements Filter {}
 
@@ -48,7 +48,7 @@ final class AnvilFilters {
     var id = first.isString() ? first.stringValue() : "";
     return Optional.ofNullable(
         switch (method) {
-          case "eth_newBlockFilter" -> install(new Blocks(head()));
+          case "eth_newBlockFilter" -> install(new BlockFilter(head()));
           case "eth_newPendingTransactionFilter" -> install(new Pending(NODES.arrayNode()));
           case "eth_newFilter" -> install(logFilter(first));
           case "eth_getFilterChanges" -> changes(id);
@@ -71,7 +71,7 @@ final class AnvilFilters {
   void wentBackTo(BlockNumber head) {
     filters.replaceAll((_, filter) ->
         switch (filter) {
-          case Blocks(var seen) -> new Blocks(Math.min(seen, head.value()));
+          case BlockFilter(var seen) -> new BlockFilter(Math.min(seen, head.value()));
           case Logs(var seen, var criteria) -> new Logs(Math.min(seen, head.value()), criteria);
           case Pending pending -> pending;
         });
@@ -99,13 +99,13 @@ final class AnvilFilters {
         filters.putLast(id, new Pending(NODES.arrayNode()));
         yield hashes;
       }
-      case Blocks(var seen) -> {
+      case BlockFilter(var seen) -> {
         var last = Math.min(head(), seen + MAX_CHANGES);
         var hashes = NODES.arrayNode();
         for (var number = seen + 1; number <= last; number++)
           rpc.header(new BlockNumber(number))
               .ifPresent(block -> hashes.add(block.hash().toString()));
-        filters.putLast(id, new Blocks(last));
+        filters.putLast(id, new BlockFilter(last));
         yield hashes;
       }
       case Logs(var seen, var criteria) -> {

@@ -64,9 +64,9 @@ public final class GethClient implements ExecutionClient {
   private volatile Hash32 executed = Hash32.ZERO;
 
   /** If the mempool adds nothing, the next block is often this one. */
-  private volatile @Nullable Trial lastTrial;
+  private volatile @Nullable CachedBuild lastTrial;
 
-  private record Trial(BlockAttributes attributes, List<Bytes> transactions, Built built) {}
+  private record CachedBuild(BlockAttributes attributes, List<Bytes> transactions, Built built) {}
 
   /**
    * Makes a client from its two endpoints.
@@ -99,7 +99,7 @@ public final class GethClient implements ExecutionClient {
   @Override
   public BuildResult build(BlockAttributes attributes, List<Bytes> transactions) {
     var result = buildOf(attributes, transactions);
-    if (result instanceof Built built) lastTrial = new Trial(attributes, transactions, built);
+    if (result instanceof Built built) lastTrial = new CachedBuild(attributes, transactions, built);
     return result;
   }
 
@@ -113,7 +113,7 @@ public final class GethClient implements ExecutionClient {
     var pool = PoolPart.of(all, top, admitted);
     if (top.isEmpty() && pool.transactions().size() == all.size()) return alone;
     if (pool.transactions().isEmpty()
-        && lastTrial instanceof Trial(var planned, var transactions, var built)
+        && lastTrial instanceof CachedBuild(var planned, var transactions, var built)
         && planned.equals(attributes)
         && transactions.equals(top)) return built;
     for (var leftOut = 1; ; leftOut++) {

@@ -11,14 +11,14 @@ import network.superblock.protocol.queue.RequestLimits;
  * @param transactions the leg's signed transactions, in order
  * @param inbox the messages to put before them, in order
  */
-public record LegQuestion(List<Bytes> transactions, List<MailboxMessage> inbox) {
+public record SimulateLegRequest(List<Bytes> transactions, List<MailboxMessage> inbox) {
 
   public static final String METHOD = "superblock_simulateTransactions";
 
   /** A leg may get at most this many messages. */
   public static final int MAX_MESSAGES = 256;
 
-  public LegQuestion {
+  public SimulateLegRequest {
     transactions = List.copyOf(transactions);
     inbox = List.copyOf(inbox);
     if (transactions.isEmpty() || transactions.size() > RequestLimits.MAX_TRANSACTIONS_PER_CHAIN)

@@ -19,14 +19,15 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @Timeout(20)
-class ActivitiesTest {
+class ServiceTasksTest {
 
   private static final BackOff QUICK = new BackOff(Duration.ofMillis(1), Duration.ofMillis(2));
 
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Throwable> stopped = new CompletableFuture<>();
   private final Server server = new Server();
-  private final DependencyWatch watch = new DependencyWatch(server, QUICK, Duration.ofMillis(5));
+  private final DependencyMonitor watch =
+      new DependencyMonitor(server, QUICK, Duration.ofMillis(5));
 
   /** Something outside that comes and goes. */
   private static final class Server implements Dependency {
@@ -50,7 +51,7 @@ class ActivitiesTest {
     }
   }
 
-  private class Recording implements Activity {
+  private class Recording implements ServiceTask {
 
     private final String name;
 
@@ -76,17 +77,17 @@ class ActivitiesTest {
 
   @Test
   void startInOrderWhenAllIsThereAndStopInTheOtherOrder() {
-    var activities = activities(new Recording("one"), new Recording("two"));
+    var tasks = tasks(new Recording("one"), new Recording("two"));
     watch.start();
-    activities.start();
+    tasks.start();
     await()
         .until(() -> watch.health().getDetails().containsValue("IllegalStateException: not there"));
-    assertThat(activities.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-    assertThat(activities.health().getDetails()).containsEntry("reason", "waiting for server");
+    assertThat(tasks.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+    assertThat(tasks.health().getDetails()).containsEntry("reason", "waiting for server");
     assertThat(calls).isEmpty();
     server.there = true;
-    await().until(() -> activities.health().getStatus().equals(Status.UP));
-    activities.stop();
+    await().until(() -> tasks.health().getStatus().equals(Status.UP));
+    tasks.stop();
     assertThat(calls).containsExactly("start one", "start two", "stop two", "stop one");
   }
 
@@ -94,8 +95,8 @@ class ActivitiesTest {
   void aStartThatMeetsAnOutageIsRepeated() {
     server.there = true;
     var attempts = new AtomicInteger();
-    var activities =
-        activities(
+    var tasks =
+        tasks(
             new Recording("one") {
               @Override
               public void start() throws Exception {
@@ -105,18 +106,18 @@ class ActivitiesTest {
               }
             });
     watch.start();
-    activities.start();
+    tasks.start();
     await().until(() -> calls.contains("start one"));
     assertThat(attempts).hasValue(3);
-    activities.stop();
+    tasks.stop();
   }
 
   @Test
   void aStartThatFailsStopsTheService() {
     server.there = true;
     var failure = new IllegalStateException("cannot know");
-    var activities =
-        activities(
+    var tasks =
+        tasks(
             new Recording("one") {
               @Override
               public void start() {
@@ -124,17 +125,17 @@ class ActivitiesTest {
               }
             });
     watch.start();
-    activities.start();
+    tasks.start();
     assertThat(stopped.join()).isSameAs(failure);
-    activities.stop();
+    tasks.stop();
   }
 
   @Test
   void canBeStoppedBeforeAnythingWasThere() {
-    var activities = activities(new Recording("one"));
+    var tasks = tasks(new Recording("one"));
     watch.start();
-    activities.start();
-    activities.stop();
+    tasks.start();
+    tasks.stop();
     assertThat(calls).containsExactly("stop one");
   }
 
@@ -193,7 +194,8 @@ class ActivitiesTest {
     assertThatThrownBy(retrying::get).hasCauseInstanceOf(InterruptedException.class);
   }
 
-  private Activities activities(Activity... all) {
-    return new Activities(List.of(all), List.of(watch), (_, failure) -> stopped.complete(failure));
+  private ServiceTasks tasks(ServiceTask... all) {
+    return new ServiceTasks(
+        List.of(all), List.of(watch), (_, failure) -> stopped.complete(failure));
   }
 }

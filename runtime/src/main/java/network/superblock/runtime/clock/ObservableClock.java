@@ -3,7 +3,7 @@ package network.superblock.runtime.clock;
 import java.time.InstantSource;
 
 /** A clock that tells listeners when it is set, so that their timers fire at once. */
-public interface AnnouncedClock extends InstantSource {
+public interface ObservableClock extends InstantSource {
 
   /** Calls {@code listener} after every move, on the thread that moves the clock. */
   void onMove(Runnable listener);

@@ -22,9 +22,9 @@ import network.superblock.protocol.slot.SlotState.StartingSlot;
  * so a new leader reaches the same state. It lacks only votes, offers and verdicts, and reads those
  * again from the offsets in the slot's opening.
  */
-public final class SlotLog {
+public final class SlotLogApplier {
 
-  private SlotLog() {}
+  private SlotLogApplier() {}
 
   public static SlotState beforeFirst(Ledger genesis) {
     return new StartingSlot(LedgerState.of(genesis));
@@ -32,7 +32,7 @@ public final class SlotLog {
 
   /** Returns the state after a slot's opening, which does not depend on earlier records. */
   public static SlotState startingWith(Opens opens) {
-    return new Free(SlotRun.opened(opens.opening()));
+    return new Free(OpenSlotState.opened(opens.opening()));
   }
 
   /**

@@ -16,15 +16,15 @@ import org.slf4j.LoggerFactory;
  * Stores a place in the slot topic for services without a database, as the offset of a consumer
  * group without members. A replica that does not find it reads from the oldest record.
  */
-public final class SharedSlotPlace {
+public final class SharedSlotLogPosition {
 
-  private static final Logger log = LoggerFactory.getLogger(SharedSlotPlace.class);
+  private static final Logger log = LoggerFactory.getLogger(SharedSlotLogPosition.class);
 
   private final KafkaBroker broker;
   private final String group;
   private final OutageLog outage = new OutageLog(log, "the place in the slot topic is kept again");
 
-  SharedSlotPlace(KafkaBroker broker, String group) {
+  SharedSlotLogPosition(KafkaBroker broker, String group) {
     this.broker = broker;
     this.group = group;
   }
@@ -34,7 +34,7 @@ public final class SharedSlotPlace {
    *
    * @throws UnavailableException if the topic has lost records that were read when it was kept
    */
-  public Optional<SlotPlace> read() {
+  public Optional<SlotLogPosition> read() {
     try {
       var all =
           broker.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
@@ -45,7 +45,7 @@ public final class SharedSlotPlace {
       broker.requireSlotsUpTo(Long.parseLong(words[0]));
       var leader = new Leader(new Term(Long.parseLong(words[1])), words[3]);
       return Optional.of(
-          new SlotPlace(kept.offset(), Optional.of(leader), Long.parseLong(words[2])));
+          new SlotLogPosition(kept.offset(), Optional.of(leader), Long.parseLong(words[2])));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while Kafka was asked", e);
@@ -60,7 +60,7 @@ public final class SharedSlotPlace {
    *
    * @param read the offset after the last record that was read, which reveals lost records
    */
-  public void keep(SlotPlace place, long read) {
+  public void keep(SlotLogPosition place, long read) {
     var leader = place.leader().orElseThrow();
     var metadata = read + " " + leader.term() + " " + place.l1Block() + " " + leader.replica();
     var offsets = Map.of(KafkaBroker.SLOTS, new OffsetAndMetadata(place.next(), metadata));

@@ -1,7 +1,7 @@
 package network.superblock.runtime.lifecycle;
 
 /** A service's own work, which starts when all its dependencies are available. */
-public interface Activity {
+public interface ServiceTask {
 
   /**
    * Starts the work and returns. Called again after an {@link UnavailableException}, which must

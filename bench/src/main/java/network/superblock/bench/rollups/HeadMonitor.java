@@ -13,7 +13,7 @@ import network.superblock.devnet.chain.ChainClient;
 import network.superblock.protocol.ChainId;
 
 /** Looks at an execution client all the time, and notes when it has each new head. */
-final class HeadWatch implements AutoCloseable {
+final class HeadMonitor implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofMillis(25);
 
@@ -21,7 +21,7 @@ final class HeadWatch implements AutoCloseable {
   private final NavigableMap<BigInteger, Instant> seen = new ConcurrentSkipListMap<>();
   private final Thread thread;
 
-  HeadWatch(ChainId chain, URI node) {
+  HeadMonitor(ChainId chain, URI node) {
     this.node = new ChainClient(node, chain.value());
     this.thread = Thread.ofVirtual().start(this::watch);
   }

@@ -12,30 +12,31 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts a service's activities in order once all its dependencies are open, and stops them in
- * reverse order. The service is ready when all have started.
+ * Starts a service's tasks in order once all its dependencies are open, and stops them in reverse
+ * order. The service is ready when all have started.
  */
+// Operators know this health check under the name "activities".
 @Component("activitiesHealthIndicator")
-public final class Activities implements SmartLifecycle, HealthIndicator {
+public final class ServiceTasks implements SmartLifecycle, HealthIndicator {
 
-  private static final Logger log = LoggerFactory.getLogger(Activities.class);
+  private static final Logger log = LoggerFactory.getLogger(ServiceTasks.class);
 
-  private final List<Activity> activities;
-  private final List<DependencyWatch> dependencies;
+  private final List<ServiceTask> tasks;
+  private final List<DependencyMonitor> dependencies;
   private final ServiceStop serviceStop;
   private volatile boolean started;
   private volatile @Nullable Thread starter;
 
-  Activities(
-      List<Activity> activities, List<DependencyWatch> dependencies, ServiceStop serviceStop) {
-    this.activities = activities;
+  ServiceTasks(
+      List<ServiceTask> tasks, List<DependencyMonitor> dependencies, ServiceStop serviceStop) {
+    this.tasks = tasks;
     this.dependencies = dependencies;
     this.serviceStop = serviceStop;
   }
 
   @Override
   public void start() {
-    starter = Thread.ofPlatform().daemon().name("activities").start(this::startAll);
+    starter = Thread.ofPlatform().daemon().name("tasks").start(this::startAll);
   }
 
   @Override
@@ -45,11 +46,11 @@ public final class Activities implements SmartLifecycle, HealthIndicator {
     started = false;
     if (thread == null) return;
     Threads.stop(thread);
-    for (var activity : activities.reversed()) {
+    for (var task : tasks.reversed()) {
       try {
-        activity.stop();
+        task.stop();
       } catch (RuntimeException e) {
-        log.warn("{} did not stop cleanly", activity.getClass().getSimpleName(), e);
+        log.warn("{} did not stop cleanly", task.getClass().getSimpleName(), e);
       }
     }
   }
@@ -61,14 +62,14 @@ public final class Activities implements SmartLifecycle, HealthIndicator {
 
   @Override
   public int getPhase() {
-    return Phases.ACTIVITIES;
+    return Phases.SERVICE_TASKS;
   }
 
   @Override
   public Health health() {
     if (started) return Health.up().build();
     var missing = dependencies.stream().filter(each -> !each.isAvailable());
-    var names = missing.map(DependencyWatch::name).collect(joining(", "));
+    var names = missing.map(DependencyMonitor::name).collect(joining(", "));
     var reason = names.isEmpty() ? "starting" : "waiting for " + names;
     return Health.outOfService().withDetail("reason", reason).build();
   }
@@ -76,16 +77,16 @@ public final class Activities implements SmartLifecycle, HealthIndicator {
   private void startAll() {
     try {
       for (var dependency : dependencies) dependency.opened().toCompletableFuture().get();
-      for (var activity : activities)
+      for (var task : tasks)
         BackOff.DEFAULT.retry(
-            "starting " + activity.getClass().getSimpleName(),
+            "starting " + task.getClass().getSimpleName(),
             UnavailableException.class::isInstance,
             () -> {
-              activity.start();
+              task.start();
               return true;
             });
       started = true;
-      if (!activities.isEmpty()) log.info("at work");
+      if (!tasks.isEmpty()) log.info("at work");
     } catch (InterruptedException _) {
       // The service was stopped first.
     } catch (Exception e) {

@@ -10,9 +10,9 @@ import network.superblock.runtime.lifecycle.OutageLog;
 import org.slf4j.LoggerFactory;
 
 /** Logs a collector's outage once. OpenTelemetry would log a stack trace for every batch. */
-final class CollectorWatch implements SpanExporter {
+final class OutageLoggingExporter implements SpanExporter {
 
-  private static final org.slf4j.Logger log = LoggerFactory.getLogger(CollectorWatch.class);
+  private static final org.slf4j.Logger log = LoggerFactory.getLogger(OutageLoggingExporter.class);
 
   // The field keeps the logger, and so its level, from being garbage-collected.
   private static final Logger WORDY = Logger.getLogger("io.opentelemetry.exporter");
@@ -21,7 +21,7 @@ final class CollectorWatch implements SpanExporter {
   private final String place;
   private final OutageLog outage;
 
-  CollectorWatch(SpanExporter exporter, String place) {
+  OutageLoggingExporter(SpanExporter exporter, String place) {
     this.exporter = exporter;
     this.place = place;
     this.outage = new OutageLog(log, "traces are taken again at " + place);

@@ -6,14 +6,14 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 
 /** The instance that a rollup is in, as its sequencer sees it. */
-public sealed interface XtRun {
+public sealed interface BundleParticipation {
 
   InstanceId instance();
 
   XtId xt();
 
   /** The sequencer has executed the legs or will do so. */
-  sealed interface Taken extends XtRun {
+  sealed interface Taken extends BundleParticipation {
     BundleLegs legs();
 
     /** The number of the last vote, 0 before the first. */
@@ -33,7 +33,7 @@ public sealed interface XtRun {
   }
 
   /** The publisher has not answered a withdrawal, so the votes may still commit the xT. */
-  sealed interface Unanswered extends XtRun {
+  sealed interface Unanswered extends BundleParticipation {
 
     /** The withdrawal's number. */
     VoteNumber number();
@@ -65,5 +65,5 @@ public sealed interface XtRun {
   /** The sequencer has withdrawn all votes that an earlier process may have cast. */
   record Inherited(InstanceId instance, XtId xt, VoteNumber number) implements Unanswered {}
 
-  record Refused(InstanceId instance, XtId xt) implements XtRun {}
+  record Refused(InstanceId instance, XtId xt) implements BundleParticipation {}
 }

@@ -14,13 +14,13 @@ import network.superblock.protocol.Hash32;
  * @param since when these began to wait
  * @param head the highest block that still stands
  */
-public record Rewind(
+public record ReorgChanges(
     Set<Hash32> gone,
     Map<Hash32, PendingCommitment.Missing> waiting,
     Instant since,
     PreconfHead head) {
 
-  public Rewind {
+  public ReorgChanges {
     gone = Set.copyOf(gone);
     waiting = Map.copyOf(waiting);
   }

@@ -34,9 +34,9 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 
 /** Applies the slot topic to one rollup's chain. A repeated record changes nothing. */
-final class ChainLog {
+final class ChainLogApplier {
 
-  private ChainLog() {}
+  private ChainLogApplier() {}
 
   /**
    * Says whether the chain must restart from the ledger. It must if the rollup is new, has a later

@@ -15,27 +15,29 @@ import network.superblock.protocol.mailbox.UnreadMessages;
  *     them
  * @param sent messages on their way to peers, in the order in which they were first written
  */
-public record Exchange(
+public record LegMessages(
     UnreadMessages arrived, List<MailboxMessage> delivered, List<MailboxMessage> sent) {
 
-  static final Exchange NONE = new Exchange(UnreadMessages.EMPTY, List.of(), List.of());
+  static final LegMessages NONE = new LegMessages(UnreadMessages.EMPTY, List.of(), List.of());
 
-  public Exchange {
+  public LegMessages {
     delivered = List.copyOf(delivered);
     sent = List.copyOf(sent);
   }
 
-  Exchange keeping(MailboxMessage message) {
-    return new Exchange(arrived.with(message), delivered, sent);
+  LegMessages keeping(MailboxMessage message) {
+    return new LegMessages(arrived.with(message), delivered, sent);
   }
 
-  Exchange delivering(MailboxMessage message) {
-    return new Exchange(
+  LegMessages delivering(MailboxMessage message) {
+    return new LegMessages(
         arrived.without(message.header()), appended(delivered, List.of(message)), sent);
   }
 
-  Exchange sending(List<MailboxMessage> messages) {
-    return messages.isEmpty() ? this : new Exchange(arrived, delivered, appended(sent, messages));
+  LegMessages sending(List<MailboxMessage> messages) {
+    return messages.isEmpty()
+        ? this
+        : new LegMessages(arrived, delivered, appended(sent, messages));
   }
 
   boolean hasDelivered(MailboxHeader header) {

@@ -16,10 +16,10 @@ import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.L2Block;
 
 /** Says whether a block's parent and number let it become the rollup's next block. */
-sealed interface BlockPlace {
+sealed interface BlockEligibility {
 
   /** The block is next, and must hold exactly these xTs. */
-  record Due(SortedMap<InstanceId, Bundle> xts) implements BlockPlace {
+  record Due(SortedMap<InstanceId, Bundle> xts) implements BlockEligibility {
 
     public Due {
       xts = Collections.unmodifiableSortedMap(new TreeMap<>(xts));
@@ -33,22 +33,22 @@ sealed interface BlockPlace {
   }
 
   /** The block must wait for an earlier block, or for a record that was not read yet. */
-  record Early() implements BlockPlace {}
+  record Early() implements BlockEligibility {}
 
-  record Refused(BlockFault fault, String detail) implements BlockPlace {}
+  record Refused(BlockFault fault, String detail) implements BlockEligibility {}
 
   /** The block needs no verdict: its vote no longer counts, or it is older than this store. */
-  record Past() implements BlockPlace {}
+  record Past() implements BlockEligibility {}
 
   /** Places a block on the chain. {@code before} lists the earlier blocks that also wait. */
-  static BlockPlace of(Sent sent, List<Sent> before, Known chain) {
+  static BlockEligibility of(Sent sent, List<Sent> before, Known chain) {
     return switch (sent) {
       case BlockSent block -> onHead(block.block(), before, chain);
       case CandidateSent candidate -> ofCandidate(candidate, before, chain);
     };
   }
 
-  private static BlockPlace ofCandidate(CandidateSent sent, List<Sent> before, Known chain) {
+  private static BlockEligibility ofCandidate(CandidateSent sent, List<Sent> before, Known chain) {
     var instance = sent.candidate().instance();
     var vote = sent.candidate().vote();
     if (instance.compareTo(chain.next()) >= 0) return new Early();
@@ -63,7 +63,7 @@ sealed interface BlockPlace {
     };
   }
 
-  private static BlockPlace onHead(L2Block block, List<Sent> before, Known chain) {
+  private static BlockEligibility onHead(L2Block block, List<Sent> before, Known chain) {
     var head = chain.head();
     if (block.number().compareTo(chain.since()) <= 0) return new Past();
     var last = "the last accepted block is " + head.number() + ", " + head.hash();

@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Import;
 /** Runs the real queue service with a registry that needs no L1. */
 @Configuration(proxyBeanMethods = false)
 @Import({XtQueueApplication.class, TopicsAutoConfiguration.class})
-class Queue {
+class BenchedQueueService {
 
   private static final Sender SENDER = new Sender.Publisher(Role.XT_QUEUE_SERVICE, "bench");
   private static final SigningKey KEY =
@@ -48,7 +48,7 @@ class Queue {
     settings.put("superblock.network.genesis-hash", "0x" + "11".repeat(32));
     settings.put("superblock.identity.sender", SENDER.id());
     settings.put("superblock.identity.key", KEY.exportHex());
-    return ServiceApplication.start(Queue.class, XtQueueApplication.NAME, settings);
+    return ServiceApplication.start(BenchedQueueService.class, XtQueueApplication.NAME, settings);
   }
 
   private static String postgres(PostgresDatabase database) {

@@ -15,16 +15,16 @@ import network.superblock.protocol.message.SlotRecord;
  * @param leftOut the rollups that could not settle with the slots before
  * @param next the sequence number of the next instance
  */
-public record SlotRun(
+public record OpenSlotState(
     Slot slot,
     LedgerState ledger,
     SortedSet<ChainId> leftOut,
     SequenceNumber next,
     WaitingOffers offers) {
 
-  static SlotRun opened(SlotOpening opening) {
+  static OpenSlotState opened(SlotOpening opening) {
     var ledger = LedgerState.of(opening.ledger());
-    return new SlotRun(
+    return new OpenSlotState(
         opening.slot(), ledger, ledger.leftOut(), new SequenceNumber(0), WaitingOffers.NONE);
   }
 
@@ -32,11 +32,11 @@ public record SlotRun(
     return new InstanceId(slot, next);
   }
 
-  SlotRun started() {
-    return new SlotRun(slot, ledger, leftOut, next.next(), offers);
+  OpenSlotState started() {
+    return new OpenSlotState(slot, ledger, leftOut, next.next(), offers);
   }
 
-  SlotRun decided(SlotRecord.Decided end) {
+  OpenSlotState decided(SlotRecord.Decided end) {
     return switch (end.decision()) {
       case Decision.Commit commit ->
           with(ledger.committed(end.instance(), end.xts(), commit)).with(offers.used(end.xts()));
@@ -46,11 +46,11 @@ public record SlotRun(
     };
   }
 
-  SlotRun with(LedgerState changed) {
-    return new SlotRun(slot, changed, leftOut, next, offers);
+  OpenSlotState with(LedgerState changed) {
+    return new OpenSlotState(slot, changed, leftOut, next, offers);
   }
 
-  SlotRun with(WaitingOffers changed) {
-    return new SlotRun(slot, ledger, leftOut, next, changed);
+  OpenSlotState with(WaitingOffers changed) {
+    return new OpenSlotState(slot, ledger, leftOut, next, changed);
   }
 }

@@ -14,9 +14,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.SmartLifecycle;
 
 /** Opens a dependency as soon as it answers, then probes it and reports its health. */
-public final class DependencyWatch implements SmartLifecycle, HealthIndicator, MeterBinder {
+public final class DependencyMonitor implements SmartLifecycle, HealthIndicator, MeterBinder {
 
-  private static final Logger log = LoggerFactory.getLogger(DependencyWatch.class);
+  private static final Logger log = LoggerFactory.getLogger(DependencyMonitor.class);
 
   private final Dependency dependency;
   private final BackOff backOff;
@@ -30,15 +30,15 @@ public final class DependencyWatch implements SmartLifecycle, HealthIndicator, M
    * Uses {@code backOff} to open the dependency, then probes it at each {@code interval}. During an
    * outage it probes at least once a second, so that the service is soon ready again.
    */
-  public DependencyWatch(Dependency dependency, BackOff backOff, Duration interval) {
+  public DependencyMonitor(Dependency dependency, BackOff backOff, Duration interval) {
     this.dependency = dependency;
     this.backOff = backOff;
     this.outage = new OutageLog(log, dependency.name() + " is back");
     this.interval = interval;
   }
 
-  public static DependencyWatch of(Dependency dependency) {
-    return new DependencyWatch(dependency, BackOff.DEFAULT, Duration.ofSeconds(5));
+  public static DependencyMonitor of(Dependency dependency) {
+    return new DependencyMonitor(dependency, BackOff.DEFAULT, Duration.ofSeconds(5));
   }
 
   public String name() {

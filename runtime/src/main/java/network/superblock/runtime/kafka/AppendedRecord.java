@@ -8,4 +8,4 @@ import network.superblock.wire.Topic;
  *
  * @param timestamp the record's time, which every reader sees
  */
-public record Appended(Topic topic, int partition, long offset, Instant timestamp) {}
+public record AppendedRecord(Topic topic, int partition, long offset, Instant timestamp) {}

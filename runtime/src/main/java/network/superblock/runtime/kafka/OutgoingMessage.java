@@ -10,11 +10,11 @@ import network.superblock.wire.Topic;
  * @param term the leader's own on the slot topic, the sequencer's own on the topics in which it
  *     speaks for its rollup, 0 elsewhere
  */
-public record Outgoing(Topic topic, Term term, ProtocolMessage message) {
+public record OutgoingMessage(Topic topic, Term term, ProtocolMessage message) {
 
   private static final Term NO_TERM = new Term(0);
 
-  public static Outgoing of(Topic topic, ProtocolMessage message) {
-    return new Outgoing(topic, NO_TERM, message);
+  public static OutgoingMessage of(Topic topic, ProtocolMessage message) {
+    return new OutgoingMessage(topic, NO_TERM, message);
   }
 }

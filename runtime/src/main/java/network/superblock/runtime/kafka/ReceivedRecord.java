@@ -12,7 +12,7 @@ import network.superblock.wire.Topic;
  * @param timestamp the record's time, the same for every reader
  * @param term the leader's term on the slot topic, 0 elsewhere
  */
-public record Received(
+public record ReceivedRecord(
     Topic topic,
     int partition,
     long offset,

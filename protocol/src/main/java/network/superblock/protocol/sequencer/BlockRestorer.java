@@ -17,7 +17,7 @@ import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
  * client has, then adopts the blocks in order. It keeps only references, and of a long path only
  * the target and the oldest part. It finds the rest again later.
  */
-final class Restoration {
+final class BlockRestorer {
 
   private static final int LONGEST_WAY = 10_000;
   private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -35,7 +35,7 @@ final class Restoration {
 
   private Instant askAt = Instant.MIN;
 
-  Restoration(KnownBlocks known) {
+  BlockRestorer(KnownBlocks known) {
     this.known = known;
   }
 

@@ -1,7 +1,7 @@
 package network.superblock.protocol.queue;
 
 /** Why the queue refuses a request. The names are part of the API. */
-public enum Refusal {
+public enum AdmissionRefusal {
   SINGLE_CHAIN,
   CHAIN_NAMED_TWICE,
   EMPTY_LEG,

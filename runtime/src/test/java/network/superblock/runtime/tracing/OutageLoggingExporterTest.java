@@ -18,7 +18,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @Timeout(60)
 @ExtendWith(OutputCaptureExtension.class)
-class CollectorWatchTest {
+class OutageLoggingExporterTest {
 
   @Test
   void saysOnceThatTheCollectorIsAwayAndOnceThatItIsBack(CapturedOutput output) throws Exception {
@@ -27,7 +27,8 @@ class CollectorWatchTest {
     var exporter = OtlpHttpSpanExporter.builder().setEndpoint(place).build();
     try (var spans =
         SdkTracerProvider.builder()
-            .addSpanProcessor(SimpleSpanProcessor.create(new CollectorWatch(exporter, place)))
+            .addSpanProcessor(
+                SimpleSpanProcessor.create(new OutageLoggingExporter(exporter, place)))
             .build()) {
       end(spans);
       end(spans);
