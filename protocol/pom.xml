@@ -47,6 +47,7 @@
                 <include>network/superblock/protocol/Vectors.class</include>
                 <include>network/superblock/protocol/block/Receipts.class</include>
                 <include>network/superblock/protocol/block/SyntheticBlock.class</include>
+                <include>network/superblock/protocol/trie/NaiveTrie.class</include>
                 <include>network/superblock/protocol/trie/StorageTrie.class</include>
               </includes>
             </configuration>

@@ -33,11 +33,6 @@ final class Abi {
 
   private Abi() {}
 
-  /** Encodes a call or an error. The signature looks like {@code transfer(address,uint256)}. */
-  static Bytes call(String signature, Object... arguments) {
-    return selector(signature).concat(encode(arguments));
-  }
-
   static Bytes encode(Object... values) {
     return Bytes.fromHex(FunctionEncoder.encodeConstructor(typed(values)));
   }

@@ -27,9 +27,9 @@ class RevertTest {
 
   @Test
   void readsSoliditysOwnErrors() {
-    assertThat(Revert.of(Abi.call("Error(string)", "no luck")))
+    assertThat(Revert.of(encoded("Error(string)", "no luck")))
         .isEqualTo(new Revert.Reason("no luck"));
-    var panic = Revert.of(Abi.call("Panic(uint256)", BigInteger.valueOf(0x11)));
+    var panic = Revert.of(encoded("Panic(uint256)", BigInteger.valueOf(0x11)));
     assertThat(panic).isEqualTo(new Revert.Panic(BigInteger.valueOf(0x11)));
     assertThat(panic.text()).isEqualTo("panic 0x11");
   }
@@ -91,7 +91,7 @@ class RevertTest {
             TestCalls.write(new MailboxMessage(HEADER, text("data"))),
             TestCalls.read(HEADER).input(),
             messageNotFound(BigInteger.valueOf(88888)),
-            Abi.call("Error(string)", "no luck"));
+            encoded("Error(string)", "no luck"));
     var random = new Random(1);
     for (var i = 0; i < 20_000; i++) {
       var mutated = starts.get(i % starts.size()).toArray();
@@ -113,7 +113,7 @@ class RevertTest {
   }
 
   private static Bytes messageNotFound(BigInteger source) {
-    return Abi.call(
+    return encoded(
         "MessageNotFound(uint256,uint256,address,address,uint256,bytes)",
         source,
         A,
@@ -121,5 +121,9 @@ class RevertTest {
         APP,
         AbiWord.of(42),
         text("PONG"));
+  }
+
+  private static Bytes encoded(String signature, Object... arguments) {
+    return Abi.selector(signature).concat(Abi.encode(arguments));
   }
 }

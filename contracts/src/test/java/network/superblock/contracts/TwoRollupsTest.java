@@ -115,7 +115,7 @@ class TwoRollupsTest {
 
   @Test
   void tokenObeysItsBridgeOnly() {
-    var mint = Abi.call("mint(address,uint256)", alice, SUPPLY);
+    var mint = Abi.selector("mint(address,uint256)").concat(Abi.encode(alice, SUPPLY));
 
     assertThat(a.refusal(alice, contracts.token(), mint).text())
         .isEqualTo("NotBridge[caller=" + alice + "]");

@@ -3,8 +3,6 @@ package network.superblock.simulator;
 /** A history went wrong; {@code -Dseed=} replays it. */
 public final class SimulationFailedException extends RuntimeException {
 
-  private static final long serialVersionUID = 1;
-
   private final long seed;
 
   SimulationFailedException(long seed, RuntimeException cause) {

@@ -6,8 +6,6 @@ import org.springframework.core.NestedExceptionUtils;
 /** A superblock's rows cannot be read. Only an operator can repair them. */
 public final class DamagedSuperblockException extends RuntimeException {
 
-  private static final long serialVersionUID = 1L;
-
   private final long number;
   private final String reason;
 

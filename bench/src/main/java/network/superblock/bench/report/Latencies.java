@@ -15,10 +15,6 @@ public final class Latencies {
     nanos[count++] = elapsedNanos;
   }
 
-  public synchronized int count() {
-    return count;
-  }
-
   /**
    * The percentile, in milliseconds.
    *

@@ -51,8 +51,6 @@ final class KubernetesModel {
   /** The types take every unknown field into a map of their own, which is not to be used here. */
   private static final class NothingElse extends JacksonAnnotationIntrospector {
 
-    private static final long serialVersionUID = 1;
-
     @Override
     public Boolean hasAnySetter(Annotated annotated) {
       return false;

@@ -6,8 +6,6 @@ import network.superblock.protocol.Hash32;
 import network.superblock.protocol.rlp.MalformedRlpException;
 import network.superblock.protocol.rlp.RlpDecoder;
 import network.superblock.protocol.rlp.RlpLimits;
-import network.superblock.protocol.rlp.RlpList;
-import network.superblock.protocol.rlp.RlpString;
 
 /**
  * An account as the state trie holds it.
@@ -16,16 +14,6 @@ import network.superblock.protocol.rlp.RlpString;
  */
 public record AccountState(
     BigInteger nonce, BigInteger balance, Hash32 storageRoot, Hash32 codeHash) {
-
-  /** The value of the account's leaf. */
-  public Bytes encoded() {
-    return RlpList.of(
-            RlpString.of(nonce),
-            RlpString.of(balance),
-            RlpString.of(storageRoot),
-            RlpString.of(codeHash))
-        .encoded();
-  }
 
   static AccountState decode(Bytes encoded) throws MalformedRlpException {
     var fields = RlpDecoder.decode(encoded, RlpLimits.TRIE_NODE).asList().sized(4, 4);

@@ -17,6 +17,6 @@ public final class OrderedRoot {
     for (var i = 0; i < values.size(); i++) {
       entries.put(RlpString.of(i).encoded(), values.get(i));
     }
-    return PatriciaTrie.of(entries).root();
+    return PatriciaTrie.root(entries);
   }
 }

@@ -87,7 +87,7 @@ final class TriePath {
 
   // Some clients also list an embedded node separately.
   private RlpList embedded(RlpList node) throws MalformedRlpException {
-    if (node.encodedSize() >= TrieNode.HASH_SIZE)
+    if (node.encodedSize() >= PatriciaTrie.HASH_SIZE)
       throw new MalformedRlpException("an embedded node is as long as a hash");
     if (used < nodes.size() && nodes.get(used).equals(node.encoded())) used++;
     return node;

@@ -40,7 +40,9 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.trie.AccountState;
+import network.superblock.protocol.rlp.RlpList;
+import network.superblock.protocol.rlp.RlpString;
+import network.superblock.protocol.trie.NaiveTrie;
 import network.superblock.protocol.trie.OrderedRoot;
 import network.superblock.protocol.trie.PatriciaTrie;
 import network.superblock.protocol.trie.StorageTrie;
@@ -189,12 +191,12 @@ public final class SyntheticBlock {
     return words;
   }
 
-  private PatriciaTrie state(Hash32 storageRoot) {
+  private NaiveTrie state(Hash32 storageRoot) {
     var accounts = new TreeMap<Bytes, Bytes>();
     for (int i = 0; i < 30; i++)
-      accounts.put(hashed(Vectors.value(100 + i, 20)), account(Vectors.hash(i)).encoded());
-    accounts.put(hashed(mailboxContract.bytes()), account(storageRoot).encoded());
-    return PatriciaTrie.of(accounts);
+      accounts.put(hashed(Vectors.value(100 + i, 20)), account(Vectors.hash(i)));
+    accounts.put(hashed(mailboxContract.bytes()), account(storageRoot));
+    return new NaiveTrie(accounts);
   }
 
   private List<StorageProof> slotProofs(StorageTrie storage) {
@@ -205,8 +207,13 @@ public final class SyntheticBlock {
         .toList();
   }
 
-  private static AccountState account(Hash32 storageRoot) {
-    return new AccountState(BigInteger.ONE, BigInteger.TWO, storageRoot, Vectors.hash("code"));
+  private static Bytes account(Hash32 storageRoot) {
+    return RlpList.of(
+            RlpString.of(1),
+            RlpString.of(2),
+            RlpString.of(storageRoot),
+            RlpString.of(Vectors.hash("code")))
+        .encoded();
   }
 
   private static Bytes hashed(Bytes key) {

@@ -1,5 +1,7 @@
 package network.superblock.protocol.trie;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.protocol.Bytes;
@@ -10,34 +12,55 @@ import network.superblock.protocol.rlp.RlpString;
 
 /**
  * The yellow paper's functions c and n of appendix D, word for word over hex strings: slow, and
- * independent of how the real trie is built.
+ * independent of how the real trie is built. It also makes the proofs that tests need.
  */
-final class NaiveTrie {
+public final class NaiveTrie {
 
-  private NaiveTrie() {}
+  /** Holds each node under the hex digits that lead to it. */
+  private final SortedMap<String, RlpItem> nodes = new TreeMap<>();
 
-  static Hash32 root(SortedMap<Bytes, Bytes> entries) {
+  public NaiveTrie(SortedMap<Bytes, Bytes> entries) {
     var byHex = new TreeMap<String, Bytes>();
     entries.forEach((key, value) -> byHex.put(key.toHex(), value));
-    return byHex.isEmpty() ? RlpString.EMPTY.hash() : structure(byHex).hash();
+    named("", byHex);
   }
 
-  private static RlpItem named(SortedMap<String, Bytes> entries) {
+  public Hash32 root() {
+    return nodes.getOrDefault("", RlpString.EMPTY).hash();
+  }
+
+  /** Returns the nodes that prove the key's value or its absence, without the embedded ones. */
+  public List<Bytes> proof(Bytes key) {
+    var hex = key.toHex();
+    var proof = new ArrayList<Bytes>();
+    for (var depth = 0; depth <= hex.length(); depth++) {
+      var node = nodes.get(hex.substring(0, depth));
+      if (node != null && (depth == 0 || node.encodedSize() >= 32)) proof.add(node.encoded());
+    }
+    return proof;
+  }
+
+  private RlpItem named(String at, SortedMap<String, Bytes> entries) {
     if (entries.isEmpty()) return RlpString.EMPTY;
-    RlpItem structure = structure(entries);
+    RlpItem structure = structure(at, entries);
+    nodes.put(at, structure);
     return structure.encodedSize() < 32 ? structure : RlpString.of(structure.hash());
   }
 
-  private static RlpItem structure(SortedMap<String, Bytes> entries) {
+  private RlpItem structure(String at, SortedMap<String, Bytes> entries) {
     if (entries.size() == 1) {
       var only = entries.firstEntry();
       return RlpList.of(path(only.getKey(), true), RlpString.of(only.getValue()));
     }
     String prefix = entries.firstKey();
     for (String key : entries.keySet()) while (!key.startsWith(prefix)) prefix = cut(prefix);
-    if (!prefix.isEmpty()) return RlpList.of(path(prefix, false), named(below(entries, prefix)));
+    if (!prefix.isEmpty())
+      return RlpList.of(path(prefix, false), named(at + prefix, below(entries, prefix)));
     RlpItem[] children = new RlpItem[17];
-    for (int i = 0; i < 16; i++) children[i] = named(below(entries, Integer.toHexString(i)));
+    for (int i = 0; i < 16; i++) {
+      var digit = Integer.toHexString(i);
+      children[i] = named(at + digit, below(entries, digit));
+    }
     children[16] = RlpString.EMPTY;
     return RlpList.of(children);
   }

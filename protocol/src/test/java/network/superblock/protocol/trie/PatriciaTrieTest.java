@@ -21,9 +21,9 @@ class PatriciaTrieTest {
       for (int i = random.nextInt(30); i > 0; i--) {
         entries.put(bytes(random, keySize, 4), bytes(random, 1 + random.nextInt(40), 256));
       }
-      assertThat(PatriciaTrie.of(entries).root())
+      assertThat(PatriciaTrie.root(entries))
           .as("round %d", round)
-          .isEqualTo(NaiveTrie.root(entries));
+          .isEqualTo(new NaiveTrie(entries).root());
     }
   }
 
@@ -32,17 +32,15 @@ class PatriciaTrieTest {
     var prefixed = new TreeMap<Bytes, Bytes>();
     prefixed.put(Bytes.fromHex("12"), Bytes.fromHex("01"));
     prefixed.put(Bytes.fromHex("1234"), Bytes.fromHex("02"));
-    assertThatIllegalArgumentException().isThrownBy(() -> PatriciaTrie.of(prefixed));
+    assertThatIllegalArgumentException().isThrownBy(() -> PatriciaTrie.root(prefixed));
     var empty = new TreeMap<Bytes, Bytes>();
     empty.put(Bytes.fromHex("12"), Bytes.EMPTY);
-    assertThatIllegalArgumentException().isThrownBy(() -> PatriciaTrie.of(empty));
+    assertThatIllegalArgumentException().isThrownBy(() -> PatriciaTrie.root(empty));
   }
 
   @Test
-  void theEmptyTrieProvesWithoutNodes() {
-    var trie = PatriciaTrie.of(new TreeMap<>());
-    assertThat(trie.root()).isEqualTo(RlpString.EMPTY.hash());
-    assertThat(trie.proof(Bytes.fromHex("12"))).isEmpty();
+  void theEmptyTrieHasTheHashOfTheEmptyString() {
+    assertThat(PatriciaTrie.root(new TreeMap<>())).isEqualTo(RlpString.EMPTY.hash());
   }
 
   private static Bytes bytes(Random random, int size, int distinct) {

@@ -11,14 +11,14 @@ import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.rlp.RlpString;
 
 /** A contract's storage with its trie, to prove slots from. Zero words are not stored. */
-public record StorageTrie(SortedMap<Hash32, Hash32> words, PatriciaTrie trie) {
+public record StorageTrie(SortedMap<Hash32, Hash32> words, NaiveTrie trie) {
 
   public static StorageTrie of(SortedMap<Hash32, Hash32> words) {
     var leaves = new TreeMap<Bytes, Bytes>();
     words.forEach((slot, word) -> {
       if (!word.equals(Hash32.ZERO)) leaves.put(Keccak256.hash(slot.bytes()).bytes(), leaf(word));
     });
-    return new StorageTrie(words, PatriciaTrie.of(leaves));
+    return new StorageTrie(words, new NaiveTrie(leaves));
   }
 
   static StorageTrie random(long seed, int size) {

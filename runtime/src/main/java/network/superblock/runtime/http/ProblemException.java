@@ -8,8 +8,6 @@ import org.springframework.web.ErrorResponseException;
 /** A request is refused with a problem. */
 public final class ProblemException extends ErrorResponseException {
 
-  private static final long serialVersionUID = 1;
-
   ProblemException(ProblemDetail problem) {
     super(HttpStatusCode.valueOf(problem.getStatus()), problem, null);
   }

@@ -1,11 +1,8 @@
 package network.superblock.runtime.http;
 
 import java.net.URI;
-import java.util.Map;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
-import org.springframework.http.ResponseEntity;
 
 /**
  * A kind of problem that the API answers with (RFC 9457). Clients branch on its name, so the name
@@ -66,15 +63,6 @@ public record ProblemType(String name, HttpStatus status, String title) {
     problem.setType(uri());
     problem.setTitle(title);
     return problem;
-  }
-
-  /** Builds a response with additional members. */
-  public ResponseEntity<ProblemDetail> response(String detail, Map<String, ?> members) {
-    var problem = detail(detail);
-    members.forEach(problem::setProperty);
-    return ResponseEntity.status(status)
-        .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-        .body(problem);
   }
 
   /** Refuses a request from code that cannot return a response. */

@@ -30,8 +30,6 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 /** Writes the protocol's byte strings as 0x-hex and its numbers as numbers, and tells OpenAPI. */
 public final class ProtocolJson extends SimpleModule {
 
-  private static final long serialVersionUID = 1;
-
   public ProtocolJson() {
     super("protocol");
     hex(Bytes.class, "([0-9a-fA-F]{2})*", Bytes::fromHex);

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** A JSON-RPC call ends with an error, at a node or at one of our servers. */
 public final class JsonRpcException extends RuntimeException {
 
-  private static final long serialVersionUID = 1;
-
   private final int code;
   private final String nodeMessage;
   private final @Nullable String data;

@@ -5,8 +5,6 @@ import network.superblock.runtime.lifecycle.UnavailableException;
 /** Kafka did not acknowledge records in time. They may still be in the topic. */
 public final class AppendFailedException extends UnavailableException {
 
-  private static final long serialVersionUID = 1;
-
   AppendFailedException(String message, Throwable cause) {
     super(message, cause);
   }

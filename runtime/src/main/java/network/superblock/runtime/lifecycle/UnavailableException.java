@@ -3,8 +3,6 @@ package network.superblock.runtime.lifecycle;
 /** A dependency does not answer now. The same call may succeed later. */
 public class UnavailableException extends RuntimeException {
 
-  private static final long serialVersionUID = 1;
-
   public UnavailableException(String message) {
     super(message);
   }

@@ -14,8 +14,6 @@ import org.springframework.transaction.TransactionDefinition;
  */
 final class PostgresTransactions extends R2dbcTransactionManager {
 
-  private static final long serialVersionUID = 1;
-
   PostgresTransactions(ConnectionFactory connections) {
     super(connections);
   }

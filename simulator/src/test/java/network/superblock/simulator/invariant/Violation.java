@@ -3,8 +3,6 @@ package network.superblock.simulator.invariant;
 /** An invariant is broken. */
 public final class Violation extends RuntimeException {
 
-  private static final long serialVersionUID = 1;
-
   private final String invariant;
 
   public Violation(String invariant, String what) {

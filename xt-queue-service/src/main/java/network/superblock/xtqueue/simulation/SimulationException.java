@@ -3,8 +3,6 @@ package network.superblock.xtqueue.simulation;
 /** A simulation ended without a prediction. */
 public final class SimulationException extends RuntimeException {
 
-  private static final long serialVersionUID = 1;
-
   /** The names are the values of a metric's tag. */
   public enum Kind {
     SEQUENCER_SILENT,

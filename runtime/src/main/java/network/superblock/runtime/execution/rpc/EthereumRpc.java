@@ -20,7 +20,6 @@ import network.superblock.protocol.message.BlockEvidence.StorageProof;
 import network.superblock.runtime.execution.AccountProof;
 import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.WrongClientException;
-import network.superblock.runtime.execution.WrongClientException.Fault;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.jsonrpc.JsonRpcClient.Call;
 import network.superblock.runtime.jsonrpc.JsonRpcException;
@@ -85,7 +84,6 @@ public final class EthereumRpc {
   private void requireChain(JsonNode id) {
     if (Hex.quantity(id) != chain.value())
       throw new WrongClientException(
-          Fault.WRONG_CHAIN,
           "the execution client runs chain %d, not %s: check its address in the service's settings"
               .formatted(Hex.quantity(id), chain));
   }
@@ -156,14 +154,12 @@ public final class EthereumRpc {
       return call.get();
     } catch (UnauthorizedException e) {
       throw new WrongClientException(
-          Fault.WRONG_SECRET,
           ("the execution client refuses our token (%s): give the service the file that the client"
                   + " was started with (geth: --authrpc.jwtsecret), and compare both clocks")
               .formatted(e.getMessage()));
     } catch (JsonRpcException e) {
       if (e.code() != METHOD_NOT_FOUND) throw e;
       throw new WrongClientException(
-          Fault.MISSING_METHOD,
           "the execution client lacks a method (%s): %s".formatted(e.nodeMessage(), start));
     }
   }

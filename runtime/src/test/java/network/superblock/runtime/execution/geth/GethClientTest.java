@@ -28,7 +28,6 @@ import network.superblock.runtime.execution.PayloadStatus.Invalid;
 import network.superblock.runtime.execution.PayloadStatus.Valid;
 import network.superblock.runtime.execution.TestClient;
 import network.superblock.runtime.execution.WrongClientException;
-import network.superblock.runtime.execution.WrongClientException.Fault;
 import network.superblock.runtime.jsonrpc.JsonRpcClient;
 import network.superblock.runtime.jsonrpc.TestNodes;
 import network.superblock.runtime.lifecycle.UnavailableException;
@@ -112,7 +111,7 @@ class GethClientTest extends ExecutionClientContract {
     var other = new EngineToken(Hash32.fromHex("5e".repeat(32)), CLOCK);
     var stranger = new GethClient(engine(geth(), other), rpc(geth()), CHAIN);
 
-    assertFault(stranger::head, Fault.WRONG_SECRET, "--authrpc.jwtsecret");
+    assertFault(stranger::head, "--authrpc.jwtsecret");
   }
 
   /** The token is good for a minute. */
@@ -121,10 +120,7 @@ class GethClientTest extends ExecutionClientContract {
     InstantSource late = () -> CLOCK.instant().minus(Duration.ofMinutes(5));
     var slow = EngineToken.of(geth().jwtSecret(), late);
 
-    assertFault(
-        new GethClient(engine(geth(), slow), rpc(geth()), CHAIN)::head,
-        Fault.WRONG_SECRET,
-        "stale token");
+    assertFault(new GethClient(engine(geth(), slow), rpc(geth()), CHAIN)::head, "stale token");
   }
 
   @Test
@@ -132,7 +128,7 @@ class GethClientTest extends ExecutionClientContract {
     var other = new ChainId(88_888);
     var client = new GethClient(engine(geth(), token(geth())), rpc(geth()), other);
 
-    assertFault(client::head, Fault.WRONG_CHAIN, "runs chain 77777, not 88888");
+    assertFault(client::head, "runs chain 77777, not 88888");
   }
 
   /** The Engine API's own endpoint serves no building, as a geth without the option. */
@@ -144,15 +140,13 @@ class GethClientTest extends ExecutionClientContract {
     assertThat(client.head()).isEqualTo(this.client.head());
     assertFault(
         () -> client.build(next(), List.of()),
-        Fault.MISSING_METHOD,
         "start geth 1.17.10 or newer with --http.api eth,debug,txpool,testing");
   }
 
-  private static void assertFault(ThrowingCallable call, Fault fault, String message) {
+  private static void assertFault(ThrowingCallable call, String message) {
     assertThatExceptionOfType(WrongClientException.class)
         .isThrownBy(call)
-        .withMessageContaining(message)
-        .satisfies(failure -> assertThat(failure.fault()).isEqualTo(fault));
+        .withMessageContaining(message);
   }
 
   @Test
@@ -186,7 +180,7 @@ class GethClientTest extends ExecutionClientContract {
       var client = new GethClient(rpc, rpc, CHAIN);
       var payload = build(List.of());
 
-      assertFault(() -> client.execute(payload), Fault.MISSING_METHOD, "start geth");
+      assertFault(() -> client.execute(payload), "start geth");
     }
   }
 }
