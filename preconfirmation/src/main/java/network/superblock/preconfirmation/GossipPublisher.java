@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation;
 
-import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static network.superblock.preconfirmation.SdkMetrics.label;
 
 import com.google.protobuf.ByteString;
@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.superblock.libp2p.gossip.Gossip;
 import network.superblock.libp2p.gossip.PublishResult;
@@ -61,7 +62,7 @@ final class GossipPublisher {
     var named = signed.map(it -> it.preconfirmation().rawTxListHash());
     if (named.isPresent() && list.isPresent() && !named.get().equals(list.get().hash()))
       outcome = ValidationOutcome.invalid(ValidationReason.TXLIST_HASH_MISMATCH);
-    if (!outcome.isValid()) return CompletableFuture.completedFuture(outcome);
+    if (!outcome.isValid()) return completedFuture(outcome);
     if (signed.isEmpty())
       return writer.submit(() -> importer.txList(list.orElseThrow(), Origin.LOCAL));
     return validator.prepare(signed.get(), it -> importer.publish(it, list)).get();
@@ -83,7 +84,7 @@ final class GossipPublisher {
     var topics = config.protocols();
     var first = list.map(it -> new TopicPayload(topics.txListTopic(), it.encode()));
     var second = signed.map(it -> new TopicPayload(topics.commitmentTopic(), it.encode()));
-    var peers = CompletableFuture.completedFuture(Integer.MAX_VALUE);
+    var peers = completedFuture(Integer.MAX_VALUE);
     for (var next : Stream.concat(first.stream(), second.stream()).toList())
       peers =
           peers.thenCompose(least -> sendToPeers(next, signed).thenApply(n -> Math.min(least, n)));
@@ -101,9 +102,13 @@ final class GossipPublisher {
             .waitDuration(config.timeouts().publishRetry())
             .retryOnResult(sent -> sent.recipients().isEmpty())
             .retryOnException(_ -> false);
+    // resilience4j would lose an exception that a later attempt throws, so it must be in the
+    // future.
+    Supplier<CompletionStage<PublishResult>> attempt =
+        () -> completedFuture(message).thenCompose(it -> sendOnce(it, signed));
     // The node's own timer would drop a waiting attempt when the node closes.
     return Retry.of(topic, attempts.build())
-        .executeCompletionStage(ForkJoinPool.commonPool(), () -> attempt(message, signed))
+        .executeCompletionStage(ForkJoinPool.commonPool(), attempt)
         .thenApply(sent -> {
           if (!sent.recipients().isEmpty()) return sent.recipients().size();
           throw sent.saturated().isEmpty()
@@ -112,11 +117,11 @@ final class GossipPublisher {
         });
   }
 
-  private CompletionStage<PublishResult> attempt(
+  private CompletionStage<PublishResult> sendOnce(
       TopicPayload message, Optional<SignedCommitment> signed) {
     var topic = message.topic();
     if (signed.isPresent() && importer.isOver(signed.get().preconfirmation()))
-      return failedFuture(new SdkException.Timeout("the slot ended before a peer got " + topic));
+      throw new SdkException.Timeout("the slot ended before a peer got " + topic);
     return gossip
         .publish(topic, message.payload())
         .exceptionally(failure -> {

@@ -94,7 +94,7 @@ public record SdkConfig(
       int publishAttempts) {
     public Timeouts {
       require(request.isPositive() && bootstrap.isPositive(), "timeouts must be positive");
-      require(firstBackOff.isPositive(), "the first back-off must be positive");
+      require(firstBackOff.toMillis() > 0, "the first back-off must be 1 ms or more");
       require(firstBackOff.compareTo(longestBackOff) <= 0, "back-off must not shrink");
       require(publishRetry.isPositive() && publishAttempts > 0, "publish at least once");
     }

@@ -17,11 +17,11 @@ import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.kafka.SlotReceiver;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.superblock.assembly.ClosedSlot;
-import network.superblock.superblock.assembly.SlotCheck;
+import network.superblock.superblock.check.CheckedSlot;
+import network.superblock.superblock.check.PrePublishCheck;
 import network.superblock.superblock.metrics.SuperblockMetrics;
-import network.superblock.superblock.postgres.SlotStore;
-import network.superblock.superblock.postgres.SlotStore.SlotResult;
+import network.superblock.superblock.postgres.ClosedSlotStore;
+import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -35,7 +35,7 @@ final class SlotFollower implements SlotReceiver {
 
   private static final Logger log = LoggerFactory.getLogger(SlotFollower.class);
 
-  private final SlotStore store;
+  private final ClosedSlotStore store;
   private final SuperblockMetrics metrics;
   private final TopicClients topics;
   private Runnable onSuperblock = () -> {};
@@ -46,7 +46,7 @@ final class SlotFollower implements SlotReceiver {
   private SlotLogPosition place = SlotLogPosition.BEGINNING;
 
   SlotFollower(
-      SlotStore store, SuperblockMetrics metrics, TopicClients topics, SettledState genesis) {
+      ClosedSlotStore store, SuperblockMetrics metrics, TopicClients topics, SettledState genesis) {
     this.store = store;
     this.metrics = metrics;
     this.topics = topics;
@@ -93,15 +93,15 @@ final class SlotFollower implements SlotReceiver {
   }
 
   private void keep(SettledState before, SlotClosed closed, Instant at) {
-    var slot = SlotCheck.of(before, rollBacks, closed, at);
+    var slot = PrePublishCheck.of(before, rollBacks, closed, at);
     var kept = store.keep(slot, lastStart).blockOptional().orElseThrow();
-    if (slot instanceof ClosedSlot.Built built) settled = Optional.of(built.settled());
+    if (slot instanceof CheckedSlot.Built built) settled = Optional.of(built.settled());
     report(slot, kept);
     metrics.kept(slot, kept);
-    if (slot instanceof ClosedSlot.Built) onSuperblock.run();
+    if (slot instanceof CheckedSlot.Built) onSuperblock.run();
   }
 
-  private static void report(ClosedSlot slot, SlotResult kept) {
+  private static void report(CheckedSlot slot, SlotResult kept) {
     var number = slot.closed().slot();
     switch (kept) {
       case SlotResult.Queued(var superblock) ->

@@ -5,7 +5,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.contracts.SettlementContract.StoredFields;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.superblock.assembly.PublishedCheck;
+import network.superblock.superblock.check.PublishedCheck;
 import network.superblock.superblock.l1.SettlementReader;
 import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.postgres.AuditStore;

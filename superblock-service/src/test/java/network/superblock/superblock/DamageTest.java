@@ -4,7 +4,7 @@ import static network.superblock.superblock.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
+import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

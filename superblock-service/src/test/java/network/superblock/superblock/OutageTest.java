@@ -24,7 +24,7 @@ import network.superblock.protocol.message.SuperblockStatus.Finalized;
 import network.superblock.protocol.message.SuperblockStatus.Included;
 import network.superblock.protocol.message.SuperblockStatus.Published;
 import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.superblock.assembly.SlotScript;
+import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.l1.TestL1;
 import network.superblock.wire.Sender;
 import org.junit.jupiter.api.Test;

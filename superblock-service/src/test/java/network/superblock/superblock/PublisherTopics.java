@@ -13,7 +13,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
+import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.wire.Decoding;
 import network.superblock.wire.MessageCodec;
 import network.superblock.wire.Role;

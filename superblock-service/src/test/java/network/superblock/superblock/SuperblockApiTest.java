@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import network.superblock.embedded.junit.RawTopics;
 import network.superblock.embedded.junit.RunningService;
 import network.superblock.embedded.junit.SpoiledTopics;
-import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
+import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.wire.Role;
 import network.superblock.wire.Topic;
 import org.junit.jupiter.api.Test;

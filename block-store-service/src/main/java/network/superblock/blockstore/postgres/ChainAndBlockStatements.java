@@ -47,7 +47,8 @@ interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
       WITH heads AS (
         INSERT INTO chain SELECT * FROM jsonb_populate_recordset(NULL::chain, :chains)
         ON CONFLICT (chain_id) DO UPDATE SET term = excluded.term, since = excluded.since,
-          head = excluded.head, next_slot = excluded.next_slot, next_sequence = excluded.next_sequence
+          head = excluded.head, next_slot = excluded.next_slot,
+          next_sequence = excluded.next_sequence
       ), ended AS (
         DELETE FROM run WHERE (chain_id, slot, sequence) IN (
           SELECT chain_id, slot, sequence FROM jsonb_populate_recordset(NULL::run, :endedRuns))
@@ -68,7 +69,8 @@ interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
       """
       INSERT INTO run SELECT * FROM jsonb_populate_recordset(NULL::run, :rows)
       ON CONFLICT (chain_id, slot, sequence) DO UPDATE SET
-        released = excluded.released, committed = excluded.committed, candidate = excluded.candidate,
+        released = excluded.released, committed = excluded.committed,
+        candidate = excluded.candidate,
         candidate_term = excluded.candidate_term, candidate_at = excluded.candidate_at,
         verdict = excluded.verdict
       """)
@@ -77,19 +79,24 @@ interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
   @Query(
       """
       INSERT INTO waiting (chain_id, hash, vote, term, at, message)
-      SELECT chain_id, hash, vote, term, at, message FROM jsonb_populate_recordset(NULL::waiting, :rows)
+      SELECT chain_id, hash, vote, term, at, message
+      FROM jsonb_populate_recordset(NULL::waiting, :rows)
       """)
   Mono<Void> addWaiting(JsonRows rows);
 
   @Query(
-      "INSERT INTO block SELECT * FROM jsonb_populate_recordset(NULL::block, :rows) ON CONFLICT DO NOTHING")
+      """
+      INSERT INTO block SELECT * FROM jsonb_populate_recordset(NULL::block, :rows)
+      ON CONFLICT DO NOTHING
+      """)
   Mono<Void> addBlocks(JsonRows rows);
 
   @Query(
       """
       WITH changed AS (
         INSERT INTO settled SELECT * FROM jsonb_populate_recordset(NULL::settled, :heads)
-        ON CONFLICT (chain_id, superblock) DO UPDATE SET number = excluded.number, finalized_at = NULL
+        ON CONFLICT (chain_id, superblock)
+        DO UPDATE SET number = excluded.number, finalized_at = NULL
         RETURNING *, 'INCLUDED' AS kind)
       """
           + EVENTS_OF_CHANGED)
@@ -103,7 +110,8 @@ interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
   @Query(
       """
       WITH changed AS (
-        UPDATE settled SET finalized_at = :at WHERE superblock = :superblock AND finalized_at IS NULL
+        UPDATE settled SET finalized_at = :at
+        WHERE superblock = :superblock AND finalized_at IS NULL
         RETURNING *, 'FINALIZED' AS kind)
       """
           + EVENTS_OF_CHANGED)
@@ -119,9 +127,11 @@ interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
         SELECT chain_id, max(number) AS number, max(superblock) AS superblock FROM settled
         WHERE finalized_at <= :before GROUP BY chain_id
       ), blocks AS (
-        DELETE FROM block b USING old WHERE b.chain_id = old.chain_id AND b.number < old.number RETURNING 1
+        DELETE FROM block b USING old WHERE b.chain_id = old.chain_id AND b.number < old.number
+        RETURNING 1
       ), superblocks AS (
-        DELETE FROM settled s USING old WHERE s.chain_id = old.chain_id AND s.superblock < old.superblock
+        DELETE FROM settled s USING old
+        WHERE s.chain_id = old.chain_id AND s.superblock < old.superblock
       ),
       events AS (DELETE FROM event WHERE at <= :before RETURNING id)
       UPDATE store SET pruned_event = greatest(pruned_event, (SELECT max(id) FROM events))

@@ -21,11 +21,17 @@ public interface SlotLogRepository extends Repository<SlotLogRepository.CopiedRe
   record Extent(long oldest, long next) {}
 
   @Query(
-      "SELECT coalesce(min(log_offset), 0) AS oldest, coalesce(max(log_offset) + 1, 0) AS next FROM slot_record")
+      """
+      SELECT coalesce(min(log_offset), 0) AS oldest, coalesce(max(log_offset) + 1, 0) AS next
+      FROM slot_record
+      """)
   Mono<Extent> extent();
 
   @Query(
-      "SELECT log_offset AS offset, at, record FROM slot_record WHERE log_offset >= :offset ORDER BY 1 LIMIT :limit")
+      """
+      SELECT log_offset AS offset, at, record FROM slot_record WHERE log_offset >= :offset
+      ORDER BY 1 LIMIT :limit
+      """)
   Flux<CopiedRecord> from(long offset, int limit);
 
   @Query(

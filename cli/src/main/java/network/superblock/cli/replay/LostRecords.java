@@ -75,8 +75,8 @@ public record LostRecords(long from, long next) {
       throws IOException {
     if (from > 0 && !endsLikeTheCopy(broker, blockStore))
       throw new RefusedException(
-          "a service wrote to sbcp.slot after the loss, so the lost records no longer fit. Run superblock"
-              + " restore-log --rebuild, which recreates the topic from the copy");
+          "a service wrote to sbcp.slot after the loss, so the lost records no longer fit. Run"
+              + " superblock restore-log --rebuild, which recreates the topic from the copy");
     try (var producer = producer(broker)) {
       append(producer, blockStore, progress);
     }

@@ -64,7 +64,7 @@ class ServiceRulesTest {
         .resideOutsideOfPackages(
             ROOT + "wire..", "..libp2p..", "..preconfirmation..", "..gateway..")
         .and()
-        .doNotHaveFullyQualifiedName(ROOT + "xtqueue.http.XtRequestBody")
+        .doNotHaveFullyQualifiedName(ROOT + "xtqueue.http.ProtobufSubmissionReader")
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "cli.trace.SpanDecoding")
         .should()

@@ -20,6 +20,10 @@ public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
 
   private static final Duration LONGEST_REDIAL = Duration.ofMinutes(1);
 
+  public SwarmConfig {
+    if (redial.toMillis() < 1) throw new IllegalArgumentException("redial must be 1 ms or more");
+  }
+
   /** Adds jitter, so that two peers that lost each other do not collide again. */
   long redialMillis(int failures, RandomGenerator random) {
     var wait = IntervalFunction.ofExponentialBackoff(redial, 2, LONGEST_REDIAL).apply(failures);

@@ -67,11 +67,13 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
       added AS (
         INSERT INTO commitment
           (chain_id, hash, block_number, window_end, signer, txlist_hash, signed)
-        SELECT :chain, :hash, :number, :end, :signer, :list, :signed FROM bound WHERE bound.hash = :hash
+        SELECT :chain, :hash, :number, :end, :signer, :list, :signed FROM bound
+        WHERE bound.hash = :hash
         ON CONFLICT DO NOTHING RETURNING txlist_hash, block_number),
       named AS (
         INSERT INTO txlist (chain_id, hash, refs, named, lowest_block, size, body)
-        SELECT :chain, txlist_hash, 1, true, block_number, length(:body), nullif(:body, ''::bytea) FROM added
+        SELECT :chain, txlist_hash, 1, true, block_number, length(:body), nullif(:body, ''::bytea)
+        FROM added
         WHERE txlist_hash IS NOT NULL
         ON CONFLICT (chain_id, hash) DO UPDATE SET refs = txlist.refs + 1, named = true,
           lowest_block = CASE WHEN txlist.refs = 0 THEN EXCLUDED.lowest_block
@@ -88,7 +90,8 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
         DELETE FROM pending USING bound WHERE pending.chain_id = :chain
           AND pending.hash = :hash AND pending.signer = :signer AND bound.hash = :hash)
       SELECT signed AS bound_to, EXISTS (SELECT FROM added) AS added,
-        EXISTS (SELECT FROM raised) AS raised, EXISTS (SELECT FROM named WHERE is_missing) AS lacks_list
+        EXISTS (SELECT FROM raised) AS raised,
+        EXISTS (SELECT FROM named WHERE is_missing) AS lacks_list
       FROM bound
       """)
   Mono<InsertRow> insert(
@@ -179,7 +182,9 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
   Mono<Long> deleteBelow(ChainId chain, UInt256 below);
 
   @Query(
-      "DELETE FROM promise WHERE chain_id = :chain AND block_number < :below AND window_end <= :now")
+      """
+      DELETE FROM promise WHERE chain_id = :chain AND block_number < :below AND window_end <= :now
+      """)
   Mono<Void> deletePromises(ChainId chain, UInt256 below, long now);
 
   @Query(
@@ -200,7 +205,8 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
 
   @Query(
       """
-      INSERT INTO seen_message SELECT :chain, id, until FROM jsonb_populate_recordset(NULL::seen_message, :rows)
+      INSERT INTO seen_message SELECT :chain, id, until
+      FROM jsonb_populate_recordset(NULL::seen_message, :rows)
       ON CONFLICT (chain_id, id) DO UPDATE SET until = excluded.until
       """)
   Mono<Void> markSeen(ChainId chain, JsonRows rows);

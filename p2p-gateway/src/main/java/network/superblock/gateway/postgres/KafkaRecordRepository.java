@@ -16,7 +16,8 @@ public interface KafkaRecordRepository extends Repository<KafkaRecordRepository.
 
   @Query(
       """
-      INSERT INTO kafka_record SELECT :chain, value::bytea, :now FROM jsonb_array_elements_text(:ids)
+      INSERT INTO kafka_record SELECT :chain, value::bytea, :now
+      FROM jsonb_array_elements_text(:ids)
       ON CONFLICT DO NOTHING
       """)
   Mono<Void> add(ChainId chain, JsonRows ids, Instant now);

@@ -44,7 +44,9 @@ interface PendingRepository extends Repository<PendingRepository.PendingRow, Lon
   Mono<Void> keepNewest(ChainId chain, @Nullable String peer, int most);
 
   @Query(
-      "SELECT * FROM pending WHERE chain_id = :chain AND parent = :parent ORDER BY block_number, id")
+      """
+      SELECT * FROM pending WHERE chain_id = :chain AND parent = :parent ORDER BY block_number, id
+      """)
   Flux<PendingRow> children(ChainId chain, Hash32 parent);
 
   @Query(

@@ -27,7 +27,8 @@ interface TxListRepository extends Repository<TxListRepository.TxListRow, Hash32
   @Query(
       """
       INSERT INTO txlist VALUES (:chain, :hash, 0, false, 0, length(:body), :body, :now)
-      ON CONFLICT (chain_id, hash) DO UPDATE SET size = EXCLUDED.size, body = :body, stored_at = :now
+      ON CONFLICT (chain_id, hash)
+      DO UPDATE SET size = EXCLUDED.size, body = :body, stored_at = :now
       """)
   Mono<Void> insert(ChainId chain, Hash32 hash, Bytes body, Instant now);
 

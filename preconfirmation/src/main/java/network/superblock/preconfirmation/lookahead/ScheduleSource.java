@@ -23,7 +23,7 @@ public record ScheduleSource(
     // Addresses are logged.
     if (address.getUserInfo() != null)
       throw new IllegalArgumentException("the schedule's address must not hold a password");
-    if (!answer.isPositive() || !silence.isPositive() || !firstPause.isPositive())
+    if (!answer.isPositive() || !silence.isPositive() || firstPause.toMillis() < 1)
       throw new IllegalArgumentException("times must be positive");
     if (firstPause.compareTo(longestPause) > 0)
       throw new IllegalArgumentException("the longest pause must not be the shorter one");

@@ -72,7 +72,8 @@ public final class RegistryReader implements Dependency, KeyRing {
     extend();
     if (finalized().rollups().isEmpty() && finalized().publisherKeys().isEmpty())
       throw new IllegalStateException(
-          "the registry is empty: add the publisher's keys and wait until they are final, or check superblock.l1.deployed-at");
+          "the registry is empty: add the publisher's keys and wait until they are final, or"
+              + " check superblock.l1.deployed-at");
   }
 
   @Override

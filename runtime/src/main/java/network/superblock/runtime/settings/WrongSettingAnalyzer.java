@@ -1,5 +1,7 @@
 package network.superblock.runtime.settings;
 
+import static java.util.Comparator.comparing;
+
 import java.util.Locale;
 import network.superblock.runtime.lifecycle.Failures;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +31,20 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
     for (var cause : Failures.causes(failure).toList()) {
       if (cause instanceof BindValidationException invalid) {
         var errors = invalid.getValidationErrors();
-        var first = (FieldError) errors.getAllErrors().getFirst();
+        // The errors come in any order, and each start should name the same one.
+        var first =
+            errors.getAllErrors().stream()
+                .map(FieldError.class::cast)
+                .min(comparing(FieldError::getField))
+                .orElseThrow();
         var name = errors.getName() + "." + DataObjectPropertyName.toDashedForm(first.getField());
         return analysis(name + " " + first.getDefaultMessage(), "", failure);
       }
       if (cause instanceof ConversionException && binding != null) {
         var origin = Origin.from(binding);
-        var type = expected(binding.getTarget().getType().toClass().getSimpleName());
+        var target = binding.getTarget().getType();
+        var element = target.asCollection().getGeneric().resolve(target.toClass());
+        var type = expected(element.getSimpleName());
         var source = origin == null ? "" : " It comes from " + origin + ".";
         return analysis(binding.getName() + " cannot be read as " + type, source, failure);
       }

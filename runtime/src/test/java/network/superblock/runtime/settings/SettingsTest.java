@@ -95,6 +95,7 @@ class SettingsTest {
     "superblock.network.genesis-hash=, superblock.network.genesis-hash must be 32, SUPERBLOCK_NET",
     "superblock.network.genesis-hash=0x" + ZERO + ", superblock.network.genesis-hash must, SUPER",
     "superblock.identity.sender=, superblock.identity.sender is missing, SUPERBLOCK_IDENTITY_SEN",
+    "superblock.l1.url=a b, superblock.l1.url cannot be read as an address, SUPERBLOCK_L1_URL",
     "superblock.l1.url=, superblock.l1.url is missing, SUPERBLOCK_L1_URL",
     "superblock.l1.registry=0x12, superblock.l1.registry cannot be read as 20 bytes, SUPERBLOCK_L1",
     "superblock.l1.deployed-at=-1, superblock.l1.deployed-at must not be negative, SUPERBLOCK_L1",

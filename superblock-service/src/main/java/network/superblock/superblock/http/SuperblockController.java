@@ -21,7 +21,7 @@ import network.superblock.runtime.postgres.PrunedEvents;
 import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.http.SuperblockReport.Details;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
-import network.superblock.superblock.postgres.ArchiveRepository;
+import network.superblock.superblock.postgres.SuperblockQueries;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
@@ -38,14 +38,14 @@ import reactor.core.publisher.Mono;
 @RequestMapping("/api/v1/superblocks")
 class SuperblockController {
 
-  private final ArchiveRepository archive;
+  private final SuperblockQueries queries;
   private final EventStreams streams;
   private final NewEventSignal news;
   private final Address settlement;
 
   SuperblockController(
-      ArchiveRepository archive, EventStreams streams, NewEventSignal news, L1Properties l1) {
-    this.archive = archive;
+      SuperblockQueries queries, EventStreams streams, NewEventSignal news, L1Properties l1) {
+    this.queries = queries;
     this.streams = streams;
     this.news = news;
     this.settlement = l1.settlementAddress();
@@ -63,7 +63,7 @@ class SuperblockController {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor) {
     var request = PageRequest.of(limit, cursor);
-    return archive
+    return queries
         .list(request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE), request.fetch())
         .collectList()
         .map(found -> Page.of(found, request, item -> Cursor.of(item.slot().value())));
@@ -76,7 +76,7 @@ class SuperblockController {
     return find(id)
         .switchIfEmpty(Mono.error(() -> notFound(id)))
         .zipWhen(
-            found -> archive.blocksOf(found.slot()).collectList(),
+            found -> queries.blocksOf(found.slot()).collectList(),
             (found, blocks) -> proof(found, blocks, chain));
   }
 
@@ -89,7 +89,7 @@ class SuperblockController {
           case "finalized" -> SuperblockState.FINALIZED;
           default -> throw ProblemType.INVALID_PARAMETER.exception("The tag is safe or finalized");
         };
-    return archive
+    return queries
         .head(chain(chainId), atLeast)
         .switchIfEmpty(
             Mono.error(() ->
@@ -108,13 +108,13 @@ class SuperblockController {
       throw ProblemType.INVALID_PARAMETER.exception("from must be now; omit it to get all events");
     var history =
         PrunedEvents.guard(
-            archive.lastPrunedEventId(),
+            queries.lastPrunedEventId(),
             (id, limit) ->
-                archive
+                queries
                     .events(id, limit)
                     .map(event -> new StreamEvent<>(event.id(), event.type(), event)));
     // A browser cannot name an event when it connects for the first time.
-    var start = from == null ? Mono.just(0L) : archive.lastEventId();
+    var start = from == null ? Mono.just(0L) : queries.lastEventId();
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))
         .flatMapMany(after -> streams.after(after, history, news));
@@ -128,8 +128,8 @@ class SuperblockController {
 
   private Mono<SuperblockReport> report(Details superblock) {
     var xts =
-        archive.xtsOf(superblock.slot()).map(ArchiveRepository.IncludedXt::xtId).collectList();
-    return archive
+        queries.xtsOf(superblock.slot()).map(SuperblockQueries.IncludedXt::xtId).collectList();
+    return queries
         .blocksOf(superblock.slot())
         .collectList()
         .zipWith(xts, (blocks, ids) -> new SuperblockReport(superblock, blocks, ids));
@@ -153,11 +153,11 @@ class SuperblockController {
   }
 
   private Mono<Details> find(String id) {
-    if (id.equals("latest")) return archive.latest();
+    if (id.equals("latest")) return queries.latest();
     try {
       return id.startsWith("0x")
-          ? archive.byHash(Hash32.fromHex(id))
-          : archive.byNumber(new SuperblockNumber(Long.parseLong(id)));
+          ? queries.byHash(Hash32.fromHex(id))
+          : queries.byNumber(new SuperblockNumber(Long.parseLong(id)));
     } catch (IllegalArgumentException _) {
       throw ProblemType.INVALID_PARAMETER.exception(
           "A superblock is named by its number, its 0x-hash or latest");

@@ -10,12 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.runtime.metrics.AccountMeters;
 import network.superblock.superblock.PublishingStatus;
-import network.superblock.superblock.assembly.ClosedSlot;
+import network.superblock.superblock.check.CheckedSlot;
 import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.l1.SettlementWriter;
 import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
+import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
 import network.superblock.superblock.postgres.SettlementStore.Applied;
-import network.superblock.superblock.postgres.SlotStore.SlotResult;
 import network.superblock.superblock.publishing.L1Change.Finalized;
 import network.superblock.superblock.publishing.L1Change.Followed;
 import network.superblock.superblock.publishing.L1Change.Included;
@@ -67,7 +67,7 @@ public final class SuperblockMetrics {
     this.lastValid = gauge("superblock.publishing.last.valid.number");
   }
 
-  public void kept(ClosedSlot slot, SlotResult kept) {
+  public void kept(CheckedSlot slot, SlotResult kept) {
     var slotOutcome =
         switch (slot.closed().outcome()) {
           case Outcome.Built _ -> "built";

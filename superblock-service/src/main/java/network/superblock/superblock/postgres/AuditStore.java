@@ -5,7 +5,7 @@ import java.util.Optional;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.superblock.DamagedSuperblockException;
 import network.superblock.superblock.SuperblockFault;
-import network.superblock.superblock.assembly.StoredSuperblock;
+import network.superblock.superblock.check.StoredSuperblock;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.stereotype.Component;
@@ -30,17 +30,17 @@ public final class AuditStore {
   }
 
   private final SuperblockRepository superblocks;
-  private final ArchiveRepository archive;
+  private final SuperblockQueries queries;
   private final WriterFence fence;
   private final InstantSource clock;
 
   AuditStore(
       SuperblockRepository superblocks,
-      ArchiveRepository archive,
+      SuperblockQueries queries,
       WriterFence fence,
       InstantSource clock) {
     this.superblocks = superblocks;
-    this.archive = archive;
+    this.queries = queries;
     this.fence = fence;
     this.clock = clock;
   }
@@ -80,8 +80,8 @@ public final class AuditStore {
   }
 
   private Mono<StoredSuperblock> load(SuperblockRow row) {
-    var xts = archive.xtsOf(row.slot()).map(ArchiveRepository.IncludedXt::xtId).collectList();
-    return archive
+    var xts = queries.xtsOf(row.slot()).map(SuperblockQueries.IncludedXt::xtId).collectList();
+    return queries
         .blocksOf(row.slot())
         .collectList()
         .map(RollupBlock::byChain)

@@ -31,7 +31,10 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
       @Nullable Instant sentAt) {}
 
   @Query(
-      "INSERT INTO settlement (roll_backs, followed, announced) VALUES (0, :followed, 0) ON CONFLICT DO NOTHING")
+      """
+      INSERT INTO settlement (roll_backs, followed, announced) VALUES (0, :followed, 0)
+      ON CONFLICT DO NOTHING
+      """)
   Mono<Void> create(long followed);
 
   @Query("SELECT * FROM settlement")
@@ -50,7 +53,8 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
   @Query(
       """
       SELECT * FROM superblock_event WHERE id > (SELECT announced FROM settlement) AND type NOT IN
-        ('superblock-queued', 'superblock-refused', 'superblock-mismatched', 'superblock-rolled-back')
+        ('superblock-queued', 'superblock-refused', 'superblock-mismatched',
+          'superblock-rolled-back')
       ORDER BY id LIMIT :limit
       """)
   Flux<SuperblockEvent> unannounced(int limit);
@@ -65,7 +69,8 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
   @Query(
       """
       WITH gate AS (UPDATE settlement SET held = nullif(held, :ordinal))
-      INSERT INTO superblock_event (type, roll_back, at) VALUES ('rollback-reorged-out', :ordinal, :now)
+      INSERT INTO superblock_event (type, roll_back, at)
+      VALUES ('rollback-reorged-out', :ordinal, :now)
       """)
   Mono<Void> release(long ordinal, Instant now);
 
@@ -98,7 +103,10 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
   Mono<AttemptRow> lastAttempt(long nonce);
 
   @Query(
-      "INSERT INTO publish_attempt SELECT * FROM jsonb_populate_recordset(NULL::publish_attempt, :rows)")
+      """
+      INSERT INTO publish_attempt
+      SELECT * FROM jsonb_populate_recordset(NULL::publish_attempt, :rows)
+      """)
   Mono<Void> addAttempts(JsonRows rows);
 
   /** Returns the attempt only the first time. */

@@ -47,7 +47,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   @Query(
       """
       SELECT * FROM superblock
-      WHERE hash = :hash AND number = :number AND status <> 'REFUSED' AND slot_closed IS NOT NULL LIMIT 1
+      WHERE hash = :hash AND number = :number AND status <> 'REFUSED' AND slot_closed IS NOT NULL
+      LIMIT 1
       """)
   Mono<SuperblockRow> rollBackTarget(SuperblockNumber number, Hash32 hash);
 
@@ -60,13 +61,17 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   Flux<SuperblockRow> between(SuperblockNumber after, SuperblockNumber last, Slot lastSlot);
 
   @Query(
-      "SELECT number, refusal AS reason FROM superblock WHERE status = 'REFUSED' ORDER BY number, slot LIMIT 1")
+      """
+      SELECT number, refusal AS reason FROM superblock WHERE status = 'REFUSED'
+      ORDER BY number, slot LIMIT 1
+      """)
   Mono<SuperblockFault> firstRefusal();
 
   @Query(
       """
       SELECT number, fault AS reason FROM superblock
-      WHERE fault IS NOT NULL AND status <> 'ROLLED_BACK' AND number > :number ORDER BY number LIMIT 1
+      WHERE fault IS NOT NULL AND status <> 'ROLLED_BACK' AND number > :number
+      ORDER BY number LIMIT 1
       """)
   Mono<SuperblockFault> faultAbove(SuperblockNumber number);
 
@@ -82,7 +87,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
         INSERT INTO superblock_xt SELECT slot, place - 1, id::bytea
         FROM added, jsonb_array_elements_text(:xts) WITH ORDINALITY AS x(id, place)
       )
-      INSERT INTO superblock_event (type, number, hash, slot, reason, at) SELECT :event, * FROM added
+      INSERT INTO superblock_event (type, number, hash, slot, reason, at)
+      SELECT :event, * FROM added
       """)
   Mono<Void> add(JsonRows superblock, JsonRows blocks, JsonRows xts, String event);
 
@@ -114,7 +120,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
       ), event AS (
         INSERT INTO superblock_event
           (type, number, hash, slot, l1_transaction, l1_block_number, l1_block_hash, reason, at)
-        SELECT 'superblock-' || lower(:status), number, hash, slot, :transaction, :block, :blockHash,
+        SELECT 'superblock-' || lower(:status), number, hash, slot, :transaction, :block,
+          :blockHash,
                fault, :now FROM mined)
       SELECT closed_at FROM mined
       """)
@@ -131,7 +138,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
       WITH reorged AS (
         UPDATE superblock SET status = 'SENT', unverified = false, l1_block_number = NULL,
           l1_block_hash = NULL, included_at = NULL
-        WHERE hash = :hash AND status NOT IN ('ROLLED_BACK', 'REFUSED') RETURNING number, hash, slot, fault)
+        WHERE hash = :hash AND status NOT IN ('ROLLED_BACK', 'REFUSED')
+        RETURNING number, hash, slot, fault)
       INSERT INTO superblock_event (type, at, number, hash, slot, reason)
       SELECT 'superblock-reorged', :now, * FROM reorged
       """)

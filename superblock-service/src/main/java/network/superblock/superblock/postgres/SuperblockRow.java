@@ -17,9 +17,9 @@ import network.superblock.runtime.postgres.ProtocolConverters;
 import network.superblock.superblock.DamagedSuperblockException;
 import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.publishing.L1Inclusion;
-import network.superblock.superblock.publishing.L1Progress;
 import network.superblock.superblock.publishing.PendingSuperblock;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.superblock.publishing.SuperblockProgress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,12 +80,12 @@ record SuperblockRow(
     return status == SuperblockState.INCLUDED || status == SuperblockState.FINALIZED;
   }
 
-  private L1Progress progress() {
-    if (status == SuperblockState.QUEUED) return new L1Progress.Queued();
-    if (status == SuperblockState.SENT) return new L1Progress.Sent();
+  private SuperblockProgress progress() {
+    if (status == SuperblockState.QUEUED) return new SuperblockProgress.Queued();
+    if (status == SuperblockState.SENT) return new SuperblockProgress.Sent();
     var block =
         new L1BlockRef(requireNonNull(l1BlockNumber), new Hash32(requireNonNull(l1BlockHash)));
-    return new L1Progress.Included(
+    return new SuperblockProgress.Included(
         new L1Inclusion(new Hash32(requireNonNull(l1Transaction)), block));
   }
 

@@ -11,11 +11,11 @@ import network.superblock.superblock.publishing.L1Change.Included;
 import network.superblock.superblock.publishing.L1Change.Reorged;
 import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
 import network.superblock.superblock.publishing.L1Change.RollBackSeen;
-import network.superblock.superblock.publishing.L1Progress.Queued;
-import network.superblock.superblock.publishing.L1Progress.Sent;
 import network.superblock.superblock.publishing.ReviewResult.Agreed;
 import network.superblock.superblock.publishing.ReviewResult.Ahead;
 import network.superblock.superblock.publishing.ReviewResult.Disagreed;
+import network.superblock.superblock.publishing.SuperblockProgress.Queued;
+import network.superblock.superblock.publishing.SuperblockProgress.Sent;
 
 /** Compares L1 with the stored state of the superblocks. */
 public final class SettlementReview {
@@ -84,7 +84,7 @@ public final class SettlementReview {
     switch (candidate.progress()) {
       case Queued _, Sent _ ->
           entry.ifPresent(e -> changes.add(new Included(number, hash, e.where())));
-      case L1Progress.Included(var before) -> {
+      case SuperblockProgress.Included(var before) -> {
         if (entry.isEmpty()) changes.add(new Reorged(number, hash));
         else if (!entry.get().where().equals(before)) {
           changes.add(new Reorged(number, hash));

@@ -14,7 +14,7 @@ import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.superblock.assembly.SlotScript;
+import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.l1.L1Transaction;
 import network.superblock.superblock.postgres.SettlementStore.Applied;
 import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
@@ -28,12 +28,12 @@ import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
 import network.superblock.superblock.publishing.L1Change.RollBackSeen;
 import network.superblock.superblock.publishing.L1Change.RolledBack;
 import network.superblock.superblock.publishing.L1Inclusion;
-import network.superblock.superblock.publishing.L1Progress;
 import network.superblock.superblock.publishing.Nonce;
 import network.superblock.superblock.publishing.PublishAttempt.Delivery;
 import network.superblock.superblock.publishing.RollBackHold;
 import network.superblock.superblock.publishing.StoredSettlement;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.superblock.publishing.SuperblockProgress;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +61,7 @@ class SettlementStoreTest {
     var applied = apply(included(first));
 
     assertThat(applied).containsExactly(new Applied(included(first), Duration.ofSeconds(6)));
-    assertThat(progress(1)).isEqualTo(new L1Progress.Included(WHERE));
+    assertThat(progress(1)).isEqualTo(new SuperblockProgress.Included(WHERE));
     assertThat(database.announced())
         .containsExactly(
             new SuperblockStatus.Included(
@@ -87,7 +87,7 @@ class SettlementStoreTest {
     apply(included(first));
     apply(new Reorged(first.number(), first.hash()));
 
-    assertThat(progress(1)).isEqualTo(new L1Progress.Sent());
+    assertThat(progress(1)).isEqualTo(new SuperblockProgress.Sent());
     assertThat(database.announced())
         .last()
         .isEqualTo(new SuperblockStatus.Reorged(first.number(), first.hash()));
@@ -190,7 +190,7 @@ class SettlementStoreTest {
     database.settlement.sent(attempt).block();
     database.settlement.sent(attempt).block();
 
-    assertThat(progress(1)).isEqualTo(new L1Progress.Sent());
+    assertThat(progress(1)).isEqualTo(new SuperblockProgress.Sent());
     var stored = TestDatabase.get(database.settlement.lastAttempt(new Nonce(5)));
     assertThat(stored.seenBy(true).delivery()).isEqualTo(Delivery.POOLED);
     assertThat(stored.seenBy(false).delivery()).isEqualTo(Delivery.DROPPED);
@@ -231,7 +231,7 @@ class SettlementStoreTest {
     return TestDatabase.get(database.settlement.standing());
   }
 
-  private L1Progress progress(long number) {
+  private SuperblockProgress progress(long number) {
     return database.candidate(number).progress();
   }
 

@@ -17,12 +17,12 @@ import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.runtime.clock.ManualClock;
 import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.TestRepositories;
-import network.superblock.superblock.assembly.ClosedSlot;
-import network.superblock.superblock.assembly.SlotCheck;
-import network.superblock.superblock.assembly.SlotScript;
-import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
+import network.superblock.superblock.check.CheckedSlot;
+import network.superblock.superblock.check.PrePublishCheck;
+import network.superblock.superblock.check.SlotScript;
+import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.postgres.AnnouncementStore.Announcement;
-import network.superblock.superblock.postgres.SlotStore.SlotResult;
+import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
 import network.superblock.superblock.publishing.PendingSuperblock;
 import org.springframework.r2dbc.core.DatabaseClient;
 import reactor.core.publisher.Mono;
@@ -42,7 +42,7 @@ public final class TestDatabase {
   final ManualClock clock = new ManualClock(NOW);
   final DatabaseClient client;
   final WriterFence fence;
-  final SlotStore slots;
+  final ClosedSlotStore slots;
   final SettlementStore settlement;
   final AuditStore published;
   final AnnouncementStore announcements;
@@ -56,9 +56,9 @@ public final class TestDatabase {
     fence.claim().block();
     var rows = repositories.of(SuperblockRepository.class);
     var l1 = repositories.of(SettlementRepository.class);
-    this.slots = new SlotStore(rows, l1, fence, clock, GENESIS);
+    this.slots = new ClosedSlotStore(rows, l1, fence, clock, GENESIS);
     this.settlement = new SettlementStore(rows, l1, fence, clock, GENESIS);
-    this.published = new AuditStore(rows, repositories.of(ArchiveRepository.class), fence, clock);
+    this.published = new AuditStore(rows, repositories.of(SuperblockQueries.class), fence, clock);
     this.announcements = new AnnouncementStore(rows, l1, fence, GENESIS);
     settlement.open(0).block();
   }
@@ -94,16 +94,17 @@ public final class TestDatabase {
     return keep(check(slot));
   }
 
-  static ClosedSlot.Built check(WrittenSlot slot) {
-    return (ClosedSlot.Built) SlotCheck.of(slot.before(), slot.rollBacks(), slot.closed(), CLOSED);
+  static CheckedSlot.Built check(WrittenSlot slot) {
+    return (CheckedSlot.Built)
+        PrePublishCheck.of(slot.before(), slot.rollBacks(), slot.closed(), CLOSED);
   }
 
-  SlotResult keep(ClosedSlot slot) {
+  SlotResult keep(CheckedSlot slot) {
     offset += 10;
     return keepAt(slot, offset);
   }
 
-  SlotResult keepAt(ClosedSlot slot, long next) {
+  SlotResult keepAt(CheckedSlot slot, long next) {
     return get(slots.keep(slot, placeAt(next)));
   }
 

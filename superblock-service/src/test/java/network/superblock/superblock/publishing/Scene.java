@@ -57,18 +57,18 @@ final class Scene {
   }
 
   Scene queued(long number) {
-    return candidate(number, new L1Progress.Queued());
+    return candidate(number, new SuperblockProgress.Queued());
   }
 
   Scene sent(long number) {
-    return candidate(number, new L1Progress.Sent());
+    return candidate(number, new SuperblockProgress.Sent());
   }
 
   Scene included(long number, long block) {
-    return candidate(number, new L1Progress.Included(in(block, number)));
+    return candidate(number, new SuperblockProgress.Included(in(block, number)));
   }
 
-  private Scene candidate(long number, L1Progress progress) {
+  private Scene candidate(long number, SuperblockProgress progress) {
     candidates.add(new PendingSuperblock(header(number), hash(number), progress));
     return this;
   }

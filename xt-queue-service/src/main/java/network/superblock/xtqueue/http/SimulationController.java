@@ -50,7 +50,7 @@ class SimulationController {
   @PostMapping(consumes = "application/x-protobuf")
   @Operation(summary = "Say whether an XTRequest would commit, and why not")
   Mono<SimulationReport> simulateProtobuf(@RequestBody byte[] body) {
-    return simulate(XtRequestBody.read(body));
+    return simulate(ProtobufSubmissionReader.read(body));
   }
 
   private XtRequest admissible(XtValidation validation) {

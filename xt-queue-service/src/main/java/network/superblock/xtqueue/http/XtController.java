@@ -78,7 +78,7 @@ class XtController {
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
   Mono<ResponseEntity<StatusResponse>> submitProtobuf(@RequestBody byte[] body) {
-    return submit(XtRequestBody.read(body));
+    return submit(ProtobufSubmissionReader.read(body));
   }
 
   @DeleteMapping("/{xtId}")

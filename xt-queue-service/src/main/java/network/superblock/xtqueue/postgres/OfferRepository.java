@@ -25,7 +25,10 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   Flux<OfferRow> offered(Slot slot);
 
   @Query(
-      "SELECT id, rank, chains, queued_at FROM xt WHERE offered_slot = :slot AND (:all OR status = 'WITHDRAWING')")
+      """
+      SELECT id, rank, chains, queued_at FROM xt
+      WHERE offered_slot = :slot AND (:all OR status = 'WITHDRAWING')
+      """)
   Flux<WaitingXt> toWithdraw(Slot slot, boolean all);
 
   /**
@@ -49,7 +52,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
                 ELSE offered_at + interval '0.5 s' * 4 ^ least(attempts, 4) <= :now
                   AND (offered_at + interval '128 s' <= :now OR NOT EXISTS (
                     SELECT FROM (SELECT signer, min(nonce) - 1 AS nonce FROM xt_nonce
-                                 WHERE xt = x.seq AND chain = x.nonce_gap_on GROUP BY signer) AS wanted
+                                 WHERE xt = x.seq AND chain = x.nonce_gap_on
+                                 GROUP BY signer) AS wanted
                     JOIN xt_nonce n USING (signer, nonce) JOIN xt earlier ON earlier.seq = n.xt
                     WHERE n.chain = x.nonce_gap_on AND earlier.status IN ('QUEUED', 'STARTED')))
                 END
@@ -68,7 +72,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
           AND EXISTS (SELECT FROM topic_position WHERE epoch = :epoch FOR SHARE)
         RETURNING *
       ), dequeued AS (
-        DELETE FROM candidate WHERE (chain, rank, xt) IN (SELECT unnest(chains), rank, seq FROM marked)
+        DELETE FROM candidate
+        WHERE (chain, rank, xt) IN (SELECT unnest(chains), rank, seq FROM marked)
       )
       """
           + OFFERS

@@ -5,8 +5,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.runtime.postgres.JsonRows;
-import network.superblock.xtqueue.admission.BatchLimitChecker;
-import network.superblock.xtqueue.admission.BatchLimitChecker.SignerLoad;
+import network.superblock.xtqueue.admission.BatchAdmission;
+import network.superblock.xtqueue.admission.BatchAdmission.SignerLoad;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.SuperblockEntry;
@@ -38,7 +38,10 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Mono<OpenSlot> openSlot();
 
   @Query(
-      "UPDATE queue SET slot = :slot, chains = ARRAY(SELECT jsonb_array_elements_text(:chains)::bigint)")
+      """
+      UPDATE queue SET slot = :slot,
+        chains = ARRAY(SELECT jsonb_array_elements_text(:chains)::bigint)
+      """)
   Mono<Void> saveOpenSlot(Slot slot, JsonRows chains);
 
   @Query(XTS + WITH_IDS + " AND status NOT IN " + XtRow.FAILED)
@@ -55,12 +58,15 @@ interface QueueRepository extends Repository<XtRow, Long> {
   /** Finds the ranks of the unsettled xTs whose nonces come right before these. */
   @Query(
       """
-      SELECT i.*, x.rank FROM jsonb_to_recordset(:nonces) AS i(chain bigint, signer bytea, nonce bigint), LATERAL (
-        SELECT min((SELECT rank FROM xt WHERE seq = n.xt AND ended_at IS NULL AND superblock IS NULL)) AS rank FROM xt_nonce n
+      SELECT i.*, x.rank
+      FROM jsonb_to_recordset(:nonces) AS i(chain bigint, signer bytea, nonce bigint), LATERAL (
+        SELECT min((SELECT rank FROM xt
+                    WHERE seq = n.xt AND ended_at IS NULL AND superblock IS NULL)) AS rank
+        FROM xt_nonce n
         WHERE n.chain = i.chain AND n.signer = i.signer AND n.nonce = i.nonce - 1) x
       WHERE x.rank IS NOT NULL
       """)
-  Flux<BatchLimitChecker.EarlierRank> earlierRanks(JsonRows nonces);
+  Flux<BatchAdmission.EarlierRank> earlierRanks(JsonRows nonces);
 
   /** Queues new xTs. An xT that has failed enters again in its old row. */
   @Query(
@@ -131,15 +137,17 @@ interface QueueRepository extends Repository<XtRow, Long> {
         UPDATE xt x SET
           status = u.status, attempts = coalesce(u.attempts, x.attempts),
           slot = coalesce(u.slot, x.slot), sequence = coalesce(u.sequence, x.sequence),
-          superblock = u.superblock, l1_transaction = u.l1_transaction, offered_slot = u.offered_slot,
+          superblock = u.superblock, l1_transaction = u.l1_transaction,
+          offered_slot = u.offered_slot,
           reason = CASE WHEN u.at IS NULL THEN x.reason ELSE u.reason END,
           nonce_gap_on = CASE WHEN u.at IS NULL THEN x.nonce_gap_on ELSE u.nonce_gap_on END,
           ended_at = CASE WHEN u.final THEN coalesce(x.ended_at, u.at) END
         FROM jsonb_to_recordset(:xts) AS u(seq bigint, status text, final boolean, attempts int,
-          slot bigint, sequence bigint, superblock bigint, l1_transaction bytea, offered_slot bigint,
-          at timestamptz, reason text, nonce_gap_on bigint, waiting int)
+          slot bigint, sequence bigint, superblock bigint, l1_transaction bytea,
+          offered_slot bigint, at timestamptz, reason text, nonce_gap_on bigint, waiting int)
         WHERE x.seq = u.seq
-        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.ended_at, u.waiting
+        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.ended_at,
+          u.waiting
       ), dequeued AS (
         DELETE FROM candidate WHERE (chain, rank, xt) IN (
           SELECT unnest(chains), rank, seq FROM changed WHERE waiting = -1)
@@ -154,7 +162,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
         SELECT s, sum(waiting) FROM changed, unnest(signers) s WHERE waiting <> 0 GROUP BY s
         ON CONFLICT (signer) DO UPDATE SET waiting = signer.waiting + excluded.waiting
       ), events AS (
-        INSERT INTO event (xt, at, name, status, attempts, slot, sequence, superblock, l1_transaction, reason)
+        INSERT INTO event (xt, at, name, status, attempts, slot, sequence, superblock,
+          l1_transaction, reason)
         SELECT xt, at, name, status, attempts, slot, sequence, superblock, l1_transaction, reason
         FROM jsonb_populate_recordset(NULL::event, :events)
       )
@@ -170,11 +179,17 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Flux<Inclusion> inclusions(JsonRows instances);
 
   @Query(
-      "INSERT INTO inclusion SELECT * FROM jsonb_populate_recordset(NULL::inclusion, :rows) ON CONFLICT DO NOTHING")
+      """
+      INSERT INTO inclusion SELECT * FROM jsonb_populate_recordset(NULL::inclusion, :rows)
+      ON CONFLICT DO NOTHING
+      """)
   Mono<Void> addInclusions(JsonRows rows);
 
   @Query(
-      "SELECT * FROM superblock WHERE hash = ANY (ARRAY(SELECT jsonb_array_elements_text(:hashes)::bytea))")
+      """
+      SELECT * FROM superblock
+      WHERE hash = ANY (ARRAY(SELECT jsonb_array_elements_text(:hashes)::bytea))
+      """)
   Flux<SuperblockEntry> superblocks(JsonRows hashes);
 
   @Query("SELECT * FROM superblock WHERE built AND number > :number")
@@ -197,7 +212,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
         RETURNING seq, chains, signers
       ),
       by_chain AS (DELETE FROM xt_chain WHERE (chain, xt) IN (SELECT unnest(chains), seq FROM old)),
-      by_signer AS (DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)),
+      by_signer AS (
+        DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)),
       by_nonce AS (DELETE FROM xt_nonce USING old WHERE xt = old.seq),
       events AS (DELETE FROM event USING old WHERE xt = old.seq RETURNING id)
       UPDATE queue SET pruned_event = greatest(pruned_event, (SELECT max(id) FROM events))
@@ -211,7 +227,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
       WITH aborts AS (DELETE FROM signer_abort WHERE at < :abortsBefore),
       signers AS (DELETE FROM signer WHERE waiting = 0),
       inclusions AS (
-        DELETE FROM inclusion WHERE slot < least((SELECT min(slot) FROM xt), (SELECT slot FROM queue)))
+        DELETE FROM inclusion
+        WHERE slot < least((SELECT min(slot) FROM xt), (SELECT slot FROM queue)))
       DELETE FROM superblock s
       WHERE seen_at < :before AND NOT EXISTS (SELECT FROM xt WHERE xt.superblock = s.number)
       """)

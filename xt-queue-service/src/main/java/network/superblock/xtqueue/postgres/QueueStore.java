@@ -22,7 +22,7 @@ import network.superblock.runtime.postgres.TopicPositions;
 import network.superblock.runtime.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
-import network.superblock.xtqueue.admission.BatchLimitChecker;
+import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.fold.OpenSlot;
@@ -86,7 +86,7 @@ public final class QueueStore {
             .flatMap(row ->
                 Mono.zip(known, loads, ranks)
                     .map(found ->
-                        new BatchLimitChecker(
+                        new BatchAdmission(
                             queue.queueRules(),
                             row.paused(),
                             row.waiting(),

@@ -63,7 +63,8 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
 
   @Query(
       """
-      SELECT own.slot, own.sequence, array_agg((SELECT id FROM xt WHERE seq = other.xt) ORDER BY other.id) AS ran_with
+      SELECT own.slot, own.sequence,
+        array_agg((SELECT id FROM xt WHERE seq = other.xt) ORDER BY other.id) AS ran_with
       FROM event own JOIN event other USING (name, slot, sequence)
       WHERE own.xt = :xt AND other.xt <> :xt AND name = 'STARTED' GROUP BY 1, 2 ORDER BY 1, 2
       """)
@@ -110,11 +111,16 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
 
   /** Finds the event with which an xT last entered the queue; empty if the xT is not known. */
   @Query(
-      "SELECT max(e.id) FROM event e JOIN xt x ON x.seq = e.xt WHERE x.id = :xt AND name = 'QUEUED' GROUP BY x.id")
+      """
+      SELECT max(e.id) FROM event e JOIN xt x ON x.seq = e.xt WHERE x.id = :xt AND name = 'QUEUED'
+      GROUP BY x.id
+      """)
   Mono<Long> lastAdmission(XtId xt);
 
   @Query(
-      "SELECT waiting, (SELECT min(queued_at) FROM xt WHERE status = 'QUEUED') AS oldest FROM queue")
+      """
+      SELECT waiting, (SELECT min(queued_at) FROM xt WHERE status = 'QUEUED') AS oldest FROM queue
+      """)
   Mono<Depth> depth();
 
   record Pause(@Nullable Instant since) {}

@@ -33,7 +33,8 @@ record XtRow(
     @Nullable Slot offeredSlot) {
 
   static final String COLUMNS =
-      " seq, id, chains, expires_at, status, attempts, slot, sequence, superblock, l1_transaction, reason, offered_slot ";
+      " seq, id, chains, expires_at, status, attempts, slot, sequence, superblock,"
+          + " l1_transaction, reason, offered_slot ";
 
   /** An xT in one of these statuses has ended, and no rollup has executed it. */
   static final String FAILED = "('ABORTED', 'EXHAUSTED', 'EXPIRED', 'WITHDRAWN')";

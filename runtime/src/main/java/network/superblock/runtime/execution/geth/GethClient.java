@@ -256,7 +256,8 @@ public final class GethClient implements ExecutionClient {
       case "VALID" -> new Valid();
       case "SYNCING", "ACCEPTED" ->
           new Syncing(
-              "the execution client answers %s: it lacks the block's parent or its state; adopt the blocks before it first"
+              ("the execution client answers %s: it lacks the block's parent or its state;"
+                      + " adopt the blocks before it first")
                   .formatted(status));
       default -> new Invalid(status.equals("INVALID") ? reason : status + ": " + reason);
     };

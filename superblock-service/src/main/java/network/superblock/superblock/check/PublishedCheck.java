@@ -1,4 +1,4 @@
-package network.superblock.superblock.assembly;
+package network.superblock.superblock.check;
 
 import java.util.Optional;
 import network.superblock.contracts.SettlementContract.StoredFields;
@@ -44,6 +44,6 @@ public final class PublishedCheck {
   private static boolean isOutcome(SlotClosed closed, Hash32 hash, Superblock made) {
     return closed.outcome() instanceof Outcome.Built built
         && built.hash().equals(hash)
-        && SlotCheck.superblock(closed.slot(), built).equals(made);
+        && PrePublishCheck.superblock(closed.slot(), built).equals(made);
   }
 }

@@ -1,13 +1,13 @@
 package network.superblock.superblock.publishing;
 
 /** How far a superblock that is not final has come. */
-public sealed interface L1Progress {
+public sealed interface SuperblockProgress {
 
   /** No transaction of it was sent yet. */
-  record Queued() implements L1Progress {}
+  record Queued() implements SuperblockProgress {}
 
   /** A transaction was sent for it, and is in no canonical L1 block. */
-  record Sent() implements L1Progress {}
+  record Sent() implements SuperblockProgress {}
 
-  record Included(L1Inclusion where) implements L1Progress {}
+  record Included(L1Inclusion where) implements SuperblockProgress {}
 }

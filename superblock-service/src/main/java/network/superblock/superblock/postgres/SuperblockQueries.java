@@ -17,7 +17,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The queries behind the REST API. */
-public interface ArchiveRepository extends Repository<Details, Slot> {
+public interface SuperblockQueries extends Repository<Details, Slot> {
 
   String DETAILS = "SELECT refusal, closed_at, included_at, finalized_at," + SuperblockRow.COLUMNS;
 

@@ -1,4 +1,4 @@
-package network.superblock.superblock.assembly;
+package network.superblock.superblock.check;
 
 import java.time.Instant;
 import java.util.Optional;
@@ -17,9 +17,9 @@ import network.superblock.protocol.superblock.Superblock;
  * that its hash is that of its content, and that it is a consistent cut. See docs/protocol.md, "The
  * settlement cut".
  */
-public final class SlotCheck {
+public final class PrePublishCheck {
 
-  private SlotCheck() {}
+  private PrePublishCheck() {}
 
   /**
    * Checks a slot's end.
@@ -28,16 +28,16 @@ public final class SlotCheck {
    *     mailbox need not agree with the others any more
    * @param rollBacks how many settlement rollbacks the publisher had applied
    */
-  public static ClosedSlot of(SettledState before, long rollBacks, SlotClosed closed, Instant at) {
+  public static CheckedSlot of(SettledState before, long rollBacks, SlotClosed closed, Instant at) {
     return switch (closed.outcome()) {
-      case Outcome.NothingToSettle _ -> new ClosedSlot.Unbuilt(closed, at);
+      case Outcome.NothingToSettle _ -> new CheckedSlot.Unbuilt(closed, at);
       case Outcome.Built built -> {
         var superblock = superblock(closed.slot(), built);
         var after = after(before, closed.slot(), built);
         yield fault(before, built, superblock, after)
-            .<ClosedSlot>map(
-                reason -> new ClosedSlot.Unsound(closed, superblock, after, rollBacks, reason, at))
-            .orElseGet(() -> new ClosedSlot.Sound(closed, superblock, after, rollBacks, at));
+            .<CheckedSlot>map(
+                reason -> new CheckedSlot.Unsound(closed, superblock, after, rollBacks, reason, at))
+            .orElseGet(() -> new CheckedSlot.Sound(closed, superblock, after, rollBacks, at));
       }
     };
   }

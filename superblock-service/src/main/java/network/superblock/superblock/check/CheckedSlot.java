@@ -1,4 +1,4 @@
-package network.superblock.superblock.assembly;
+package network.superblock.superblock.check;
 
 import java.time.Instant;
 import network.superblock.protocol.Hash32;
@@ -7,14 +7,14 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;
 
 /** A closed slot and the result of checking its superblock. */
-public sealed interface ClosedSlot {
+public sealed interface CheckedSlot {
 
   SlotClosed closed();
 
   Instant at();
 
   /** It has a superblock. */
-  sealed interface Built extends ClosedSlot {
+  sealed interface Built extends CheckedSlot {
 
     /** Returns the superblock as the record describes it. */
     Superblock superblock();
@@ -47,5 +47,5 @@ public sealed interface ClosedSlot {
       implements Built {}
 
   /** Nothing had to settle. */
-  record Unbuilt(SlotClosed closed, Instant at) implements ClosedSlot {}
+  record Unbuilt(SlotClosed closed, Instant at) implements CheckedSlot {}
 }

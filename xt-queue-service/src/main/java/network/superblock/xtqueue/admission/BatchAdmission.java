@@ -21,7 +21,7 @@ import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.xt.StatusName;
 
 /** Applies the queue's limits to one batch of requests, in their order of arrival. */
-public final class BatchLimitChecker {
+public final class BatchAdmission {
 
   /** Counts a signer's waiting xTs and recent aborts. */
   public record SignerLoad(Address signer, int waiting, int aborts) {}
@@ -54,7 +54,7 @@ public final class BatchLimitChecker {
    * @param known the batch's xTs that are under way or committed already
    * @param loads one for each signer in the batch
    */
-  public BatchLimitChecker(
+  public BatchAdmission(
       QueueRules rules,
       boolean paused,
       int waiting,

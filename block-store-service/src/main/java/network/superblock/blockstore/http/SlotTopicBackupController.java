@@ -18,11 +18,11 @@ import reactor.core.publisher.Mono;
 /** Serves the copy of the slot topic to {@code superblock restore-log}. */
 @RestController
 @RequestMapping("/api/v1/slot-log")
-class SlotLogController {
+class SlotTopicBackupController {
 
   private final SlotLogRepository copy;
 
-  SlotLogController(SlotLogRepository copy) {
+  SlotTopicBackupController(SlotLogRepository copy) {
     this.copy = copy;
   }
 

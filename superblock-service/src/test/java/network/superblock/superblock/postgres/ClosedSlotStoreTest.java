@@ -15,20 +15,20 @@ import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.DeposedException;
 import network.superblock.runtime.postgres.TestRepositories;
-import network.superblock.superblock.assembly.ClosedSlot;
-import network.superblock.superblock.assembly.SlotScript;
-import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
-import network.superblock.superblock.postgres.SlotStore.SlotResult;
+import network.superblock.superblock.check.CheckedSlot;
+import network.superblock.superblock.check.SlotScript;
+import network.superblock.superblock.check.SlotScript.WrittenSlot;
+import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
 import network.superblock.superblock.publishing.L1Change;
 import network.superblock.superblock.publishing.L1Change.RolledBack;
-import network.superblock.superblock.publishing.L1Progress;
 import network.superblock.superblock.publishing.StoredSettlement;
+import network.superblock.superblock.publishing.SuperblockProgress;
 import org.junit.jupiter.api.Test;
 
 /** Keeping closed slots in a real Postgres. */
-class SlotStoreTest {
+class ClosedSlotStoreTest {
 
-  private final TestDatabase database = TestDatabase.of(SlotStoreTest.class);
+  private final TestDatabase database = TestDatabase.of(ClosedSlotStoreTest.class);
   private final SlotScript script = new SlotScript();
 
   @Test
@@ -47,7 +47,7 @@ class SlotStoreTest {
     assertThat(database.fence.claim().block()).isEqualTo(TestDatabase.placeAt(17));
     var candidate = database.candidate(1);
     assertThat(candidate.hash()).isEqualTo(written.built().hash());
-    assertThat(candidate.progress()).isEqualTo(new L1Progress.Queued());
+    assertThat(candidate.progress()).isEqualTo(new SuperblockProgress.Queued());
     assertThat(candidate.header().slot()).isEqualTo(written.closed().slot());
     assertThat(database.events()).containsExactly("superblock-queued");
     assertThat(hashes("SELECT hash FROM superblock_block ORDER BY chain_id"))
@@ -80,7 +80,7 @@ class SlotStoreTest {
 
   @Test
   void movesOnAfterASlotWithoutASuperblock() {
-    var unbuilt = new ClosedSlot.Unbuilt(script.pass().closed(), TestDatabase.CLOSED);
+    var unbuilt = new CheckedSlot.Unbuilt(script.pass().closed(), TestDatabase.CLOSED);
 
     assertThat(database.keepAt(unbuilt, 9)).isEqualTo(new SlotResult.Skipped());
     assertThat(database.fence.claim().block()).isEqualTo(TestDatabase.placeAt(9));
@@ -178,9 +178,9 @@ class SlotStoreTest {
     assertThat(database.events()).isEmpty();
   }
 
-  private static ClosedSlot unsound(WrittenSlot slot) {
+  private static CheckedSlot unsound(WrittenSlot slot) {
     var sound = TestDatabase.check(slot);
-    return new ClosedSlot.Unsound(
+    return new CheckedSlot.Unsound(
         sound.closed(),
         sound.superblock(),
         sound.settled(),

@@ -1,4 +1,4 @@
-package network.superblock.superblock.assembly;
+package network.superblock.superblock.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

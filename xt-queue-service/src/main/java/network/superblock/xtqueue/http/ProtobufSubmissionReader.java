@@ -15,12 +15,12 @@ import network.superblock.xtqueue.admission.XtValidator;
 /**
  * A request in protobuf: the XTRequest whose hash is the xT's id. See docs/protocol.md, "Messages".
  */
-final class XtRequestBody {
+final class ProtobufSubmissionReader {
 
   // 128 KiB of transactions and what the encoding adds to each of them.
   private static final int MAX_BODY = 160 * 1024;
 
-  private XtRequestBody() {}
+  private ProtobufSubmissionReader() {}
 
   /**
    * Reads the body.

@@ -1,4 +1,4 @@
-package network.superblock.superblock.assembly;
+package network.superblock.superblock.check;
 
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,8 @@
-package network.superblock.superblock.assembly;
+package network.superblock.superblock.check;
 
-import static network.superblock.superblock.assembly.SlotScript.A;
-import static network.superblock.superblock.assembly.SlotScript.B;
-import static network.superblock.superblock.assembly.SlotScript.hash;
+import static network.superblock.superblock.check.SlotScript.A;
+import static network.superblock.superblock.check.SlotScript.B;
+import static network.superblock.superblock.check.SlotScript.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -14,11 +14,11 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.SlotRecord.Outcome.Built;
-import network.superblock.superblock.assembly.SlotScript.WrittenSlot;
+import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import org.junit.jupiter.api.Test;
 
 /** What a slot's end is worth: each way to lie about a superblock is named. */
-class SlotCheckTest {
+class PrePublishCheckTest {
 
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -30,7 +30,7 @@ class SlotCheckTest {
   void believesATrueSuperblock() {
     assertThat(check(slot))
         .isInstanceOfSatisfying(
-            ClosedSlot.Sound.class,
+            CheckedSlot.Sound.class,
             sound -> {
               assertThat(sound.superblock().hash()).isEqualTo(built.hash());
               assertThat(sound.superblock().includedXts()).hasSize(1);
@@ -41,13 +41,13 @@ class SlotCheckTest {
 
   @Test
   void believesTheOneAfterIt() {
-    assertThat(check(script.build())).isInstanceOf(ClosedSlot.Sound.class);
+    assertThat(check(script.build())).isInstanceOf(CheckedSlot.Sound.class);
   }
 
   @Test
   void believesASlotWithoutASuperblock() {
     var passed = script.pass();
-    assertThat(check(passed)).isEqualTo(new ClosedSlot.Unbuilt(passed.closed(), AT));
+    assertThat(check(passed)).isEqualTo(new CheckedSlot.Unbuilt(passed.closed(), AT));
   }
 
   @Test
@@ -87,8 +87,8 @@ class SlotCheckTest {
     refuses(second, alone, "the mailboxes of chains 77777 and 88888 do not agree");
   }
 
-  private static ClosedSlot check(WrittenSlot slot) {
-    return SlotCheck.of(slot.before(), slot.rollBacks(), slot.closed(), AT);
+  private static CheckedSlot check(WrittenSlot slot) {
+    return PrePublishCheck.of(slot.before(), slot.rollBacks(), slot.closed(), AT);
   }
 
   private void refuses(Built forged, String reason) {
@@ -98,7 +98,7 @@ class SlotCheckTest {
   private static void refuses(WrittenSlot slot, Built forged, String reason) {
     assertThat(check(slot.closedWith(forged)))
         .isInstanceOfSatisfying(
-            ClosedSlot.Unsound.class, unsound -> assertThat(unsound.reason()).contains(reason));
+            CheckedSlot.Unsound.class, unsound -> assertThat(unsound.reason()).contains(reason));
   }
 
   private Built with(SortedMap<ChainId, ChainHead> heads) {
@@ -117,7 +117,7 @@ class SlotCheckTest {
       SortedMap<ChainId, ChainHead> heads) {
     var xts = slot.built().xts();
     var unnamed = new Built(number, hash("none"), parent, heads, xts);
-    var hash = SlotCheck.superblock(slot.closed().slot(), unnamed).hash();
+    var hash = PrePublishCheck.superblock(slot.closed().slot(), unnamed).hash();
     return new Built(number, hash, parent, heads, xts);
   }
 
