@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,16 +18,11 @@ import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
-import network.superblock.runtime.execution.ExecutionClient;
 import network.superblock.runtime.execution.PayloadStatus;
-import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.wire.Sender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** A fault of the rollup's own geth gives a clear message, and the rollup goes on afterwards. */
 @Timeout(300)
@@ -131,15 +125,7 @@ class ClientFaultsTest {
               method.getName().equals("execute")
                   ? new PayloadStatus.Syncing("it answers SYNCING")
                   : method.invoke(rollup.client(), arguments);
-      var client =
-          (ExecutionClient)
-              Proxy.newProxyInstance(
-                  getClass().getClassLoader(), new Class<?>[] {ExecutionClient.class}, syncing);
-      var settings = Map.of("coordinator-key", "22".repeat(32), "mailbox", rollup.mailbox());
-      var sequencer =
-          new Binder(new MapConfigurationPropertySource(settings))
-              .bindOrCreate("", SequencerProperties.class);
-      var builder = new BlockBuilder(client, new CoordinatorAccount(sequencer, rollup.chain()));
+      var builder = rollup.builder(syncing);
       var head = rollup.anchor();
       var next =
           BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), rollup.mailbox());

@@ -3,6 +3,8 @@ package network.superblock.sequencer;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,13 +33,17 @@ import network.superblock.runtime.execution.geth.EngineToken;
 import network.superblock.runtime.execution.geth.GethClient;
 import network.superblock.runtime.execution.rpc.Hex;
 import network.superblock.runtime.jsonrpc.TestNodes;
+import network.superblock.sequencer.building.BlockBuilder;
+import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.wire.signature.SigningKey;
 import network.superblock.wire.transaction.SignedTransaction;
 import network.superblock.wire.transaction.Transaction;
 import network.superblock.wire.transaction.Wei;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** A real execution client with the project's contracts in block 1, and accounts that can pay. */
-final class TestRollup implements AutoCloseable {
+public final class TestRollup implements AutoCloseable {
 
   private static final Wei FEE_CAP = Wei.of(5_000_000_000L);
   private static final Wei TIP_CAP = Wei.of(1_000_000);
@@ -47,9 +53,9 @@ final class TestRollup implements AutoCloseable {
       key("ac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80");
   static final SigningKey COORDINATOR =
       key("59c6995e998f97a5a0044966f0945389dc9e86dae88c7a8412f4603b6b78690d");
-  static final SigningKey ALICE =
+  public static final SigningKey ALICE =
       key("5de4111afa1a4b94908f83103eb1f1706367c2e68ca870fc3fb9a804cdab365a");
-  static final SigningKey BOB =
+  public static final SigningKey BOB =
       key("7c852118294e51e653712a81e05800f419141751be58f605c371e15141b007a6");
 
   private final ChainId chain;
@@ -72,7 +78,7 @@ final class TestRollup implements AutoCloseable {
     this.anchor = deploy();
   }
 
-  static TestRollup onAnvil(long number) {
+  public static TestRollup onAnvil(long number) {
     var chain = new ChainId(number);
     var node = EthereumNode.start(NodeOptions.l2(number).from(genesis(number)));
     var client = new AnvilClient(TestNodes.client(node.rpc()), chain);
@@ -97,7 +103,7 @@ final class TestRollup implements AutoCloseable {
     return Genesis.of(chain).at(new WallClock().instant().truncatedTo(SECONDS).minusSeconds(5));
   }
 
-  ChainId chain() {
+  public ChainId chain() {
     return chain;
   }
 
@@ -105,7 +111,7 @@ final class TestRollup implements AutoCloseable {
     return process;
   }
 
-  ExecutionClient client() {
+  public ExecutionClient client() {
     return client;
   }
 
@@ -114,7 +120,7 @@ final class TestRollup implements AutoCloseable {
     return settings;
   }
 
-  Address mailbox() {
+  public Address mailbox() {
     return contracts.mailbox();
   }
 
@@ -125,6 +131,17 @@ final class TestRollup implements AutoCloseable {
   /** The block from which the network follows the rollup: its mailbox is empty there. */
   BlockHeader anchor() {
     return anchor;
+  }
+
+  /** Returns a builder whose calls to the client pass through {@code calls}. */
+  public BlockBuilder builder(InvocationHandler calls) {
+    var types = new Class<?>[] {ExecutionClient.class};
+    var proxy = (ExecutionClient) Proxy.newProxyInstance(getClass().getClassLoader(), types, calls);
+    var settings = Map.of("coordinator-key", COORDINATOR.exportHex(), "mailbox", mailbox());
+    var sequencer =
+        new Binder(new MapConfigurationPropertySource(settings))
+            .bindOrCreate("", SequencerProperties.class);
+    return new BlockBuilder(proxy, new CoordinatorAccount(sequencer, chain));
   }
 
   long height() {
@@ -145,7 +162,7 @@ final class TestRollup implements AutoCloseable {
   }
 
   /** The leg of an xT: its nonce follows what is in blocks, since an xT may abort. */
-  SignedTransaction leg(SigningKey from, Address to, Bytes data) {
+  public SignedTransaction leg(SigningKey from, Address to, Bytes data) {
     var mined = client.read("eth_getTransactionCount", from.address().toString(), "latest");
     return sign(from, Hex.quantity(mined), Optional.of(to), data, Wei.ZERO, 1_000_000);
   }

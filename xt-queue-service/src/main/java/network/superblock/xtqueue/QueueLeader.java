@@ -18,7 +18,7 @@ import network.superblock.runtime.postgres.LogPosition;
 import network.superblock.runtime.postgres.TopicPositions.Lease;
 import network.superblock.wire.Topic;
 import network.superblock.xtqueue.fold.OpenSlot;
-import network.superblock.xtqueue.fold.RecordBatch;
+import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.xt.XtTransition;
 import org.slf4j.Logger;
@@ -101,7 +101,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   @Override
   protected void step(List<Input> inputs) {
-    var batch = new RecordBatch();
+    var batch = new RecordsAndAffectedKeys();
     for (var input : inputs)
       switch (input) {
         case SlotRead(var entry) when !position.isPast(entry) -> {
@@ -123,7 +123,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     if (mayHaveWaiting) offers.offer(lease, slot, clock.instant());
   }
 
-  private void fold(RecordBatch batch) {
+  private void fold(RecordsAndAffectedKeys batch) {
     var fold = store.fold(lease, batch, position, clock.instant());
     slot = batch.openedSlot().orElse(slot);
     for (var change : fold.changes())

@@ -47,7 +47,7 @@ import network.superblock.runtime.postgres.LeaderElection;
 import network.superblock.runtime.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
-import network.superblock.xtqueue.fold.RecordBatch;
+import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
 import org.flywaydb.core.Flyway;
@@ -151,7 +151,7 @@ class QueueStoreTest {
     for (var records :
         List.<List<ProtocolMessage>>of(
             starts, decisions, blocks.toList(), List.of(closed), List.of(onL1))) {
-      var batch = new RecordBatch();
+      var batch = new RecordsAndAffectedKeys();
       records.forEach(record -> batch.add(record, now));
       assertThat(store.fold(lease, batch, lease.position(), now).transitions()).hasSize(BATCH);
     }

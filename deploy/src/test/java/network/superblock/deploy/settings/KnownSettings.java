@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import network.superblock.deploy.YamlFile;
+import network.superblock.protocol.Address;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -70,7 +71,7 @@ public final class KnownSettings {
       var name = prefix + component.getName();
       if (Map.class.isAssignableFrom(component.getType())) prefixes.add(plain(name) + ".");
       var held = held(component);
-      if (held.isRecord()) addRecord(name + ".", held);
+      if (held.isRecord() && held != Address.class) addRecord(name + ".", held);
       else names.add(plain(name));
     }
   }

@@ -1,5 +1,8 @@
 package network.superblock.sequencer.http;
 
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +35,16 @@ final class SimulateLegRpcMethod {
   private static final InstanceId NEVER = new InstanceId(new Slot(0), new SequenceNumber(0));
   private static final XtId NOBODYS = new XtId(Hash32.ZERO);
 
+  /** A new block may arrive during a simulation, and that says nothing about the leg. */
+  private static final Retry ON_NEWER_HEAD =
+      Retry.of(
+          "simulation",
+          RetryConfig.custom()
+              .waitDuration(Duration.ZERO)
+              .retryOnResult(ClientAnswer.HeadIs.class::isInstance)
+              .retryOnException(_ -> false)
+              .build());
+
   private final BlockBuilder builder;
   private final BlockClock blockClock;
   private final ChainId chain;
@@ -62,12 +75,7 @@ final class SimulateLegRpcMethod {
   }
 
   private SimulationResult result(SimulateLegRequest question) {
-    var head = builder.head();
-    var attributes = blockClock.after(head.head(), head.timestamp(), clock.instant());
-    var leg = new Leg(NEVER, NOBODYS, chain, Collections.emptySortedSet(), question.transactions());
-    var top = List.of(new TopXt(leg, question.inbox()));
-    var order = new ClientOrder.Build(attributes, top, new ClientOrder.Pool.Empty());
-    return switch (builder.carryOut(order)) {
+    return switch (ON_NEWER_HEAD.executeSupplier(() -> buildOnHead(question))) {
       case ClientAnswer.Built built -> built.results().getFirst();
       case ClientAnswer.TopRefused refused -> new SimulationResult.Failed(refused.refusal());
       case ClientAnswer.Failed failed -> failed(failed.detail());
@@ -75,6 +83,14 @@ final class SimulateLegRpcMethod {
       case ClientAnswer.ParentMissing _, ClientAnswer.BlockRead _, ClientAnswer.NoBlock _ ->
           throw new IllegalStateException("no answer to a build");
     };
+  }
+
+  private ClientAnswer buildOnHead(SimulateLegRequest question) {
+    var head = builder.head();
+    var attributes = blockClock.after(head.head(), head.timestamp(), clock.instant());
+    var leg = new Leg(NEVER, NOBODYS, chain, Collections.emptySortedSet(), question.transactions());
+    var top = List.of(new TopXt(leg, question.inbox()));
+    return builder.carryOut(new ClientOrder.Build(attributes, top, new ClientOrder.Pool.Empty()));
   }
 
   private static SimulationResult failed(String detail) {

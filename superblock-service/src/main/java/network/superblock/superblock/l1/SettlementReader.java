@@ -36,13 +36,13 @@ import org.web3j.utils.Numeric;
 @Component
 public final class SettlementReader {
 
-  private final L1Rpc rpc;
+  private final BlockingL1Client rpc;
   private final long logRange;
   private final Address settlement;
   private final Address publisher;
 
   SettlementReader(L1Client client, L1Properties l1, SettlementWriter writer) {
-    this.rpc = new L1Rpc(client);
+    this.rpc = new BlockingL1Client(client);
     this.logRange = l1.logRange();
     this.settlement = l1.settlementAddress();
     this.publisher = writer.publisher();
@@ -81,7 +81,8 @@ public final class SettlementReader {
   public BigInteger balance(L1BlockRef at) {
     var account = publisher.toString();
     return Numeric.decodeQuantity(
-        rpc.result(web3 -> L1Rpc.with(web3.ethGetBalance(account, LATEST), account, byHash(at))));
+        rpc.result(web3 ->
+            BlockingL1Client.with(web3.ethGetBalance(account, LATEST), account, byHash(at))));
   }
 
   /** Reads a superblock at a block whose head is not below it. */
@@ -143,7 +144,7 @@ public final class SettlementReader {
   private Nonce nonce(L1BlockRef at) {
     var count =
         rpc.result(web3 ->
-            L1Rpc.with(
+            BlockingL1Client.with(
                 web3.ethGetTransactionCount(publisher.toString(), LATEST),
                 publisher.toString(),
                 byHash(at)));
@@ -155,7 +156,8 @@ public final class SettlementReader {
         Transaction.createEthCallTransaction(
             publisher.toString(), settlement.toString(), call.input().toString());
     var returned =
-        rpc.result(web3 -> L1Rpc.with(web3.ethCall(request, LATEST), request, byHash(at)));
+        rpc.result(
+            web3 -> BlockingL1Client.with(web3.ethCall(request, LATEST), request, byHash(at)));
     try {
       return call.read(Bytes.fromHex(returned));
     } catch (AbiMismatchException e) {

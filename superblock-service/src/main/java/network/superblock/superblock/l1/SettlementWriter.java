@@ -32,14 +32,14 @@ import reactor.core.publisher.Mono;
 @Component
 public final class SettlementWriter {
 
-  private final L1Rpc rpc;
+  private final BlockingL1Client rpc;
 
   private final Address settlement;
   private final Signer publisher;
 
   /** A wrong key or a missing address stops the service here, at its start. */
   SettlementWriter(L1Client client, L1Properties l1, PublishingProperties publishing) {
-    this.rpc = new L1Rpc(client);
+    this.rpc = new BlockingL1Client(client);
 
     this.settlement = l1.settlementAddress();
     this.publisher = publishing.publisher();
@@ -62,7 +62,7 @@ public final class SettlementWriter {
     var block = "0x" + Long.toHexString(at.number());
     return rpc.wait(
         rpc.client()
-            .call(web3 -> L1Rpc.with(web3.ethEstimateGas(request), request, block))
+            .call(web3 -> BlockingL1Client.with(web3.ethEstimateGas(request), request, block))
             .<GasAnswer>map(
                 gas -> new GasAnswer.Estimated(Numeric.decodeQuantity(gas).longValueExact()))
             .onErrorResume(

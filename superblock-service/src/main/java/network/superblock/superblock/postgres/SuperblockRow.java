@@ -17,9 +17,9 @@ import network.superblock.runtime.postgres.ProtocolConverters;
 import network.superblock.superblock.DamagedSuperblockException;
 import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.publishing.L1Inclusion;
-import network.superblock.superblock.publishing.PendingSuperblock;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 import network.superblock.superblock.publishing.SuperblockProgress;
+import network.superblock.superblock.publishing.UnfinalizedSuperblock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +59,8 @@ record SuperblockRow(
             number, slot, new Hash32(parentHash), new Hash32(blocksRoot), new Hash32(xtsHash)));
   }
 
-  PendingSuperblock pending() {
-    return new PendingSuperblock(header(), ref().hash(), read(this::progress));
+  UnfinalizedSuperblock pending() {
+    return new UnfinalizedSuperblock(header(), ref().hash(), read(this::progress));
   }
 
   /** Returns the slot's end, unless it was pruned. */

@@ -31,14 +31,15 @@ public final class PublishingPlanner {
     if (standing.isHeld() || view.rollBacks() != standing.rollBacks()) return Optional.empty();
     var missing = standing.candidates().tailMap(view.head().number().next()).values();
     if (missing.isEmpty()) return Optional.empty();
-    var batch = missing.stream().limit(rules.maxBatch()).map(PendingSuperblock::header).toList();
+    var batch =
+        missing.stream().limit(rules.maxBatch()).map(UnfinalizedSuperblock::header).toList();
     if (before.isEmpty())
       return Optional.of(offer(batch, 1, rules.fees().first(view.market()), view));
 
     var attempt = before.get();
     var raised = rules.fees().replacing(attempt.fee(), view.market());
     var replacement = offer(batch, attempt.ordinal() + 1, raised, view);
-    if (missing.stream().map(PendingSuperblock::hash).noneMatch(attempt.superblock()::equals))
+    if (missing.stream().map(UnfinalizedSuperblock::hash).noneMatch(attempt.superblock()::equals))
       return Optional.of(replacement);
     var pooled = attempt.delivery() == Delivery.POOLED;
     if (isOverdue(attempt, view) || (!pooled && isOvertaken(attempt, view))) {

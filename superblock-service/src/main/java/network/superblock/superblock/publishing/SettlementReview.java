@@ -29,7 +29,7 @@ public final class SettlementReview {
           standing.base().number(),
           "L1 counts %d rollbacks, of which %d were final"
               .formatted(view.rollBacks(), standing.rollBacks()));
-    var chain = SettlementHistory.of(view, standing.rollBacks());
+    var chain = NetSettlementEvents.of(view, standing.rollBacks());
     // Final rollbacks change everything else, so the next review starts from their result.
     if (!chain.finalRollBacks().isEmpty()) return new Agreed(List.copyOf(chain.finalRollBacks()));
 
@@ -75,8 +75,8 @@ public final class SettlementReview {
   }
 
   private static List<L1Change> progress(
-      PendingSuperblock candidate,
-      Optional<SettlementHistory.PublishedEvent> entry,
+      UnfinalizedSuperblock candidate,
+      Optional<NetSettlementEvents.PublishedEvent> entry,
       long finalBlock) {
     var changes = new ArrayList<L1Change>();
     var number = candidate.number();
@@ -101,7 +101,7 @@ public final class SettlementReview {
   private static Optional<Disagreed> disagreement(
       StoredSettlement standing,
       L1View view,
-      SortedMap<SuperblockNumber, SettlementHistory.PublishedEvent> published) {
+      SortedMap<SuperblockNumber, NetSettlementEvents.PublishedEvent> published) {
     for (var entry : published.values()) {
       var header = entry.log().header();
       var candidate = standing.candidates().get(header.number());

@@ -18,7 +18,7 @@ import network.superblock.protocol.SuperblockNumber;
  */
 public record StoredSettlement(
     SuperblockRef base,
-    SortedMap<SuperblockNumber, PendingSuperblock> candidates,
+    SortedMap<SuperblockNumber, UnfinalizedSuperblock> candidates,
     long rollBacks,
     RollBackHold gate,
     long followed) {
@@ -40,7 +40,7 @@ public record StoredSettlement(
   public Optional<Hash32> hashOf(SuperblockNumber number) {
     return number.equals(base.number())
         ? Optional.of(base.hash())
-        : Optional.ofNullable(candidates.get(number)).map(PendingSuperblock::hash);
+        : Optional.ofNullable(candidates.get(number)).map(UnfinalizedSuperblock::hash);
   }
 
   /** The highest superblock that is known and not rolled back. */

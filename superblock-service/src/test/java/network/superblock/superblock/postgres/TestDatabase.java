@@ -23,7 +23,7 @@ import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.postgres.AnnouncementStore.Announcement;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
-import network.superblock.superblock.publishing.PendingSuperblock;
+import network.superblock.superblock.publishing.UnfinalizedSuperblock;
 import org.springframework.r2dbc.core.DatabaseClient;
 import reactor.core.publisher.Mono;
 
@@ -130,7 +130,7 @@ public final class TestDatabase {
     return Objects.requireNonNull(mono.block());
   }
 
-  PendingSuperblock candidate(long number) {
+  UnfinalizedSuperblock candidate(long number) {
     var candidates = get(settlement.standing()).candidates();
     return Objects.requireNonNull(candidates.get(new SuperblockNumber(number)));
   }

@@ -21,7 +21,7 @@ final class Scene {
   static final GasMarket MARKET = new GasMarket(100, 10);
 
   private SuperblockRef base = new SuperblockRef(number(0), AbiWord.of(0x9e));
-  private final List<PendingSuperblock> candidates = new ArrayList<>();
+  private final List<UnfinalizedSuperblock> candidates = new ArrayList<>();
   private final List<L1Event> events = new ArrayList<>();
   private RollBackHold gate = new RollBackHold.Open();
   private long rollBacks;
@@ -69,7 +69,7 @@ final class Scene {
   }
 
   private Scene candidate(long number, SuperblockProgress progress) {
-    candidates.add(new PendingSuperblock(header(number), hash(number), progress));
+    candidates.add(new UnfinalizedSuperblock(header(number), hash(number), progress));
     return this;
   }
 
@@ -133,7 +133,7 @@ final class Scene {
   }
 
   StoredSettlement standing() {
-    var byNumber = new TreeMap<SuperblockNumber, PendingSuperblock>();
+    var byNumber = new TreeMap<SuperblockNumber, UnfinalizedSuperblock>();
     candidates.forEach(candidate -> byNumber.put(candidate.number(), candidate));
     return new StoredSettlement(base, byNumber, rollBacks, gate, FOLLOWED);
   }

@@ -69,7 +69,7 @@ public final class XtEventApplier {
     inclusions.forEach(each -> inclusionsOf(each.instance()).add(each));
   }
 
-  public XtEventApplier on(RecordBatch batch) {
+  public XtEventApplier on(RecordsAndAffectedKeys batch) {
     for (var record : batch.records) on(record.message(), record.at());
     return this;
   }

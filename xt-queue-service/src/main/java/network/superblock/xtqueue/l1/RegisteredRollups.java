@@ -22,10 +22,13 @@ final class RegisteredRollups implements RollupDirectory, SequencerEndpoints {
   private final RegistryReader registry;
   private final SlotSchedule schedule;
   private final InstantSource clock;
-  private final L1HaltWatcher halt;
+  private final XtHaltSwitchWatcher halt;
 
   RegisteredRollups(
-      RegistryReader registry, SlotSchedule schedule, InstantSource clock, L1HaltWatcher halt) {
+      RegistryReader registry,
+      SlotSchedule schedule,
+      InstantSource clock,
+      XtHaltSwitchWatcher halt) {
     this.halt = halt;
     this.registry = registry;
     this.schedule = schedule;

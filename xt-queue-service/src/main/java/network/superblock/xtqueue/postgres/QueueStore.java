@@ -26,7 +26,7 @@ import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.fold.OpenSlot;
-import network.superblock.xtqueue.fold.RecordBatch;
+import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
 import network.superblock.xtqueue.fold.SuperblockEntry;
 import network.superblock.xtqueue.fold.XtEventApplier;
 import network.superblock.xtqueue.xt.StatusName;
@@ -130,7 +130,8 @@ public final class QueueStore {
   }
 
   /** Stores the effects of a batch together with the position after it. */
-  public XtEventApplier fold(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
+  public XtEventApplier fold(
+      Lease lease, RecordsAndAffectedKeys batch, LogPosition after, Instant now) {
     var saveSlot =
         Mono.justOrEmpty(batch.openedSlot())
             .flatMap(open -> rows.saveOpenSlot(open.slot(), new JsonRows(open.chains())));
@@ -161,7 +162,7 @@ public final class QueueStore {
     return result(locked(positions.save(lease, position).then(work)));
   }
 
-  private Mono<XtEventApplier> load(RecordBatch batch) {
+  private Mono<XtEventApplier> load(RecordsAndAffectedKeys batch) {
     var instances = new JsonRows(batch.instances);
     var xts =
         Flux.concat(

@@ -107,7 +107,7 @@ class XtEventApplierTest {
   }
 
   private void fold(List<ProtocolMessage> records) {
-    var batch = new RecordBatch();
+    var batch = new RecordsAndAffectedKeys();
     records.forEach(record -> batch.add(record, NOW));
     var result =
         new XtEventApplier(LIFECYCLE, entries.values(), superblocks.values(), inclusions).on(batch);

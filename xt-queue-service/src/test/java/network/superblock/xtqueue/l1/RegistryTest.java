@@ -60,7 +60,7 @@ class RegistryTest {
               rollup(LATE, LATER, "ws://late.example")));
   private final ManualClock clock = new ManualClock(GENESIS);
   private final RegistryReader registry = new RegistryReader(client(), properties(), clock);
-  private final L1HaltWatcher halt = new L1HaltWatcher(client(), properties());
+  private final XtHaltSwitchWatcher halt = new XtHaltSwitchWatcher(client(), properties());
 
   @AfterEach
   void stop() {
@@ -104,7 +104,7 @@ class RegistryTest {
   void aLaggingNodeDoesNotLiftAHalt() throws IOException {
     try (var balancer = new LaggingBalancer(l1.url(), 1)) {
       l1.own(RegistryContract.haltXts(true));
-      try (var watcher = new L1HaltWatcher(client(balancer.url()), properties())) {
+      try (var watcher = new XtHaltSwitchWatcher(client(balancer.url()), properties())) {
         await().atMost(LONG).until(watcher::traffic, RollupDirectory.Traffic.HALTED::equals);
         balancer.lagFor(_ -> true);
         // One look at the switch takes two calls.
@@ -155,7 +155,7 @@ class RegistryTest {
     context.registerBean(InstantSource.class, () -> clock);
     context.registerBean(L1Client.class, this::client);
     context.registerBean(L1Properties.class, this::properties);
-    context.register(L1HaltWatcher.class, RegisteredRollups.class);
+    context.register(XtHaltSwitchWatcher.class, RegisteredRollups.class);
     context.refresh();
     return context;
   }

@@ -13,14 +13,14 @@ import network.superblock.protocol.SuperblockNumber;
  * @param published as they stood before the first rollback that is not final
  * @param finalRollBacks in order
  */
-record SettlementHistory(
+record NetSettlementEvents(
     SortedMap<SuperblockNumber, PublishedEvent> published,
     List<L1Change.RolledBack> finalRollBacks) {
 
   record PublishedEvent(SettlementLog.Published log, L1Inclusion where) {}
 
   /** Folds the view's events. It leaves rollbacks up to {@code appliedRollBacks} unreported. */
-  static SettlementHistory of(L1View view, long appliedRollBacks) {
+  static NetSettlementEvents of(L1View view, long appliedRollBacks) {
     var published = new TreeMap<SuperblockNumber, PublishedEvent>();
     var rollBacks = new ArrayList<L1Change.RolledBack>();
     for (var event : view.events()) {
@@ -30,14 +30,14 @@ record SettlementHistory(
         case SettlementLog.RolledBack log -> {
           var isNew = log.ordinal() > appliedRollBacks;
           if (isNew && !event.isIn(view.finalized().number()))
-            return new SettlementHistory(published, rollBacks);
+            return new NetSettlementEvents(published, rollBacks);
           published.tailMap(log.lastValid().next()).clear();
           if (isNew) rollBacks.add(rolledBack(log, event));
         }
         case SettlementLog.PublisherChanged _ -> {}
       }
     }
-    return new SettlementHistory(published, rollBacks);
+    return new NetSettlementEvents(published, rollBacks);
   }
 
   private static L1Change.RolledBack rolledBack(SettlementLog.RolledBack log, L1Event event) {

@@ -13,7 +13,7 @@ import org.web3j.protocol.core.Response;
 import reactor.core.publisher.Mono;
 
 /** Calls L1's node and blocks until it answers. */
-record L1Rpc(L1Client client) {
+record BlockingL1Client(L1Client client) {
 
   boolean knows(Hash32 transaction) {
     return find(web3 -> web3.ethGetTransactionByHash(transaction.toString())).isPresent();
@@ -31,12 +31,15 @@ record L1Rpc(L1Client client) {
 
   /** The node's result, empty if what was asked for does not exist. */
   <T, R extends Response<T>> Optional<T> find(Function<Web3j, Request<?, R>> request) {
-    return client.call(request).onErrorMap(JsonRpcException.class, L1Rpc::refused).blockOptional();
+    return client
+        .call(request)
+        .onErrorMap(JsonRpcException.class, BlockingL1Client::refused)
+        .blockOptional();
   }
 
   /** Waits for a call, and fails like {@link #result}. */
   <T> T wait(Mono<T> call) {
-    return call.onErrorMap(JsonRpcException.class, L1Rpc::refused)
+    return call.onErrorMap(JsonRpcException.class, BlockingL1Client::refused)
         .blockOptional()
         .orElseThrow(() -> new UnavailableException("L1's node has no result"));
   }

@@ -21,16 +21,16 @@ import reactor.core.publisher.Mono;
  */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class L1HaltWatcher implements AutoCloseable {
+final class XtHaltSwitchWatcher implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(L1HaltWatcher.class);
+  private static final Logger log = LoggerFactory.getLogger(XtHaltSwitchWatcher.class);
 
   private final Disposable polling;
   private volatile Traffic traffic = Traffic.NOT_READ_YET;
   private volatile long readAt = -1;
   private volatile boolean hasWarned;
 
-  L1HaltWatcher(L1Client l1, L1Properties properties) {
+  XtHaltSwitchWatcher(L1Client l1, L1Properties properties) {
     // The switch is for emergencies, so it is read more often than the rest of the registry.
     this.polling =
         Flux.interval(Duration.ZERO, properties.poll().dividedBy(3))
@@ -49,7 +49,7 @@ final class L1HaltWatcher implements AutoCloseable {
         .filter(block -> block.number() > readAt)
         .flatMap(block ->
             l1.read(properties.registry(), RegistryContract.xtsHalted(), block)
-                .onErrorReturn(L1HaltWatcher::hasNoSwitch, false)
+                .onErrorReturn(XtHaltSwitchWatcher::hasNoSwitch, false)
                 .doOnNext(_ -> readAt = block.number()));
   }
 

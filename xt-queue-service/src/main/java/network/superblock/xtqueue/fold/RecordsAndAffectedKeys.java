@@ -23,7 +23,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SuperblockStatus;
 
 /** Collects the records for one fold, and the keys of all rows that they may change. */
-public final class RecordBatch {
+public final class RecordsAndAffectedKeys {
 
   record Timed(ProtocolMessage message, Instant at) {}
 

@@ -9,7 +9,8 @@ import network.superblock.protocol.superblock.SuperblockHeader;
  *
  * @param header as recomputed from the stored blocks and xTs
  */
-public record PendingSuperblock(SuperblockHeader header, Hash32 hash, SuperblockProgress progress) {
+public record UnfinalizedSuperblock(
+    SuperblockHeader header, Hash32 hash, SuperblockProgress progress) {
 
   public SuperblockNumber number() {
     return header.number();

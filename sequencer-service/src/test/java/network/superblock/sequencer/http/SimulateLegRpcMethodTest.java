@@ -1,0 +1,50 @@
+package network.superblock.sequencer.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.InvocationHandler;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.protocol.Bytes;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.runtime.execution.BuildResult;
+import network.superblock.runtime.simulation.SimulateLegRequest;
+import network.superblock.runtime.simulation.SimulationJson;
+import network.superblock.sequencer.TestRollup;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class SimulateLegRpcMethodTest {
+
+  @Test
+  void aBlockThatArrivesMeanwhileDoesNotFailTheLeg() {
+    try (var rollup = TestRollup.onAnvil(71_064)) {
+      var client = rollup.client();
+      var hasMoved = new AtomicBoolean();
+      InvocationHandler movesOnce =
+          (_, method, arguments) -> {
+            if (method.getName().equals("build") && !hasMoved.getAndSet(true)) {
+              var built =
+                  (BuildResult.Built) client.build((BlockAttributes) arguments[0], List.of());
+              client.adopt(built.payload());
+            }
+            return method.invoke(client, arguments);
+          };
+      var blocks = new BlockClock(Duration.ofSeconds(1), rollup.mailbox());
+      var method =
+          new SimulateLegRpcMethod(
+              rollup.builder(movesOnce), blocks, rollup.chain(), InstantSource.system());
+      var leg = rollup.leg(TestRollup.ALICE, TestRollup.BOB.address(), Bytes.EMPTY);
+
+      var answer = method.answer(new SimulateLegRequest(List.of(leg.raw()), List.of()));
+
+      assertThat(hasMoved).isTrue();
+      assertThat(SimulationJson.answer(answer)).isInstanceOf(SimulationResult.Succeeded.class);
+    }
+  }
+}
