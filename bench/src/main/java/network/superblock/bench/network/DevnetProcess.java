@@ -77,11 +77,15 @@ public final class DevnetProcess implements AutoCloseable {
     return jvm.handle();
   }
 
+  public ProcessHandle postgres() {
+    return EmbeddedPostgres.processIn(data.resolve("postgres")).orElseThrow().handle();
+  }
+
   /** Returns the processor time so far, in milliseconds, summed for each kind of process. */
   public SortedMap<String, Long> processorMillis() {
-    var postgres = EmbeddedPostgres.processIn(data.resolve("postgres")).orElseThrow().handle();
+
     var used = new TreeMap<String, Long>();
-    Stream.of(handle(), postgres)
+    Stream.of(handle(), postgres())
         .flatMap(parent -> Stream.concat(Stream.of(parent), parent.descendants()))
         .distinct()
         .forEach(process ->

@@ -11,7 +11,6 @@ import network.superblock.bench.RunFraction;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
-import network.superblock.embedded.postgres.EmbeddedPostgres;
 
 /** Measures the memory and the processor time of a devnet without users. It needs Linux. */
 public final class IdleBenchmark implements Benchmark {
@@ -47,7 +46,7 @@ public final class IdleBenchmark implements Benchmark {
     try (var devnet = DevnetProcess.start(List.of(), results::tell)) {
       Thread.sleep(fraction.of(MEASURED));
       var used = mebibytes(devnet.handle());
-      for (var process : family(postgres(devnet)).toList()) used += mebibytes(process);
+      for (var process : family(devnet.postgres()).toList()) used += mebibytes(process);
       results.add(
           Measurement.of("idle.memory", "idle devnet in one JVM, with Postgres", used, "MiB")
               .against(Target.atMost(TARGET_MIB)));
@@ -56,10 +55,6 @@ public final class IdleBenchmark implements Benchmark {
 
   private static Stream<ProcessHandle> family(ProcessHandle parent) {
     return Stream.concat(Stream.of(parent), parent.descendants());
-  }
-
-  private static ProcessHandle postgres(DevnetProcess devnet) {
-    return EmbeddedPostgres.processIn(devnet.data().resolve("postgres")).orElseThrow().handle();
   }
 
   /** Returns the proportional set size, which divides shared pages among their processes. */

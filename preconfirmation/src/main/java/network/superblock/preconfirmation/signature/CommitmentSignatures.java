@@ -7,10 +7,9 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
-import network.superblock.protocol.Address;
 import network.superblock.protocol.Bytes;
-import network.superblock.protocol.hash.Keccak256;
 import network.superblock.wire.signature.Signer;
+import network.superblock.wire.signature.SigningKey;
 import org.bouncycastle.util.BigIntegers;
 
 /**
@@ -51,16 +50,10 @@ public record CommitmentSignatures(SigningDomain domain) {
       var key =
           Secp256k1.get().ecdsaRecover(rs, domain.digestOf(commitment).toArray(), signature[V]);
       var canonical = new SignedCommitment(commitment, ByteString.copyFrom(signature));
-      return new SignerRecovery.Signed(addressOf(key), canonical, malleated);
+      return new SignerRecovery.Signed(SigningKey.addressOf(key), canonical, malleated);
     } catch (Secp256k1Exception | IllegalArgumentException e) {
       // No curve point has r as its x, or r or s is out of range.
       return new SignerRecovery.Unrecoverable(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static Address addressOf(byte[] publicKey) {
-    var point = Secp256k1.get().pubkeyParse(publicKey);
-    var hash = new Keccak256().update(point, 1, point.length - 1).digest();
-    return Address.of(Arrays.copyOfRange(hash, 12, 32));
   }
 }

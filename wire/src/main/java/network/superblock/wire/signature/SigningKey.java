@@ -91,7 +91,8 @@ public final class SigningKey implements Signer {
     return "SigningKey[" + address + "]";
   }
 
-  static Address addressOf(byte[] publicKey) {
+  /** Returns the address of a public key in SEC 1 form, compressed or not. */
+  public static Address addressOf(byte[] publicKey) {
     var point = Secp256k1.get().pubkeyParse(publicKey);
     var hash = new Keccak256().update(point, 1, point.length - 1).digest();
     return Address.of(Arrays.copyOfRange(hash, 12, 32));

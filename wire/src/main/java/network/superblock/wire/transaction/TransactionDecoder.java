@@ -113,7 +113,7 @@ public final class TransactionDecoder {
     return Optional.of(new Signature(word(r).concat(word(packed))));
   }
 
-  private static Bytes word(BigInteger number) {
+  static Bytes word(BigInteger number) {
     var bytes = number.toByteArray();
     var word = new byte[32];
     var length = Math.min(bytes.length, word.length);

@@ -23,7 +23,6 @@ import network.superblock.wire.signature.Signature;
 public final class TransactionSender {
 
   private static final int SIGNATURE_FIELDS = 3;
-  private static final int WORD = 32;
 
   private static final BigInteger FIRST_PROTECTED = BigInteger.valueOf(35);
 
@@ -57,16 +56,8 @@ public final class TransactionSender {
 
   private static Optional<Address> signer(RlpList fields, boolean oddY, Hash32 digest)
       throws MalformedRlpException {
-    var r = word(fields.string(fields.size() - 2));
-    var s = word(fields.string(fields.size() - 1));
+    var r = TransactionDecoder.word(fields.string(fields.size() - 2).toUint256());
+    var s = TransactionDecoder.word(fields.string(fields.size() - 1).toUint256());
     return Signature.ofParts(r.concat(s).toArray(), oddY).signerOf(digest);
-  }
-
-  private static Bytes word(RlpString number) throws MalformedRlpException {
-    var bytes = number.toUint256().toByteArray();
-    var word = new byte[WORD];
-    var length = Math.min(bytes.length, WORD);
-    System.arraycopy(bytes, bytes.length - length, word, WORD - length, length);
-    return Bytes.of(word);
   }
 }

@@ -1,7 +1,6 @@
 package network.superblock.runtime.execution.rpc;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.Address;
@@ -49,9 +48,7 @@ public final class Hex {
   }
 
   public static List<Bytes> bytesList(JsonNode array) {
-    var list = new ArrayList<Bytes>();
-    for (var item : array) list.add(bytes(item));
-    return list;
+    return array.valueStream().map(Hex::bytes).toList();
   }
 
   /** A word, which some answers write as a quantity. */

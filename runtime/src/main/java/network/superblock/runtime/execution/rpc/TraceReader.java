@@ -1,8 +1,6 @@
 package network.superblock.runtime.execution.rpc;
 
-import java.util.ArrayList;
 import network.superblock.protocol.Bytes;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.ethereum.CallFrame;
 import network.superblock.protocol.ethereum.ContractLog;
 import network.superblock.runtime.lifecycle.UnavailableException;
@@ -14,9 +12,7 @@ final class TraceReader {
   private TraceReader() {}
 
   static CallFrame frame(JsonNode call) {
-
-    var calls = new ArrayList<CallFrame>();
-    for (var inner : call.path("calls")) calls.add(frame(inner));
+    var calls = call.path("calls").valueStream().map(TraceReader::frame).toList();
     return new CallFrame(
         kind(Hex.required(call, "type").asString()),
         Hex.address(Hex.required(call, "from")),
@@ -28,8 +24,7 @@ final class TraceReader {
   }
 
   static ContractLog log(JsonNode log) {
-    var topics = new ArrayList<Hash32>();
-    for (var topic : log.path("topics")) topics.add(Hex.hash(topic));
+    var topics = log.path("topics").valueStream().map(Hex::hash).toList();
     return new ContractLog(
         Hex.address(Hex.required(log, "address")), topics, Hex.bytes(Hex.required(log, "data")));
   }
