@@ -10,5 +10,8 @@ has mvn || fail "found no 'mvn' on the PATH. Install Apache Maven 3.8.7 or newer
 has npm || fail "found no 'npm' on the PATH. Install Node.js 20 or newer."
 find_java
 # The optimizing compiler would cost a build more time than it saves.
-export MAVEN_OPTS="${JVM_FLAGS[*]} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${MAVEN_OPTS:-}"
+JVM_FLAGS+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m)
+# Maven loads Error Prone again for each module, so loading classes must be cheap.
+JVM_FLAGS+=(-XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote)
+export MAVEN_OPTS="${JVM_FLAGS[*]} ${MAVEN_OPTS:-}"
 exec mvn --no-transfer-progress --batch-mode "$@"

@@ -320,7 +320,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
+            <!-- Test JVMs spend much of their time loading classes. Huge pages need Linux. -->
+            <argLine>
+              -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Xmx1g
+              -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+              --enable-native-access=ALL-UNNAMED
+            </argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>true</trimStackTrace>
             <!-- A test that hangs must fail and show where. @Timeout on a class does not cover its set-up and

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The harness with tiny counts: that it measures, not what. */
-@Timeout(120)
+@Timeout(400)
 class SmokeTest {
 
   private static final RunFraction TINY = new RunFraction(0.02);

@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the devnet image's command as a process, then its health check and {@code helm test}. */
 @Timeout(600)
-class DevnetImageTest {
+class DevnetImageIT {
 
   @TempDir private Path directory = Path.of("");
   private final int port = Port.findFree().number();
