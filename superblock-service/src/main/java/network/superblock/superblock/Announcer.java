@@ -7,8 +7,8 @@ import java.util.concurrent.TimeoutException;
 import network.superblock.runtime.kafka.OutgoingMessage;
 import network.superblock.runtime.kafka.TopicWriter;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.superblock.postgres.AnnouncementStore;
-import network.superblock.superblock.postgres.AnnouncementStore.Announcement;
+import network.superblock.superblock.postgres.AnnouncementOutbox;
+import network.superblock.superblock.postgres.AnnouncementOutbox.Announcement;
 import network.superblock.wire.Topic;
 import org.springframework.stereotype.Component;
 
@@ -22,10 +22,10 @@ final class Announcer {
   private static final int AT_A_TIME = 256;
   private static final int PATIENCE_SECONDS = 40;
 
-  private final AnnouncementStore announcements;
+  private final AnnouncementOutbox announcements;
   private final TopicWriter topic;
 
-  Announcer(AnnouncementStore announcements, TopicWriter topic) {
+  Announcer(AnnouncementOutbox announcements, TopicWriter topic) {
     this.announcements = announcements;
     this.topic = topic;
   }

@@ -17,8 +17,8 @@ import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.kafka.SlotReceiver;
 import network.superblock.runtime.kafka.TopicClients;
 import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.superblock.check.CheckedSlot;
 import network.superblock.superblock.check.PrePublishCheck;
+import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.postgres.ClosedSlotStore;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
@@ -95,13 +95,13 @@ final class SlotFollower implements SlotReceiver {
   private void keep(SettledState before, SlotClosed closed, Instant at) {
     var slot = PrePublishCheck.of(before, rollBacks, closed, at);
     var kept = store.keep(slot, lastStart).blockOptional().orElseThrow();
-    if (slot instanceof CheckedSlot.Built built) settled = Optional.of(built.settled());
+    if (slot instanceof SlotCheckResult.Built built) settled = Optional.of(built.settled());
     report(slot, kept);
     metrics.kept(slot, kept);
-    if (slot instanceof CheckedSlot.Built) onSuperblock.run();
+    if (slot instanceof SlotCheckResult.Built) onSuperblock.run();
   }
 
-  private static void report(CheckedSlot slot, SlotResult kept) {
+  private static void report(SlotCheckResult slot, SlotResult kept) {
     var number = slot.closed().slot();
     switch (kept) {
       case SlotResult.Queued(var superblock) ->

@@ -33,7 +33,7 @@ import network.superblock.protocol.message.SuperblockStatus.Published;
 import network.superblock.protocol.message.SuperblockStatus.Reorged;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
-import network.superblock.superblock.postgres.AnnouncementStore;
+import network.superblock.superblock.postgres.AnnouncementOutbox;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -325,7 +325,7 @@ class SuperblockServiceTest {
     var first = network.build();
     network.awaitStatus(number(first), "SENT");
     // A stop in the middle of an announcement makes the next process repeat it.
-    var announcements = network.service().getBean(AnnouncementStore.class);
+    var announcements = network.service().getBean(AnnouncementOutbox.class);
     await().atMost(SOON).until(() -> announcements.open(1).next().blockOptional().isEmpty());
     network.stopService();
     network.l1.mine(1);

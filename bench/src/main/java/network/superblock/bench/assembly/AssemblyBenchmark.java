@@ -14,8 +14,8 @@ import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.BlocksTree;
-import network.superblock.superblock.check.CheckedSlot;
 import network.superblock.superblock.check.PrePublishCheck;
+import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.Topic;
@@ -94,7 +94,8 @@ public final class AssemblyBenchmark implements Benchmark {
   }
 
   private static SettledState assemble(SettledState before, SlotClosed closed, int blocks) {
-    if (!(PrePublishCheck.of(before, 0, closed, Instant.EPOCH) instanceof CheckedSlot.Sound sound))
+    if (!(PrePublishCheck.of(before, 0, closed, Instant.EPOCH)
+        instanceof SlotCheckResult.Sound sound))
       throw new IllegalStateException("no sound superblock: " + closed);
     var superblock = sound.superblock();
     if (superblock.blocks().size() != blocks)

@@ -28,16 +28,17 @@ public final class PrePublishCheck {
    *     mailbox need not agree with the others any more
    * @param rollBacks how many settlement rollbacks the publisher had applied
    */
-  public static CheckedSlot of(SettledState before, long rollBacks, SlotClosed closed, Instant at) {
+  public static SlotCheckResult of(
+      SettledState before, long rollBacks, SlotClosed closed, Instant at) {
     return switch (closed.outcome()) {
-      case Outcome.NothingToSettle _ -> new CheckedSlot.Unbuilt(closed, at);
+      case Outcome.NothingToSettle _ -> new SlotCheckResult.Unbuilt(closed, at);
       case Outcome.Built built -> {
         var superblock = superblock(closed.slot(), built);
         var after = after(before, closed.slot(), built);
         yield fault(before, built, superblock, after)
-            .<CheckedSlot>map(
-                reason -> new CheckedSlot.Unsound(closed, superblock, after, rollBacks, reason, at))
-            .orElseGet(() -> new CheckedSlot.Sound(closed, superblock, after, rollBacks, at));
+            .<SlotCheckResult>map(reason ->
+                new SlotCheckResult.Unsound(closed, superblock, after, rollBacks, reason, at))
+            .orElseGet(() -> new SlotCheckResult.Sound(closed, superblock, after, rollBacks, at));
       }
     };
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.runtime.metrics.AccountMeters;
 import network.superblock.superblock.PublishingStatus;
-import network.superblock.superblock.check.CheckedSlot;
+import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.l1.SettlementWriter;
 import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
@@ -67,7 +67,7 @@ public final class SuperblockMetrics {
     this.lastValid = gauge("superblock.publishing.last.valid.number");
   }
 
-  public void kept(CheckedSlot slot, SlotResult kept) {
+  public void kept(SlotCheckResult slot, SlotResult kept) {
     var slotOutcome =
         switch (slot.closed().outcome()) {
           case Outcome.Built _ -> "built";

@@ -16,7 +16,7 @@ import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.JsonRows;
 import network.superblock.superblock.EventType;
 import network.superblock.superblock.SuperblockState;
-import network.superblock.superblock.check.CheckedSlot;
+import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -75,8 +75,8 @@ public final class ClosedSlotStore {
   }
 
   /** Stores a slot's end and the place from which to resume. Storing it again changes nothing. */
-  public Mono<SlotResult> keep(CheckedSlot slot, SlotLogPosition resume) {
-    if (!(slot instanceof CheckedSlot.Built built))
+  public Mono<SlotResult> keep(SlotCheckResult slot, SlotLogPosition resume) {
+    if (!(slot instanceof SlotCheckResult.Built built))
       return fence.savePlace(resume).thenReturn(new SlotResult.Skipped());
     return fence.write(
         superblocks
@@ -86,7 +86,7 @@ public final class ClosedSlotStore {
             .switchIfEmpty(fence.savePlace(resume).then(store(built))));
   }
 
-  private Mono<SlotResult> store(CheckedSlot.Built slot) {
+  private Mono<SlotResult> store(SlotCheckResult.Built slot) {
     var number = slot.superblock().number();
     // The log may know of a rollback that this service has not read from L1 yet.
     return superblocks
@@ -97,8 +97,8 @@ public final class ClosedSlotStore {
         .switchIfEmpty(Mono.defer(() -> queue(slot)));
   }
 
-  private Mono<String> fault(CheckedSlot.Built slot) {
-    if (slot instanceof CheckedSlot.Unsound unsound) return Mono.just(unsound.reason());
+  private Mono<String> fault(SlotCheckResult.Built slot) {
+    if (slot instanceof SlotCheckResult.Unsound unsound) return Mono.just(unsound.reason());
     var parent = new SuperblockNumber(slot.superblock().number().value() - 1);
     var hash = slot.superblock().parentHash();
     if (parent.equals(genesis.number()))
@@ -113,18 +113,18 @@ public final class ClosedSlotStore {
             found ? Mono.empty() : Mono.just("its parent is not one that was found valid"));
   }
 
-  private Mono<SlotResult> queue(CheckedSlot.Built slot) {
+  private Mono<SlotResult> queue(SlotCheckResult.Built slot) {
     return add(slot, SuperblockState.QUEUED, EventType.QUEUED, null)
         .thenReturn(new SlotResult.Queued(slot.superblock().number()));
   }
 
-  private Mono<SlotResult> refuse(CheckedSlot.Built slot, String reason) {
+  private Mono<SlotResult> refuse(SlotCheckResult.Built slot, String reason) {
     return add(slot, SuperblockState.REFUSED, EventType.REFUSED, reason)
         .then(superblocks.highestValid().map(SuperblockNumber::new))
         .map(lastValid -> new SlotResult.Refused(slot.superblock().number(), reason, lastValid));
   }
 
-  private Mono<SlotResult> outdate(CheckedSlot.Built slot) {
+  private Mono<SlotResult> outdate(SlotCheckResult.Built slot) {
     return add(slot, SuperblockState.ROLLED_BACK, EventType.ROLLED_BACK, null)
         // The publisher must hear that this one is void too.
         .then(settlement.announceLastRollBack(clock.instant()))
@@ -132,7 +132,10 @@ public final class ClosedSlotStore {
   }
 
   private Mono<Void> add(
-      CheckedSlot.Built slot, SuperblockState state, EventType event, @Nullable String refusal) {
+      SlotCheckResult.Built slot,
+      SuperblockState state,
+      EventType event,
+      @Nullable String refusal) {
     var superblock = slot.superblock();
     // The settled state is stored as the message that would announce a rollback to it.
     var settled = new RollBackFinalized(1, slot.settled(), superblock.number(), new TreeMap<>());

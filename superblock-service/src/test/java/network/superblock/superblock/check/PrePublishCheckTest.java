@@ -30,7 +30,7 @@ class PrePublishCheckTest {
   void believesATrueSuperblock() {
     assertThat(check(slot))
         .isInstanceOfSatisfying(
-            CheckedSlot.Sound.class,
+            SlotCheckResult.Sound.class,
             sound -> {
               assertThat(sound.superblock().hash()).isEqualTo(built.hash());
               assertThat(sound.superblock().includedXts()).hasSize(1);
@@ -41,13 +41,13 @@ class PrePublishCheckTest {
 
   @Test
   void believesTheOneAfterIt() {
-    assertThat(check(script.build())).isInstanceOf(CheckedSlot.Sound.class);
+    assertThat(check(script.build())).isInstanceOf(SlotCheckResult.Sound.class);
   }
 
   @Test
   void believesASlotWithoutASuperblock() {
     var passed = script.pass();
-    assertThat(check(passed)).isEqualTo(new CheckedSlot.Unbuilt(passed.closed(), AT));
+    assertThat(check(passed)).isEqualTo(new SlotCheckResult.Unbuilt(passed.closed(), AT));
   }
 
   @Test
@@ -87,7 +87,7 @@ class PrePublishCheckTest {
     refuses(second, alone, "the mailboxes of chains 77777 and 88888 do not agree");
   }
 
-  private static CheckedSlot check(WrittenSlot slot) {
+  private static SlotCheckResult check(WrittenSlot slot) {
     return PrePublishCheck.of(slot.before(), slot.rollBacks(), slot.closed(), AT);
   }
 
@@ -98,7 +98,8 @@ class PrePublishCheckTest {
   private static void refuses(WrittenSlot slot, Built forged, String reason) {
     assertThat(check(slot.closedWith(forged)))
         .isInstanceOfSatisfying(
-            CheckedSlot.Unsound.class, unsound -> assertThat(unsound.reason()).contains(reason));
+            SlotCheckResult.Unsound.class,
+            unsound -> assertThat(unsound.reason()).contains(reason));
   }
 
   private Built with(SortedMap<ChainId, ChainHead> heads) {

@@ -15,7 +15,7 @@ import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.DeposedException;
 import network.superblock.runtime.postgres.TestRepositories;
-import network.superblock.superblock.check.CheckedSlot;
+import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
@@ -80,7 +80,7 @@ class ClosedSlotStoreTest {
 
   @Test
   void movesOnAfterASlotWithoutASuperblock() {
-    var unbuilt = new CheckedSlot.Unbuilt(script.pass().closed(), TestDatabase.CLOSED);
+    var unbuilt = new SlotCheckResult.Unbuilt(script.pass().closed(), TestDatabase.CLOSED);
 
     assertThat(database.keepAt(unbuilt, 9)).isEqualTo(new SlotResult.Skipped());
     assertThat(database.fence.claim().block()).isEqualTo(TestDatabase.placeAt(9));
@@ -178,9 +178,9 @@ class ClosedSlotStoreTest {
     assertThat(database.events()).isEmpty();
   }
 
-  private static CheckedSlot unsound(WrittenSlot slot) {
+  private static SlotCheckResult unsound(WrittenSlot slot) {
     var sound = TestDatabase.check(slot);
-    return new CheckedSlot.Unsound(
+    return new SlotCheckResult.Unsound(
         sound.closed(),
         sound.superblock(),
         sound.settled(),

@@ -17,11 +17,11 @@ import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.runtime.clock.ManualClock;
 import network.superblock.runtime.kafka.SlotLogPosition;
 import network.superblock.runtime.postgres.TestRepositories;
-import network.superblock.superblock.check.CheckedSlot;
 import network.superblock.superblock.check.PrePublishCheck;
+import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
-import network.superblock.superblock.postgres.AnnouncementStore.Announcement;
+import network.superblock.superblock.postgres.AnnouncementOutbox.Announcement;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
 import network.superblock.superblock.publishing.UnfinalizedSuperblock;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -45,7 +45,7 @@ public final class TestDatabase {
   final ClosedSlotStore slots;
   final SettlementStore settlement;
   final AuditStore published;
-  final AnnouncementStore announcements;
+  final AnnouncementOutbox announcements;
   private final TestRepositories repositories;
   private long offset;
 
@@ -59,7 +59,7 @@ public final class TestDatabase {
     this.slots = new ClosedSlotStore(rows, l1, fence, clock, GENESIS);
     this.settlement = new SettlementStore(rows, l1, fence, clock, GENESIS);
     this.published = new AuditStore(rows, repositories.of(SuperblockQueries.class), fence, clock);
-    this.announcements = new AnnouncementStore(rows, l1, fence, GENESIS);
+    this.announcements = new AnnouncementOutbox(rows, l1, fence, GENESIS);
     settlement.open(0).block();
   }
 
@@ -94,17 +94,17 @@ public final class TestDatabase {
     return keep(check(slot));
   }
 
-  static CheckedSlot.Built check(WrittenSlot slot) {
-    return (CheckedSlot.Built)
+  static SlotCheckResult.Built check(WrittenSlot slot) {
+    return (SlotCheckResult.Built)
         PrePublishCheck.of(slot.before(), slot.rollBacks(), slot.closed(), CLOSED);
   }
 
-  SlotResult keep(CheckedSlot slot) {
+  SlotResult keep(SlotCheckResult slot) {
     offset += 10;
     return keepAt(slot, offset);
   }
 
-  SlotResult keepAt(CheckedSlot slot, long next) {
+  SlotResult keepAt(SlotCheckResult slot, long next) {
     return get(slots.keep(slot, placeAt(next)));
   }
 

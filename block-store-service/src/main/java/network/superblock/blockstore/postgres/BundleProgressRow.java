@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdict carries only the digests of the xT's messages
  */
-record BundleRunRow(
+record BundleProgressRow(
     ChainId chainId,
     Slot slot,
     SequenceNumber sequence,
@@ -35,7 +35,7 @@ record BundleRunRow(
     @Nullable Instant candidateAt,
     @Nullable CandidateAccepted verdict) {
 
-  static BundleRunRow of(ChainId chain, InstanceId instance, BundleProgress run) {
+  static BundleProgressRow of(ChainId chain, InstanceId instance, BundleProgress run) {
     var candidate =
         switch (run) {
           case BundleProgress.VotedOn voted -> voted.candidate();
@@ -48,7 +48,7 @@ record BundleRunRow(
           case BundleProgress.Owed owed -> owed.digests();
           case BundleProgress.Started _ -> null;
         };
-    return new BundleRunRow(
+    return new BundleProgressRow(
         chain,
         instance.slot(),
         instance.sequence(),

@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 
 /** Turns stored events into the messages for the superblock topic. */
 @Component
-public final class AnnouncementStore {
+public final class AnnouncementOutbox {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -33,7 +33,7 @@ public final class AnnouncementStore {
   private final WriterFence fence;
   private final SettledState genesis;
 
-  AnnouncementStore(
+  AnnouncementOutbox(
       SuperblockRepository superblocks,
       SettlementRepository settlement,
       WriterFence fence,

@@ -7,14 +7,14 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;
 
 /** A closed slot and the result of checking its superblock. */
-public sealed interface CheckedSlot {
+public sealed interface SlotCheckResult {
 
   SlotClosed closed();
 
   Instant at();
 
   /** It has a superblock. */
-  sealed interface Built extends CheckedSlot {
+  sealed interface Built extends SlotCheckResult {
 
     /** Returns the superblock as the record describes it. */
     Superblock superblock();
@@ -47,5 +47,5 @@ public sealed interface CheckedSlot {
       implements Built {}
 
   /** Nothing had to settle. */
-  record Unbuilt(SlotClosed closed, Instant at) implements CheckedSlot {}
+  record Unbuilt(SlotClosed closed, Instant at) implements SlotCheckResult {}
 }

@@ -18,12 +18,12 @@ import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 @RequestMapping("/api/v1/settlement")
-class SettlementController {
+class PublishingStatusController {
 
   private final PublishingHealth health;
   private final Address contract;
 
-  SettlementController(PublishingHealth health, L1Properties l1) {
+  PublishingStatusController(PublishingHealth health, L1Properties l1) {
     this.health = health;
     this.contract = l1.settlementAddress();
   }
