@@ -320,10 +320,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <!-- Test JVMs spend much of their time loading classes. Huge pages need Linux. -->
+            <!-- Test JVMs spend much of their time loading classes. The services that tests start as processes still
+                 have their bytecode verified. Huge pages need Linux. -->
             <argLine>
               -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Xmx1g
               -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+              -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
               --enable-native-access=ALL-UNNAMED
             </argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>

@@ -188,11 +188,11 @@ final class Audit {
     return reasons;
   }
 
-  /** What the leader of {@code term} wrote when it led no more. */
+  /** Returns what leaders of {@code term} or later wrote when they led no more. */
   List<ProtocolMessage> late(Term term) {
     var late = new ArrayList<ProtocolMessage>();
     for (var line : ignored)
-      if (line.term() == term.value()
+      if (line.term() >= term.value()
           && MessageCodec.decode(line.value()) instanceof Decoding.Decoded(_, var message))
         late.add(message);
     return late;

@@ -137,10 +137,10 @@ class FailoverTest {
     network.awaitReached(leader, point);
     network.signal("STOP", leader);
     try {
-      // It holds its records, and writes them when it goes on.
-      network.disarm();
       otherTakesOver(leader);
     } finally {
+      // Its threads stop one after the other, so an earlier release could let it write in time.
+      network.disarm();
       network.signal("CONT", leader);
     }
     Await.within(CrashNetwork.LIMIT).until(() -> replicaIs(leader, "FOLLOWING"));

@@ -34,14 +34,14 @@ import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
  * mapping, reading them took more than half of the store's processor time in Java.
  */
 @Configuration(proxyBeanMethods = false)
-class RowConverters {
+class XtRowMappers {
 
   @Bean
   R2dbcCustomConversions queueConversions() {
     return ProtocolConverters.conversions(
-        ConverterBuilder.reading(Row.class, XtRow.class, RowConverters::xt),
-        ConverterBuilder.reading(Row.class, WaitingXt.class, RowConverters::candidate),
-        ConverterBuilder.reading(Row.class, OfferRow.class, RowConverters::offer));
+        ConverterBuilder.reading(Row.class, XtRow.class, XtRowMappers::xt),
+        ConverterBuilder.reading(Row.class, WaitingXt.class, XtRowMappers::candidate),
+        ConverterBuilder.reading(Row.class, OfferRow.class, XtRowMappers::offer));
   }
 
   private static XtRow xt(Row row) {
@@ -79,9 +79,7 @@ class RowConverters {
             get(row, "rank", Long.class),
             get(row, "queued_at", Instant.class),
             get(row, "expires_at", Instant.class),
-            Stream.of(get(row, "signers", ByteBuffer[].class))
-                .map(RowConverters::address)
-                .toList());
+            Stream.of(get(row, "signers", ByteBuffer[].class)).map(XtRowMappers::address).toList());
     return new OfferRow(offer, get(row, "queued", Boolean.class));
   }
 
