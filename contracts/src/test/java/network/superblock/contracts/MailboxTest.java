@@ -244,8 +244,8 @@ class MailboxTest {
   @Test
   void deliversIntoStorageThatIsInUseAlready() {
     MailboxMessage[] messages = {incoming("ONE"), incoming("TWO"), incoming("THREE")};
-    long first = succeeding(begin(XT, messages), end()).getFirst().gasUsed();
-    long later = succeeding(begin(XT, messages), end()).getFirst().gasUsed();
+    var first = succeeding(begin(XT, messages), end()).getFirst().gasUsed();
+    var later = succeeding(begin(XT, messages), end()).getFirst().gasUsed();
 
     assertThat(later).isLessThan(70_000).isLessThan(first / 2);
   }

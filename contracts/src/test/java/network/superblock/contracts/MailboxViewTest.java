@@ -46,7 +46,7 @@ class MailboxViewTest {
   @Test
   void writesOfSubCallsThatWereUndoneDoNotCount() {
     var undoneBefore = undone(write("1"));
-    CallFrame lasting = frame(Kind.CALL, APP, Optional.empty(), write("2"));
+    var lasting = frame(Kind.CALL, APP, Optional.empty(), write("2"));
 
     assertThat(missing(undone(undoneBefore, lasting, missingRead())).writesBefore())
         .containsExactly(message("2"));
@@ -70,14 +70,14 @@ class MailboxViewTest {
 
   @Test
   void aTransactionThatSucceedsLacksNothing() {
-    CallFrame root = frame(Kind.CALL, APP, Optional.empty(), undone(missingRead()));
+    var root = frame(Kind.CALL, APP, Optional.empty(), undone(missingRead()));
 
     assertThat(view.missingReadOf(root)).isEmpty();
   }
 
   @Test
   void aContractThatOnlyPretendsLacksNothing() {
-    CallFrame pretended =
+    var pretended =
         new CallFrame(
             Kind.CALL,
             APP,

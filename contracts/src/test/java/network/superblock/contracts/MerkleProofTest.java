@@ -137,7 +137,7 @@ class MerkleProofTest {
   private static Leaf leaf(JsonNode leaf) {
     var proof = new ArrayList<Hash32>();
     for (var sibling : leaf.required("proof")) proof.add(hash(sibling));
-    long number = Long.parseLong(leaf.required("blockNumber").stringValue());
+    var number = Long.parseLong(leaf.required("blockNumber").stringValue());
     return new Leaf(
         new ChainId(Long.parseLong(leaf.required("chainId").stringValue())),
         new BlockRef(new BlockNumber(number), hash(leaf.required("blockHash"))),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.List;
-import network.superblock.contracts.TestChain.Outcome;
 import network.superblock.contracts.TwoRollups.Leg;
 import network.superblock.protocol.Address;
 import network.superblock.protocol.Hash32;
@@ -105,7 +104,7 @@ class TwoRollupsTest {
     var receive = receive(b, bob, a);
 
     var twice = rollups.mine(List.of(new MailboxMessage(header, transfer)), receive, receive);
-    List<Outcome> later = rollups.mine(List.of(), receive);
+    var later = rollups.mine(List.of(), receive);
 
     assertThat(twice.get(0).refusal()).isEmpty();
     assertThat(twice.get(1).refusal()).startsWith("MessageExists");

@@ -37,7 +37,7 @@ class RulesTest {
         (check.path("exp_alerts").isEmpty() ? silent : firing)
             .add(check.path("alertname").asString(""));
     var alerts = new TreeSet<String>();
-    for (JsonNode alert : alerts()) alerts.add(alert.path("alert").asString(""));
+    for (var alert : alerts()) alerts.add(alert.path("alert").asString(""));
     assertThat(firing).isEqualTo(alerts);
     assertThat(silent).isEqualTo(alerts);
   }

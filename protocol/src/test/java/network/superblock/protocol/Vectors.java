@@ -27,7 +27,7 @@ public final class Vectors {
   public static List<Bytes> bytes(List<String> words, int index) {
     List<Bytes> all = new ArrayList<>();
     if (index < words.size())
-      for (String word : words(words.get(index), ",")) all.add(Bytes.fromHex(word));
+      for (var word : words(words.get(index), ",")) all.add(Bytes.fromHex(word));
     return all;
   }
 
@@ -38,9 +38,9 @@ public final class Vectors {
 
   /** The byte string that the script derives from a number: its hash, repeated up to the size. */
   public static Bytes value(int number, int size) {
-    byte[] pattern = hash(number).toArray();
-    byte[] value = new byte[size];
-    for (int i = 0; i < size; i++) value[i] = pattern[i % pattern.length];
+    var pattern = hash(number).toArray();
+    var value = new byte[size];
+    for (var i = 0; i < size; i++) value[i] = pattern[i % pattern.length];
     return Bytes.of(value);
   }
 

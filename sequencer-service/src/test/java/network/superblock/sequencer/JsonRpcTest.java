@@ -136,7 +136,7 @@ class JsonRpcTest {
 
   @Test
   void answersABatchInOrderAndChecksEachCall() {
-    JsonNode answers =
+    var answers =
         sequencer.post(
             """
             [{"jsonrpc":"2.0","id":"a","method":"eth_chainId"},
@@ -234,7 +234,7 @@ class JsonRpcTest {
     assertThat(tooLarge.getStatusCode()).isEqualTo(HttpStatus.CONTENT_TOO_LARGE);
     assertThat(JsonMapper.shared().readTree(tooLarge.getBody()).path("type").asString())
         .isNotBlank();
-    String deep = "[".repeat(100_000);
+    var deep = "[".repeat(100_000);
     fails(-32700, sequencer.post(deep));
   }
 

@@ -93,7 +93,7 @@ final class SettlementCodec {
   }
 
   static SettlementEvent fromWire(RollupV1.SettlementEvent in) {
-    long ordinal = in.getOrdinal();
+    var ordinal = in.getOrdinal();
     require(ordinal > 0, "ordinal", "is missing or exceeds 63 bits");
     return switch (in.getEventCase()) {
       case ROLL_BACK_SEEN -> new SettlementEvent.RollBackSeen(ordinal);

@@ -102,9 +102,9 @@ class BoundedDecodingTest {
   /** Two bytes for each empty proof, eight million of them in one small frame. */
   @Test
   void refusesMillionsOfEmptyParts() throws IOException {
-    int parts = 7 << 20;
+    var parts = 7 << 20;
     var evidence = new byte[2 * parts];
-    for (int i = 0; i < evidence.length; i += 2) evidence[i] = 0x1a;
+    for (var i = 0; i < evidence.length; i += 2) evidence[i] = 0x1a;
     var block = nested(8, evidence);
     assertMalformed(Zstd.compress(nested(10, block)), "more than 524288 fields");
   }
@@ -113,7 +113,7 @@ class BoundedDecodingTest {
   void refusesGroupsThatNestWithoutEnd() {
     var groups = new byte[1 << 20];
     Arrays.fill(groups, (byte) 0xfb);
-    for (int i = 1; i < groups.length; i += 2) groups[i] = 0x01;
+    for (var i = 1; i < groups.length; i += 2) groups[i] = 0x01;
     assertThat(MessageCodec.decode(Bytes.of(groups))).isInstanceOf(Malformed.class);
     assertThat(MessageCodec.decodeXtRequest(Bytes.of(groups)))
         .isInstanceOf(XtDecoding.Malformed.class);
@@ -127,11 +127,11 @@ class BoundedDecodingTest {
             .addTransaction(ByteString.EMPTY)
             .build();
     var legs = Message.newBuilder().setSenderId(SENDER.id());
-    for (int i = 0; i < 257; i++) legs.getXtRequestBuilder().addTransactions(leg);
+    for (var i = 0; i < 257; i++) legs.getXtRequestBuilder().addTransactions(leg);
     assertMalformed(legs.build().toByteArray(), "transactions has 257 items");
 
     var transactions = leg.toBuilder();
-    for (int i = 0; i < 1024; i++) transactions.addTransaction(ByteString.EMPTY);
+    for (var i = 0; i < 1024; i++) transactions.addTransaction(ByteString.EMPTY);
     var deep = Message.newBuilder().setSenderId(SENDER.id());
     deep.getXtRequestBuilder().addTransactions(transactions);
     assertMalformed(deep.build().toByteArray(), "transaction has 1025 items");

@@ -105,7 +105,7 @@ class CompatibilityTest {
   }
 
   private static String lineOf(Descriptor type, ReservedRange range) {
-    int last = range.getEnd() - 1;
+    var last = range.getEnd() - 1;
     var numbers = range.getStart() == last ? "" + last : range.getStart() + " to " + last;
     return shortName(type.getFullName()) + " reserved " + numbers;
   }

@@ -26,9 +26,9 @@ class FuzzTest {
         Samples.all().values().stream()
             .map(message -> MessageCodec.encode(SENDER, message))
             .toList();
-    int decoded = 0;
-    int malformed = 0;
-    for (int i = 0; i < 100_000; i++) {
+    var decoded = 0;
+    var malformed = 0;
+    for (var i = 0; i < 100_000; i++) {
       var input = mutated(corpus);
       switch (MessageCodec.decode(input)) {
         case Decoded d -> {
@@ -45,7 +45,7 @@ class FuzzTest {
   @Test
   void answersEveryMutatedRequest() {
     var corpus = List.of(MessageCodec.encodeXtRequest(Samples.XT));
-    for (int i = 0; i < 100_000; i++) {
+    for (var i = 0; i < 100_000; i++) {
       var input = mutated(corpus);
       if (MessageCodec.decodeXtRequest(input) instanceof XtDecoding.Decoded(var request))
         assertThat(MessageCodec.encodeXtRequest(request)).as("seed %d", SEED).isEqualTo(input);
@@ -54,7 +54,7 @@ class FuzzTest {
 
   @Test
   void answersNoise() {
-    for (int i = 0; i < 20_000; i++) {
+    for (var i = 0; i < 20_000; i++) {
       var noise = new byte[random.nextInt(200)];
       random.nextBytes(noise);
       assertThat(MessageCodec.decode(Bytes.of(noise))).isNotNull();
@@ -69,14 +69,14 @@ class FuzzTest {
 
   private Bytes mutated(List<Bytes> corpus) {
     var bytes = pick(corpus).toArray();
-    int mutations = 1 + random.nextInt(3);
-    for (int i = 0; i < mutations; i++) bytes = mutate(bytes, corpus);
+    var mutations = 1 + random.nextInt(3);
+    for (var i = 0; i < mutations; i++) bytes = mutate(bytes, corpus);
     return Bytes.of(bytes);
   }
 
   private byte[] mutate(byte[] bytes, List<Bytes> corpus) {
     if (bytes.length == 0) return pick(corpus).toArray();
-    int at = random.nextInt(bytes.length);
+    var at = random.nextInt(bytes.length);
     var copy = bytes.clone();
     return switch (random.nextInt(7)) {
       case 0 -> {

@@ -57,7 +57,7 @@ class StartSlotSizeTest {
   private static StartSlot start(int pairsOfAChain, int unsettled) {
     var xts = new TreeMap<InstanceId, CommittedBundle>();
     var outstanding = new TreeMap<ChainId, SortedMap<InstanceId, Hash32>>();
-    for (int i = 0; i < unsettled; i++) {
+    for (var i = 0; i < unsettled; i++) {
       var instance = new InstanceId(new Slot(1_000_000), new SequenceNumber(i));
       var participants = new TreeSet<>(List.of(chain(i % CHAINS), chain((i + 1) % CHAINS)));
       xts.put(instance, new CommittedBundle(List.of(new XtId(hash("xt", i, 0))), participants));
@@ -68,7 +68,7 @@ class StartSlotSizeTest {
     }
     var rollups = new TreeMap<ChainId, RollupLedger>();
     var heads = new TreeMap<ChainId, BlockRef>();
-    for (int i = 0; i < CHAINS; i++) {
+    for (var i = 0; i < CHAINS; i++) {
       var number = new BlockNumber(1_000_000 + i);
       var settled =
           new ChainHead(number, hash("block", i, 0), BLOCK_TIME, mailbox(i, pairsOfAChain));

@@ -94,7 +94,7 @@ class RefusalTest {
   @Test
   void refusesWhatASignerHasTooManyOf() {
     var wallet = new Wallet(22);
-    for (int i = 0; i < 2; i++) assertThat(client.submit(wallet.xt(A, B)).status()).isEqualTo(202);
+    for (var i = 0; i < 2; i++) assertThat(client.submit(wallet.xt(A, B)).status()).isEqualTo(202);
     assertPassing(client.submit(wallet.xt(A, B)), 429, "signer-limit");
     assertThat(client.submit(new Wallet(23).xt(A, B)).status()).isEqualTo(202);
   }
@@ -103,7 +103,7 @@ class RefusalTest {
   void refusesWhatTheQueueHasNoRoomFor() {
     var first = new Wallet(24).xt(A, B);
     assertThat(client.submit(first).status()).isEqualTo(202);
-    for (int i = 25; i < 28; i++)
+    for (var i = 25; i < 28; i++)
       assertThat(client.submit(new Wallet(i).xt(A, C)).status()).isEqualTo(202);
     assertPassing(client.submit(new Wallet(28).xt(A, B)), 503, "queue-full");
     // What is in there already has its place.

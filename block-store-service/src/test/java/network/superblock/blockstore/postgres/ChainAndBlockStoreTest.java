@@ -91,7 +91,7 @@ class ChainAndBlockStoreTest {
     assertThat(store.chains()).isEmpty();
     assertThat(found.position().slot()).isEqualTo(SlotLogPosition.BEGINNING);
 
-    ChainState state = ChainState.unknown(CHAIN);
+    var state = ChainState.unknown(CHAIN);
     for (var next : states()) {
       save(found, state, next);
       state = next;

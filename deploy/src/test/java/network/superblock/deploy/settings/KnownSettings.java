@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -78,7 +77,7 @@ public final class KnownSettings {
 
   /** A list's elements are named like the list. */
   private static Class<?> held(RecordComponent component) {
-    Type type = component.getGenericType();
+    var type = component.getGenericType();
     if (Collection.class.isAssignableFrom(component.getType())
         && type instanceof ParameterizedType list
         && list.getActualTypeArguments()[0] instanceof Class<?> element) return element;

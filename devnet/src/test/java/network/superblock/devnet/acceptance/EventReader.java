@@ -55,7 +55,7 @@ record EventReader(URI stream) {
   private static List<Event> read(BufferedReader lines, Predicate<Event> last) throws IOException {
     var events = new ArrayList<Event>();
     long id = 0;
-    String type = "";
+    var type = "";
     for (var line = lines.readLine(); line != null; line = lines.readLine()) {
       if (line.startsWith("id:")) id = Long.parseLong(line.substring(3).strip());
       if (line.startsWith("event:")) type = line.substring(6).strip();

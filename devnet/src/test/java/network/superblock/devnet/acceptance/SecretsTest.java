@@ -2,7 +2,6 @@ package network.superblock.devnet.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -52,7 +51,7 @@ class SecretsTest {
 
   /** With a body that is refused, so that the request shows up wherever it can. */
   private void showKey(String path) throws Exception {
-    URI queue = network.devnet().endpoints().xtQueueService();
+    var queue = network.devnet().endpoints().xtQueueService();
     var request =
         HttpRequest.newBuilder(queue.resolve(path))
             .header("Authorization", "Bearer " + TestNetwork.API_KEY)

@@ -7,7 +7,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -24,7 +23,7 @@ final class Archive {
     try (var packed = new ZstdOutputStream(Files.newOutputStream(file), BEST).setLong(WINDOW);
         var out = new DataOutputStream(packed)) {
       out.writeInt(entries.size());
-      for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+      for (var entry : entries.entrySet()) {
         out.writeUTF(entry.getKey());
         out.writeInt(entry.getValue().length);
         out.write(entry.getValue());

@@ -36,7 +36,7 @@ class AbiReaderTest {
 
   @Test
   void refusesWhatNoChainOrAddressIs() throws MalformedAbiException {
-    Hash32 large = right("01");
+    var large = right("01");
     assertThat(AbiReader.chain(AbiWord.of(Long.MAX_VALUE))).isEqualTo(new ChainId(Long.MAX_VALUE));
     assertRefused(() -> AbiReader.chain(Hash32.ZERO));
     assertRefused(() -> AbiReader.chain(large));
@@ -44,8 +44,8 @@ class AbiReaderTest {
   }
 
   private static AbiReader reader(Hash32... words) {
-    Bytes encoded = Bytes.EMPTY;
-    for (Hash32 word : words) encoded = encoded.concat(word.bytes());
+    var encoded = Bytes.EMPTY;
+    for (var word : words) encoded = encoded.concat(word.bytes());
     return new AbiReader(encoded);
   }
 

@@ -43,21 +43,20 @@ class BlockTamperingTest {
   @Test
   void refusesAHeaderThatSaysOtherThanTheMessage() {
     scenario.block.number = honest.number().next();
-    L2Block ahead = scenario.block.seal();
+    var ahead = scenario.block.seal();
     assertFault(WRONG_NUMBER, with(ahead.block(), ahead.hash(), ahead.evidence()));
     scenario.block.number = honest.number();
     scenario.block.parentHash = Vectors.hash("fork");
-    L2Block fork = scenario.block.seal();
+    var fork = scenario.block.seal();
     assertFault(WRONG_PARENT, with(fork.block(), fork.hash(), fork.evidence()));
   }
 
   @Test
   void refusesABodyThatIsNotTheHeaders() throws MalformedRlpException {
-    RlpList parts = RlpDecoder.decode(honest.block(), RlpLimits.BLOCK).asList();
+    var parts = RlpDecoder.decode(honest.block(), RlpLimits.BLOCK).asList();
     List<RlpItem> body = new ArrayList<>(parts.list(1).items());
     body.removeLast();
-    Bytes shorter =
-        RlpList.of(parts.get(0), RlpList.of(body), parts.get(2), parts.get(3)).encoded();
+    var shorter = RlpList.of(parts.get(0), RlpList.of(body), parts.get(2), parts.get(3)).encoded();
     assertFault(WRONG_TRANSACTIONS_ROOT, with(shorter, honest.hash(), honest.evidence()));
   }
 
@@ -71,7 +70,7 @@ class BlockTamperingTest {
   @Test
   void refusesAValueThatItsProofDoesNotShowAndASecondProofOfOne() {
     List<StorageProof> slots = new ArrayList<>(honest.evidence().mailboxSlots());
-    StorageProof proof = slots.getFirst();
+    var proof = slots.getFirst();
     slots.set(0, new StorageProof(proof.slot(), Vectors.hash("other"), proof.nodes()));
     assertFault(INVALID_PROOF, withSlots(slots));
     slots.set(0, proof);
@@ -82,15 +81,15 @@ class BlockTamperingTest {
   @Test
   void refusesWhatIsNoBlock() {
     assertFault(MALFORMED_BLOCK, with(Bytes.EMPTY, honest.hash(), honest.evidence()));
-    Bytes huge = Bytes.of(new byte[(9 << 20) + 1]);
+    var huge = Bytes.of(new byte[(9 << 20) + 1]);
     assertFault(MALFORMED_BLOCK, with(huge, honest.hash(), honest.evidence()));
   }
 
   @Test
   void everyFlippedByteIsNoticed() {
-    Random random = new Random(4);
-    for (int round = 0; round < 5_000; round++) {
-      L2Block altered = mutated(random);
+    var random = new Random(4);
+    for (var round = 0; round < 5_000; round++) {
+      var altered = mutated(random);
       assertThat(BlockScenario.check(scenario.expected(), altered))
           .as("round %d", round)
           .isInstanceOf(altered.equals(honest) ? Valid.class : Invalid.class);
@@ -98,12 +97,12 @@ class BlockTamperingTest {
   }
 
   private L2Block mutated(Random random) {
-    BlockEvidence evidence = honest.evidence();
+    var evidence = honest.evidence();
     return switch (random.nextInt(4)) {
       case 0 -> with(mutated(honest.block(), random), honest.hash(), evidence);
       case 1 -> with(mutated(evidence.receipts(), random));
       case 2 -> {
-        List<Bytes> account = mutated(evidence.mailboxAccount(), random);
+        var account = mutated(evidence.mailboxAccount(), random);
         yield with(
             honest.block(),
             honest.hash(),
@@ -111,9 +110,9 @@ class BlockTamperingTest {
       }
       default -> {
         List<StorageProof> slots = new ArrayList<>(evidence.mailboxSlots());
-        int at = random.nextInt(slots.size());
-        StorageProof proof = slots.get(at);
-        List<Bytes> nodes = mutated(proof.nodes(), random);
+        var at = random.nextInt(slots.size());
+        var proof = slots.get(at);
+        var nodes = mutated(proof.nodes(), random);
         slots.set(at, new StorageProof(proof.slot(), proof.value(), nodes));
         yield withSlots(slots);
       }
@@ -122,14 +121,14 @@ class BlockTamperingTest {
 
   private static List<Bytes> mutated(List<Bytes> all, Random random) {
     List<Bytes> mutated = new ArrayList<>(all);
-    int at = random.nextInt(all.size());
+    var at = random.nextInt(all.size());
     mutated.set(at, mutated(all.get(at), random));
     return mutated;
   }
 
   private static Bytes mutated(Bytes part, Random random) {
-    byte[] bytes = part.toArray();
-    int at = random.nextInt(bytes.length);
+    var bytes = part.toArray();
+    var at = random.nextInt(bytes.length);
     if (random.nextInt(8) == 0) return Bytes.of(Arrays.copyOf(bytes, at));
     bytes[at] = (byte) random.nextInt(256);
     return Bytes.of(bytes);
@@ -142,7 +141,7 @@ class BlockTamperingTest {
   }
 
   private L2Block with(List<Bytes> receipts) {
-    BlockEvidence evidence = honest.evidence();
+    var evidence = honest.evidence();
     return with(
         honest.block(),
         honest.hash(),
@@ -150,7 +149,7 @@ class BlockTamperingTest {
   }
 
   private L2Block withSlots(List<StorageProof> slots) {
-    BlockEvidence evidence = honest.evidence();
+    var evidence = honest.evidence();
     return with(
         honest.block(),
         honest.hash(),

@@ -75,7 +75,7 @@ final class Receipts {
   }
 
   private static Bytes dynamic(Bytes value) {
-    byte[] padded = Arrays.copyOf(value.toArray(), (value.size() + 31) / 32 * 32);
+    var padded = Arrays.copyOf(value.toArray(), (value.size() + 31) / 32 * 32);
     return AbiWord.of(value.size()).bytes().concat(Bytes.of(padded));
   }
 

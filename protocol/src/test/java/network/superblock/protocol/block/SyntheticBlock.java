@@ -183,7 +183,7 @@ public final class SyntheticBlock {
   /** The proven variables between others. */
   private SortedMap<Hash32, Hash32> storage() {
     var words = new TreeMap<Hash32, Hash32>();
-    for (int i = 10; i < 30; i++) words.put(AbiWord.of(i), Vectors.hash("word " + i));
+    for (var i = 10; i < 30; i++) words.put(AbiWord.of(i), Vectors.hash("word " + i));
     mailbox.forEach((peer, roots) -> {
       words.put(MailboxLayout.inboxRoot(peer), roots.inbox());
       words.put(MailboxLayout.outboxRoot(peer), roots.outbox());
@@ -193,7 +193,7 @@ public final class SyntheticBlock {
 
   private NaiveTrie state(Hash32 storageRoot) {
     var accounts = new TreeMap<Bytes, Bytes>();
-    for (int i = 0; i < 30; i++)
+    for (var i = 0; i < 30; i++)
       accounts.put(hashed(Vectors.value(100 + i, 20)), account(Vectors.hash(i)));
     accounts.put(hashed(mailboxContract.bytes()), account(storageRoot));
     return new NaiveTrie(accounts);

@@ -22,7 +22,7 @@ class BlockHeaderTest {
 
   @Test
   void hashesAsTheNodeThatMinedIt() {
-    for (RecordedBlock block : recorded) {
+    for (var block : recorded) {
       assertThat(block.decoded().header().hash()).isEqualTo(block.hash());
       assertThat(block.decoded().header().number()).isEqualTo(block.number());
       assertThat(block.decoded().header().timestamp()).isEqualTo(block.timestamp());
@@ -40,7 +40,7 @@ class BlockHeaderTest {
 
   @Test
   void refusesWhatIsNoHeader() {
-    List<RlpItem> fields = header.rlp().items();
+    var fields = header.rlp().items();
     assertRefused(RlpList.of(fields.subList(0, 20)));
     var more = new ArrayList<>(fields);
     more.add(RlpString.EMPTY);

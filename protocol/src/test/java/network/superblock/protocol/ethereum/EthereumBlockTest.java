@@ -20,8 +20,8 @@ class EthereumBlockTest {
 
   @Test
   void encodesWhatTheNodeMined() {
-    for (RecordedBlock recorded : RecordedBlock.all()) {
-      EthereumBlock decoded = recorded.decoded();
+    for (var recorded : RecordedBlock.all()) {
+      var decoded = recorded.decoded();
       assertThat(decoded.encoded()).isEqualTo(recorded.rlp());
       assertThat(decoded.transactionsRoot()).isEqualTo(decoded.header().transactionsRoot());
     }
@@ -29,7 +29,7 @@ class EthereumBlockTest {
 
   @Test
   void keepsLegacyTransactionsAsTheyWereSigned() throws MalformedRlpException {
-    Bytes legacy = RlpList.of(RlpString.of(7), RlpString.EMPTY).encoded();
+    var legacy = RlpList.of(RlpString.of(7), RlpString.EMPTY).encoded();
     var mixed = new EthereumBlock(block.header(), List.of(legacy, Bytes.fromHex("02c0")));
     assertThat(mixed.transactionList().items())
         .hasExactlyElementsOfTypes(RlpList.class, RlpString.class);
@@ -38,8 +38,8 @@ class EthereumBlockTest {
 
   @Test
   void refusesOmmersWithdrawalsAndTransactionsWithoutAType() {
-    RlpList header = block.header().rlp();
-    RlpList transactions = block.transactionList();
+    var header = block.header().rlp();
+    var transactions = block.transactionList();
     assertRefused(header, transactions, RlpList.of(header), NONE);
     assertRefused(header, transactions, NONE, RlpList.of(NONE));
     assertRefused(header, transactions, NONE);
@@ -49,7 +49,7 @@ class EthereumBlockTest {
 
   @Test
   void encodesTransactionsOnly() {
-    for (String none : List.of("", "80", "c1")) {
+    for (var none : List.of("", "80", "c1")) {
       var broken = new EthereumBlock(block.header(), List.of(Bytes.fromHex(none)));
       assertThatIllegalArgumentException().isThrownBy(broken::encoded);
     }

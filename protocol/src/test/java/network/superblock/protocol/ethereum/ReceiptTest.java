@@ -18,15 +18,15 @@ class ReceiptTest {
 
   @Test
   void readsAndWritesThoseOfARealNode() throws MalformedRlpException {
-    for (RecordedBlock block : RecordedBlock.all()) {
+    for (var block : RecordedBlock.all()) {
       long gas = 0;
-      for (Bytes encoded : block.receipts()) {
-        Receipt receipt = Receipt.decode(encoded);
+      for (var encoded : block.receipts()) {
+        var receipt = Receipt.decode(encoded);
         assertThat(receipt.encoded()).isEqualTo(encoded);
         assertThat(receipt.cumulativeGasUsed()).isGreaterThan(gas);
         gas = receipt.cumulativeGasUsed();
       }
-      BlockHeader header = block.decoded().header();
+      var header = block.decoded().header();
       assertThat(gas).isEqualTo(header.gasUsed());
       assertThat(OrderedRoot.of(block.receipts())).isEqualTo(header.receiptsRoot());
     }
@@ -34,12 +34,12 @@ class ReceiptTest {
 
   @Test
   void readsAndWritesLegacyTypedAndDepositReceipts() throws MalformedRlpException {
-    RlpList plain = RlpList.of(RlpString.of(1), GAS, BLOOM, RlpList.of());
+    var plain = RlpList.of(RlpString.of(1), GAS, BLOOM, RlpList.of());
     assertThat(unchanged(plain.encoded()).succeeded()).isTrue();
     assertThat(unchanged(typed("01", plain)).succeeded()).isTrue();
-    RlpList failed = RlpList.of(RlpString.of(0), GAS, BLOOM, RlpList.of());
+    var failed = RlpList.of(RlpString.of(0), GAS, BLOOM, RlpList.of());
     assertThat(unchanged(typed("02", failed)).succeeded()).isFalse();
-    RlpList deposit =
+    var deposit =
         RlpList.of(RlpString.of(1), GAS, BLOOM, RlpList.of(), RlpString.of(7), RlpString.of(1));
     assertThat(unchanged(typed("7e", deposit)).depositFields()).containsExactly(7L, 1L);
   }
@@ -59,7 +59,7 @@ class ReceiptTest {
   }
 
   private static Receipt unchanged(Bytes encoded) throws MalformedRlpException {
-    Receipt receipt = Receipt.decode(encoded);
+    var receipt = Receipt.decode(encoded);
     assertThat(receipt.encoded()).isEqualTo(encoded);
     return receipt;
   }

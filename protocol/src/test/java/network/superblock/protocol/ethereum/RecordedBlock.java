@@ -16,9 +16,9 @@ record RecordedBlock(
   /** Two blocks in a row. */
   static List<RecordedBlock> all() {
     var blocks = new ArrayList<RecordedBlock>();
-    List<List<String>> lines = Vectors.lines("mined-blocks.txt");
-    for (int i = 0; i < lines.size(); i++) {
-      List<String> line = lines.get(i);
+    var lines = Vectors.lines("mined-blocks.txt");
+    for (var i = 0; i < lines.size(); i++) {
+      var line = lines.get(i);
       if (line.getFirst().equals("block"))
         blocks.add(
             new RecordedBlock(

@@ -29,20 +29,20 @@ class Keccak256Test {
   @Test
   void agreesWithAnotherImplementationAroundTheBlockSize() {
     for (var line : Vectors.lines("keccak256.txt")) {
-      int size = Integer.parseInt(line.get(0));
+      var size = Integer.parseInt(line.get(0));
       assertThat(Keccak256.hash(Vectors.value(size, size))).isEqualTo(Hash32.fromHex(line.get(1)));
     }
   }
 
   @Test
   void doesNotCareHowTheInputIsCut() {
-    Random random = new Random(1);
-    Keccak256 hasher = new Keccak256();
-    for (int size = 0; size < 600; size++) {
-      byte[] input = new byte[size];
+    var random = new Random(1);
+    var hasher = new Keccak256();
+    for (var size = 0; size < 600; size++) {
+      var input = new byte[size];
       random.nextBytes(input);
-      for (int taken = 0; taken < size; ) {
-        int part = Math.min(size - taken, random.nextInt(200));
+      for (var taken = 0; taken < size; ) {
+        var part = Math.min(size - taken, random.nextInt(200));
         if (part == 1) hasher.update(input[taken]);
         else hasher.update(input, taken, part);
         taken += part;

@@ -40,10 +40,10 @@ class MailboxFoldTest {
   @Test
   void padsTheDataToWholeWords() {
     var key = MailboxKey.of(PING);
-    for (int size : new int[] {0, 1, 31, 32, 33, 64}) {
-      byte[] padded = new byte[(size + 31) / 32 * 32];
+    for (var size : new int[] {0, 1, 31, 32, 33, 64}) {
+      var padded = new byte[(size + 31) / 32 * 32];
       Arrays.fill(padded, 0, size, (byte) 7);
-      Bytes encoded =
+      var encoded =
           Hash32.ZERO
               .bytes()
               .concat(key.hash().bytes())
@@ -66,7 +66,7 @@ class MailboxFoldTest {
   }
 
   private static Address address(int fill) {
-    byte[] bytes = new byte[20];
+    var bytes = new byte[20];
     Arrays.fill(bytes, (byte) fill);
     return Address.of(bytes);
   }

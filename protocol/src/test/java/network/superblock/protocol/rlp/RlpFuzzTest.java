@@ -15,14 +15,14 @@ class RlpFuzzTest {
 
   @Test
   void neverTakesTwoEncodingsOfOneItemAndNeverBreaks() {
-    Random random = new Random(7);
-    int taken = 0;
-    for (int round = 0; round < 100_000; round++) {
-      byte[] input = item(random, 4).encoded().toArray();
-      for (int i = random.nextInt(4); i > 0 && input.length > 0; i--)
+    var random = new Random(7);
+    var taken = 0;
+    for (var round = 0; round < 100_000; round++) {
+      var input = item(random, 4).encoded().toArray();
+      for (var i = random.nextInt(4); i > 0 && input.length > 0; i--)
         input = mutated(input, random);
       try {
-        RlpItem item = RlpDecoder.decode(Bytes.of(input), LIMITS);
+        var item = RlpDecoder.decode(Bytes.of(input), LIMITS);
         assertThat(rebuilt(item).encoded()).isEqualTo(Bytes.of(input));
         taken++;
       } catch (MalformedRlpException refused) {
@@ -34,17 +34,17 @@ class RlpFuzzTest {
 
   private static RlpItem item(Random random, int depth) {
     if (depth == 0 || random.nextInt(3) == 0) {
-      byte[] value = new byte[random.nextInt(10) == 0 ? random.nextInt(300) : random.nextInt(5)];
+      var value = new byte[random.nextInt(10) == 0 ? random.nextInt(300) : random.nextInt(5)];
       random.nextBytes(value);
       return RlpString.of(Bytes.of(value));
     }
     List<RlpItem> items = new ArrayList<>();
-    for (int i = random.nextInt(5); i > 0; i--) items.add(item(random, depth - 1));
+    for (var i = random.nextInt(5); i > 0; i--) items.add(item(random, depth - 1));
     return RlpList.of(items);
   }
 
   private static byte[] mutated(byte[] input, Random random) {
-    int at = random.nextInt(input.length);
+    var at = random.nextInt(input.length);
     return switch (random.nextInt(4)) {
       case 0 -> java.util.Arrays.copyOf(input, at);
       case 1 -> java.util.Arrays.copyOf(input, input.length + 1 + random.nextInt(3));

@@ -94,7 +94,7 @@ class RlpTest {
 
   @Test
   void refusesTheWrongKindOrSize() throws MalformedRlpException {
-    RlpList list = decode("c28080").asList();
+    var list = decode("c28080").asList();
     assertRefused(() -> list.asString());
     assertRefused(() -> list.list(0));
     assertRefused(() -> list.get(2));

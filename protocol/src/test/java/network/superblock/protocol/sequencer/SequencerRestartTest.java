@@ -193,7 +193,7 @@ class SequencerRestartTest {
   @Test
   void bringsANewClientToTheAcceptedBlock() {
     var rollup = TestRollup.inStep();
-    for (int i = 0; i < 6; i++) {
+    for (var i = 0; i < 6; i++) {
       rollup.blocksDue(50);
       rollup.acceptAll();
     }

@@ -62,7 +62,7 @@ class SequencerTest {
     rollup.restart();
     rollup.readTopics();
     rollup.startSlot();
-    for (int i = 0; i < 3; i++) rollup.acceptAll();
+    for (var i = 0; i < 3; i++) rollup.acceptAll();
     rollup.assertSentUpTo(200);
     assertThat(rollup.blocksSent()).hasSize(200);
   }
@@ -436,7 +436,7 @@ class SequencerTest {
   void waitsForTheMempoolAfterABlockWithoutIt() {
     var rollup = TestRollup.inStep();
     rollup.client.offer("a");
-    for (int i = 0; i < 2; i++) {
+    for (var i = 0; i < 2; i++) {
       rollup.holdClient();
       rollup.blockDue();
       rollup.advance(Duration.ofMillis(600));

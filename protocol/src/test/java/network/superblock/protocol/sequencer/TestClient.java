@@ -58,7 +58,7 @@ final class TestClient {
 
   /** Forgets its last blocks, as a hard kill can make it. */
   void lose(int count) {
-    for (int i = 0; i < count; i++) {
+    for (var i = 0; i < count; i++) {
       blocks.remove(head.ref().hash());
       head = parentOf(head);
     }

@@ -140,7 +140,7 @@ final class TestRollup {
 
   /** The process reads the topics from the last StartSlot and claims the rollup. */
   void readTopics() {
-    int first = log.size();
+    var first = log.size();
     while (first > 0 && !(log.get(--first) instanceof SlotRecord.Opens)) {}
     for (var record : log.subList(first, log.size())) on(new SequencerInput.SlotRecordRead(record));
     for (var own : List.copyOf(ownTopics)) on(own);
@@ -190,7 +190,7 @@ final class TestRollup {
   }
 
   void blocksDue(int count) {
-    for (int i = 0; i < count; i++) {
+    for (var i = 0; i < count; i++) {
       blockDue();
       advance(SequencerRules.ANSWER_PATIENCE);
     }

@@ -21,8 +21,6 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -132,7 +130,7 @@ class PublisherHistoryTest {
       if (open.isEmpty()) return;
       var offer =
           Fixtures.offer(open.get(), requireNonNull(xts.get(id)), attempts.getOrDefault(id, 0));
-      for (int copies = random.nextInt(3); copies >= 0; copies--) world.inputs.add(offer);
+      for (var copies = random.nextInt(3); copies >= 0; copies--) world.inputs.add(offer);
     }
 
     void verifyLog() {
@@ -211,16 +209,16 @@ class PublisherHistoryTest {
       world.run(Duration.ofMillis(200));
       var openings = world.logged(Opens.class);
       var last = openings.getLast();
-      SlotState state = SlotLogApplier.startingWith(last);
-      for (SlotRecord record : world.log.subList(world.log.lastIndexOf(last) + 1, world.log.size()))
+      var state = SlotLogApplier.startingWith(last);
+      for (var record : world.log.subList(world.log.lastIndexOf(last) + 1, world.log.size()))
         state = SlotLogApplier.fold(state, record);
       var from = last.opening().inputs();
       var leader = new SlotDriver(Fixtures.RULES, _ -> Optional.empty(), state, from, world.now());
-      for (int i = Math.toIntExact(PublisherWorld.next(from)); i < world.inputs.size(); i++)
+      for (var i = Math.toIntExact(PublisherWorld.next(from)); i < world.inputs.size(); i++)
         leader.read(
             new InputRead(new Term(0), PublisherWorld.PARTITION, i, world.inputs.get(i)),
             world.now());
-      Ledger expected = world.leader().orElseThrow().publisher.state().ledger().toLedger();
+      var expected = world.leader().orElseThrow().publisher.state().ledger().toLedger();
       assertThat(leader.state().ledger().toLedger()).isEqualTo(expected);
     }
   }

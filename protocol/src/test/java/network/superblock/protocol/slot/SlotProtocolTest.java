@@ -338,7 +338,7 @@ class SlotProtocolTest {
   void aRollupThatMissesTooManySealsIsAskedToAdoptItsCandidate() {
     var scenario = seal(commit(voting(), FIRST, AB), SLOT);
     var slot = SLOT;
-    for (int missed = 1; missed <= RULES.patience(); missed++) {
+    for (var missed = 1; missed <= RULES.patience(); missed++) {
       assertThat(scenario.written()).noneMatch(AdoptCandidate.class::isInstance);
       slot = slot.next();
       scenario.opens(slot, A, B, C);

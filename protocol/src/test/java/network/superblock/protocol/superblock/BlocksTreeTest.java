@@ -19,9 +19,9 @@ class BlocksTreeTest {
 
   @Test
   void isTheStandardTreeOfOpenZeppelin() {
-    List<Vector> vectors = vectors();
+    var vectors = vectors();
     assertThat(vectors).hasSize(8);
-    for (Vector vector : vectors) {
+    for (var vector : vectors) {
       var tree = BlocksTree.of(vector.blocks());
       assertThat(tree.root()).isEqualTo(vector.root());
       vector.proofs().forEach((chain, proof) -> assertThat(tree.proofOf(chain)).isEqualTo(proof));
@@ -30,10 +30,10 @@ class BlocksTreeTest {
 
   @Test
   void provesEachBlockAndNoOther() {
-    SortedMap<ChainId, BlockRef> blocks = blocks(1_000);
+    var blocks = blocks(1_000);
     var tree = BlocksTree.of(blocks);
     blocks.forEach((chain, block) -> {
-      List<Hash32> proof = tree.proofOf(chain);
+      var proof = tree.proofOf(chain);
       var other = new BlockRef(block.number().next(), block.hash());
       assertThat(BlocksTree.verify(tree.root(), chain, block, proof)).isTrue();
       assertThat(BlocksTree.verify(tree.root(), chain, other, proof)).isFalse();
@@ -44,12 +44,12 @@ class BlocksTreeTest {
 
   @Test
   void refusesAnAlteredOrEndlessProof() {
-    SortedMap<ChainId, BlockRef> blocks = blocks(10);
+    var blocks = blocks(10);
     var tree = BlocksTree.of(blocks);
-    ChainId chain = blocks.firstKey();
-    BlockRef block = blocks.firstEntry().getValue();
-    List<Hash32> proof = tree.proofOf(chain);
-    for (int i = 0; i < proof.size(); i++) {
+    var chain = blocks.firstKey();
+    var block = blocks.firstEntry().getValue();
+    var proof = tree.proofOf(chain);
+    for (var i = 0; i < proof.size(); i++) {
       var altered = new ArrayList<>(proof);
       altered.set(i, Vectors.hash("other"));
       assertThat(BlocksTree.verify(tree.root(), chain, block, altered)).isFalse();
@@ -69,7 +69,7 @@ class BlocksTreeTest {
 
   private static SortedMap<ChainId, BlockRef> blocks(int size) {
     var blocks = new TreeMap<ChainId, BlockRef>();
-    for (int i = 0; i < size; i++) {
+    for (var i = 0; i < size; i++) {
       blocks.put(new ChainId(1000 + i), new BlockRef(new BlockNumber(i), Vectors.hash(i)));
     }
     return blocks;

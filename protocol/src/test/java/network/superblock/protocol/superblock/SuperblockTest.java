@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import network.superblock.protocol.BlockNumber;
 import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Vectors;
@@ -23,8 +22,8 @@ class SuperblockTest {
 
   @Test
   void hashesItsFiveFieldsAsWords() {
-    Superblock superblock = superblock(List.of(FIRST, SECOND));
-    Bytes words =
+    var superblock = superblock(List.of(FIRST, SECOND));
+    var words =
         Bytes.fromHex("0".repeat(63) + "7" + "0".repeat(62) + "1f")
             .concat(Vectors.hash("parent").bytes())
             .concat(superblock.blocksRoot().bytes())
@@ -34,7 +33,7 @@ class SuperblockTest {
 
   @Test
   void theOrderOfTheXtsCounts() {
-    Hash32 both = Keccak256.hash(FIRST.hash().bytes().concat(SECOND.hash().bytes()));
+    var both = Keccak256.hash(FIRST.hash().bytes().concat(SECOND.hash().bytes()));
     assertThat(superblock(List.of(FIRST, SECOND)).xtsHash()).isEqualTo(both);
     assertThat(superblock(List.of(SECOND, FIRST)).xtsHash()).isNotEqualTo(both);
     assertThat(superblock(List.of()).xtsHash()).isEqualTo(Keccak256.hash(Bytes.EMPTY));

@@ -42,7 +42,7 @@ public final class NaiveTrie {
 
   private RlpItem named(String at, SortedMap<String, Bytes> entries) {
     if (entries.isEmpty()) return RlpString.EMPTY;
-    RlpItem structure = structure(at, entries);
+    var structure = structure(at, entries);
     nodes.put(at, structure);
     return structure.encodedSize() < 32 ? structure : RlpString.of(structure.hash());
   }
@@ -52,12 +52,12 @@ public final class NaiveTrie {
       var only = entries.firstEntry();
       return RlpList.of(path(only.getKey(), true), RlpString.of(only.getValue()));
     }
-    String prefix = entries.firstKey();
-    for (String key : entries.keySet()) while (!key.startsWith(prefix)) prefix = cut(prefix);
+    var prefix = entries.firstKey();
+    for (var key : entries.keySet()) while (!key.startsWith(prefix)) prefix = cut(prefix);
     if (!prefix.isEmpty())
       return RlpList.of(path(prefix, false), named(at + prefix, below(entries, prefix)));
-    RlpItem[] children = new RlpItem[17];
-    for (int i = 0; i < 16; i++) {
+    var children = new RlpItem[17];
+    for (var i = 0; i < 16; i++) {
       var digit = Integer.toHexString(i);
       children[i] = named(at + digit, below(entries, digit));
     }
@@ -78,7 +78,7 @@ public final class NaiveTrie {
   }
 
   private static RlpString path(String hex, boolean leaf) {
-    int flag = (leaf ? 2 : 0) + hex.length() % 2;
+    var flag = (leaf ? 2 : 0) + hex.length() % 2;
     return RlpString.of(Bytes.fromHex(flag + (hex.length() % 2 == 0 ? "0" : "") + hex));
   }
 }

@@ -13,7 +13,7 @@ class OrderedRootTest {
   @Test
   void agreesWithAnotherImplementationAroundEachIndexSize() {
     for (var line : Vectors.lines("ordered-roots.txt")) {
-      int size = Integer.parseInt(line.get(0));
+      var size = Integer.parseInt(line.get(0));
       var values =
           IntStream.range(0, size).mapToObj(i -> Vectors.value(i, 1 + 37 * i % 101)).toList();
       assertThat(OrderedRoot.of(values))

@@ -13,12 +13,12 @@ class PatriciaTrieTest {
 
   @Test
   void hasTheRootOfTheNaiveTrie() {
-    Random random = new Random(3);
-    for (int round = 0; round < 3_000; round++) {
+    var random = new Random(3);
+    for (var round = 0; round < 3_000; round++) {
       // Few distinct bytes make long shared paths, short values make embedded nodes.
-      int keySize = 1 + random.nextInt(6);
+      var keySize = 1 + random.nextInt(6);
       var entries = new TreeMap<Bytes, Bytes>();
-      for (int i = random.nextInt(30); i > 0; i--) {
+      for (var i = random.nextInt(30); i > 0; i--) {
         entries.put(bytes(random, keySize, 4), bytes(random, 1 + random.nextInt(40), 256));
       }
       assertThat(PatriciaTrie.root(entries))
@@ -44,8 +44,8 @@ class PatriciaTrieTest {
   }
 
   private static Bytes bytes(Random random, int size, int distinct) {
-    byte[] bytes = new byte[size];
-    for (int i = 0; i < size; i++) bytes[i] = (byte) (random.nextInt(distinct) * 17);
+    var bytes = new byte[size];
+    for (var i = 0; i < size; i++) bytes[i] = (byte) (random.nextInt(distinct) * 17);
     return Bytes.of(bytes);
   }
 }

@@ -25,11 +25,11 @@ class ProofFuzzTest {
 
   @Test
   void aMutatedProofNeverProvesAnotherValue() {
-    int invalid = 0;
-    for (int round = 0; round < 100_000; round++) {
-      Hash32 slot = slots.get(random.nextInt(slots.size()));
+    var invalid = 0;
+    for (var round = 0; round < 100_000; round++) {
+      var slot = slots.get(random.nextInt(slots.size()));
       List<Bytes> nodes = new ArrayList<>(storage.proof(slot));
-      for (int i = 1 + random.nextInt(2); i > 0 && !nodes.isEmpty(); i--) mutate(nodes);
+      for (var i = 1 + random.nextInt(2); i > 0 && !nodes.isEmpty(); i--) mutate(nodes);
       switch (StateProof.storage(storage.root(), slot, nodes)) {
         case Present<Hash32>(var word) -> assertThat(word).isEqualTo(storage.words().get(slot));
         case Absent<Hash32> _ -> throw new AssertionError("a stored slot was proven absent");
@@ -42,12 +42,12 @@ class ProofFuzzTest {
   /** Roots of the attacker's own making: the nodes are reached, so their content is the danger. */
   @Test
   void aNodeOfAnyContentIsReadOrRefused() {
-    int read = 0;
-    for (int round = 0; round < 100_000; round++) {
+    var read = 0;
+    for (var round = 0; round < 100_000; round++) {
       List<Bytes> nodes = new ArrayList<>(storage.proof(slots.get(random.nextInt(slots.size()))));
-      Bytes node = mutated(nodes.get(random.nextInt(nodes.size())));
+      var node = mutated(nodes.get(random.nextInt(nodes.size())));
       try {
-        Hash32 root = RlpDecoder.decode(node, RlpLimits.TRIE_NODE).hash();
+        var root = RlpDecoder.decode(node, RlpLimits.TRIE_NODE).hash();
         var proven =
             StateProof.storage(root, slots.get(random.nextInt(slots.size())), List.of(node));
         if (!(proven instanceof Invalid<Hash32>)) read++;
@@ -59,7 +59,7 @@ class ProofFuzzTest {
   }
 
   private void mutate(List<Bytes> nodes) {
-    int at = random.nextInt(nodes.size());
+    var at = random.nextInt(nodes.size());
     switch (random.nextInt(5)) {
       case 0 -> nodes.remove(at);
       case 1 -> nodes.add(at, nodes.get(random.nextInt(nodes.size())));
@@ -69,9 +69,9 @@ class ProofFuzzTest {
   }
 
   private Bytes mutated(Bytes node) {
-    byte[] bytes = node.toArray();
+    var bytes = node.toArray();
     if (bytes.length == 0) return node;
-    int at = random.nextInt(bytes.length);
+    var at = random.nextInt(bytes.length);
     if (random.nextInt(4) == 0) return Bytes.of(Arrays.copyOf(bytes, at));
     bytes[at] = (byte) random.nextInt(256);
     return Bytes.of(bytes);

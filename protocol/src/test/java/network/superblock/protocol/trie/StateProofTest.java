@@ -19,15 +19,15 @@ class StateProofTest {
 
   @Test
   void agreesWithAnotherImplementationOnPresenceAndAbsence() {
-    Hash32 root = Hash32.ZERO;
-    int seen = 0;
+    var root = Hash32.ZERO;
+    var seen = 0;
     for (var line : Vectors.lines("account-proofs.txt")) {
       if (line.get(0).equals("root")) {
         root = Hash32.fromHex(line.get(1));
         continue;
       }
-      int number = Integer.parseInt(line.get(0));
-      ProofResult<AccountState> proven =
+      var number = Integer.parseInt(line.get(0));
+      var proven =
           StateProof.account(root, new Address(Vectors.value(number, 20)), Vectors.bytes(line, 2));
       assertThat(proven)
           .isEqualTo(
@@ -43,7 +43,7 @@ class StateProofTest {
     for (var slot : storage.words().entrySet()) {
       assertThat(storage.prove(slot.getKey())).isEqualTo(new Present<>(slot.getValue()));
     }
-    for (int i = 0; i < 300; i++) {
+    for (var i = 0; i < 300; i++) {
       assertThat(storage.prove(Vectors.hash("absent " + i))).isEqualTo(new Absent<>());
     }
   }
@@ -51,18 +51,18 @@ class StateProofTest {
   @Test
   void refusesAMissingAnAlteredAndAnExtraNode() {
     var storage = StorageTrie.random(12, 300);
-    Hash32 slot = storage.words().firstKey();
-    List<Bytes> proof = storage.proof(slot);
+    var slot = storage.words().firstKey();
+    var proof = storage.proof(slot);
     assertThat(proof).hasSizeGreaterThan(2);
-    for (int i = 0; i < proof.size(); i++) {
+    for (var i = 0; i < proof.size(); i++) {
       var missing = new ArrayList<>(proof);
       missing.remove(i);
       assertInvalid(storage, slot, missing);
       var doubled = new ArrayList<>(proof);
       doubled.add(i, proof.get(i));
       assertInvalid(storage, slot, doubled);
-      for (int at = 0; at < proof.get(i).size(); at++) {
-        byte[] node = proof.get(i).toArray();
+      for (var at = 0; at < proof.get(i).size(); at++) {
+        var node = proof.get(i).toArray();
         node[at] ^= 1;
         var altered = new ArrayList<>(proof);
         altered.set(i, Bytes.of(node));
@@ -74,8 +74,8 @@ class StateProofTest {
   @Test
   void refusesTheProofOfAnotherKeyOrRoot() {
     var storage = StorageTrie.random(13, 300);
-    Hash32 first = storage.words().firstKey();
-    Hash32 last = storage.words().lastKey();
+    var first = storage.words().firstKey();
+    var last = storage.words().lastKey();
     assertInvalid(storage, first, storage.proof(last));
     assertThat(StateProof.storage(Vectors.hash("root"), first, storage.proof(first)))
         .isInstanceOf(Invalid.class);
@@ -83,8 +83,8 @@ class StateProofTest {
 
   @Test
   void readsBothProofsOfAnEmptyTrieAndNoOther() {
-    Hash32 slot = Vectors.hash("slot");
-    Bytes emptyNode = RlpString.EMPTY.encoded();
+    var slot = Vectors.hash("slot");
+    var emptyNode = RlpString.EMPTY.encoded();
     assertThat(empty(slot, List.of())).isEqualTo(new Absent<>());
     assertThat(empty(slot, List.of(emptyNode))).isEqualTo(new Absent<>());
     assertThat(empty(slot, List.of(emptyNode, emptyNode))).isInstanceOf(Invalid.class);
@@ -92,11 +92,11 @@ class StateProofTest {
 
   @Test
   void refusesAProofWithoutEndBeforeReadingIt() {
-    Hash32 slot = Vectors.hash("slot");
+    var slot = Vectors.hash("slot");
     List<Bytes> endless = java.util.Collections.nCopies(66, Bytes.of(new byte[1 << 10]));
     assertThat(StateProof.storage(Vectors.hash("root"), slot, endless))
         .isEqualTo(new Invalid<>("more nodes than a key has nibbles"));
-    Bytes huge = Bytes.of(new byte[1 << 20]);
+    var huge = Bytes.of(new byte[1 << 20]);
     assertThat(StateProof.storage(Vectors.hash("root"), slot, List.of(huge)))
         .isEqualTo(new Invalid<>("the input has 1048576 bytes, at most 1024"));
   }

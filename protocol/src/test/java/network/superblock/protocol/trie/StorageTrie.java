@@ -22,7 +22,7 @@ public record StorageTrie(SortedMap<Hash32, Hash32> words, NaiveTrie trie) {
   }
 
   static StorageTrie random(long seed, int size) {
-    Random random = new Random(seed);
+    var random = new Random(seed);
     var words = new TreeMap<Hash32, Hash32>();
     while (words.size() < size) words.put(word(random, 32), word(random, 1 + random.nextInt(32)));
     return of(words);
@@ -45,8 +45,8 @@ public record StorageTrie(SortedMap<Hash32, Hash32> words, NaiveTrie trie) {
   }
 
   private static Hash32 word(Random random, int significant) {
-    byte[] word = new byte[32];
-    for (int i = 32 - significant; i < 32; i++) word[i] = (byte) (1 + random.nextInt(255));
+    var word = new byte[32];
+    for (var i = 32 - significant; i < 32; i++) word[i] = (byte) (1 + random.nextInt(255));
     return Hash32.of(word);
   }
 }

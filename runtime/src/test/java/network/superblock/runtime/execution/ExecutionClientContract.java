@@ -84,7 +84,7 @@ public abstract class ExecutionClientContract {
     var parent = client.head();
     var attributes = next();
 
-    Payload empty = built(client.build(attributes, List.of()));
+    var empty = built(client.build(attributes, List.of()));
 
     assertThat(empty.block().transactions()).isEmpty();
     var header = empty.header();
@@ -122,7 +122,7 @@ public abstract class ExecutionClientContract {
     assertThat(payload.block().transactions()).containsExactly(write.raw(), reverting.raw());
 
     assertThat(OrderedRoot.of(client.receipts(payload))).isEqualTo(payload.header().receiptsRoot());
-    List<CallFrame> traces = client.trace(payload);
+    var traces = client.trace(payload);
     assertThat(traces).extracting(CallFrame::from).containsExactly(ALICE.address(), BOB.address());
     assertThat(traces).extracting(CallFrame::failed).containsExactly(false, true);
 
@@ -137,7 +137,7 @@ public abstract class ExecutionClientContract {
   }
 
   private Object valueOfSlot(Payload payload, Address contract) {
-    AccountProof proof = client.prove(payload, contract, List.of(SLOT));
+    var proof = client.prove(payload, contract, List.of(SLOT));
     var account = StateProof.account(payload.header().stateRoot(), contract, proof.account());
     if (!(account instanceof Present<?>(AccountState state))) return account;
     var slot = proof.slots().getFirst();
@@ -161,7 +161,7 @@ public abstract class ExecutionClientContract {
             List.of(top), each -> !each.raw().equals(notAdmitted.raw()), List.of(top, pooled));
     assertThat(both.block().transactions()).startsWith(top.raw());
 
-    Payload all = awaitBlock(List.of(), _ -> true, List.of(top, pooled, notAdmitted, afterIt));
+    var all = awaitBlock(List.of(), _ -> true, List.of(top, pooled, notAdmitted, afterIt));
     assertThat(client.adopt(all)).isEqualTo(new Valid());
     awaitBlock(List.of(), _ -> true, List.of());
   }
@@ -210,7 +210,7 @@ public abstract class ExecutionClientContract {
     var first = awaitBlock(top, _ -> true, List.of(top.getFirst(), waiting.getFirst()));
 
     assertThat(client.adopt(first)).isEqualTo(new Valid());
-    Payload second = awaitBlock(List.of(), _ -> true, List.of(waiting.getLast()));
+    var second = awaitBlock(List.of(), _ -> true, List.of(waiting.getLast()));
     assertThat(client.adopt(second)).isEqualTo(new Valid());
   }
 
@@ -242,7 +242,7 @@ public abstract class ExecutionClientContract {
   /** Transactions that use 12 of a block's 30 million gas each. */
   private List<SignedTransaction> thatBurn(SigningKey sender, int count) {
     var invalidOpcode = Bytes.fromHex("fe");
-    long nonce = node.nonce(sender);
+    var nonce = node.nonce(sender);
     return IntStream.range(0, count)
         .mapToObj(
             i -> TestClient.sign(sender, nonce + i, Optional.empty(), invalidOpcode, 0, 12_000_000))
@@ -257,10 +257,10 @@ public abstract class ExecutionClientContract {
 
   @Test
   void adoptsASiblingAndAnOlderBlockAndTheirTransactionsWaitAgain() {
-    Payload parent = adopt(List.of());
+    var parent = adopt(List.of());
     var payment = node.pay(ALICE, SOMEBODY);
     var first = build(List.of(payment));
-    Payload sibling = build(List.of());
+    var sibling = build(List.of());
     assertThat(client.adopt(first)).isEqualTo(new Valid());
     adopt(List.of());
 
@@ -270,7 +270,7 @@ public abstract class ExecutionClientContract {
 
     assertThat(client.adopt(parent)).isEqualTo(new Valid());
     assertThat(client.head()).isEqualTo(parent.header());
-    Payload again = awaitBlock(List.of(), _ -> true, List.of(payment));
+    var again = awaitBlock(List.of(), _ -> true, List.of(payment));
     assertThat(client.adopt(again)).isEqualTo(new Valid());
   }
 

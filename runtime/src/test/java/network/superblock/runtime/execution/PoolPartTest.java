@@ -33,7 +33,7 @@ class PoolPartTest {
 
   @Test
   void becomesSmallerUntilTheBlockIsRight() {
-    PoolPart all = PoolPart.of(MEMPOOL, List.of(), _ -> true);
+    var all = PoolPart.of(MEMPOOL, List.of(), _ -> true);
 
     assertThat(all.without(ALICE.address()).raw()).containsExactly(BOB_0, CAROL_0);
     assertThat(all.before(CAROL.address()).raw()).containsExactly(BOB_0, ALICE_0);

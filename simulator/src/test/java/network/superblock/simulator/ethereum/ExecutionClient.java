@@ -97,7 +97,7 @@ public final class ExecutionClient {
   /** Loses its last blocks, as a hard kill can do it. Their transactions are journalled. */
   public void loseBlocks(int count) {
     var kept = head;
-    for (int i = 0; i < count && kept.number().value() > 0; i++) {
+    for (var i = 0; i < count && kept.number().value() > 0; i++) {
       executed.remove(kept.hash());
       kept = blocks.parentOf(kept);
     }

@@ -129,7 +129,7 @@ final class ConsistentCut extends Invariant {
                     .towards(peer)
                     .mirrors(other.after().mailbox().towards(chain)),
                 () -> where + ": the mailboxes of " + chain + " and " + peer + " differ")));
-    long minted = settled.values().stream().mapToLong(head -> head.after().minted()).sum();
+    var minted = settled.values().stream().mapToLong(head -> head.after().minted()).sum();
     require(
         minted == 0 || isInventionExpected,
         () -> where + ": " + minted + " tokens were minted and never burned");

@@ -22,14 +22,14 @@ final class Accidents {
   }
 
   void happenUntil(int millis) {
-    for (int i = 0; i < world.plan().accidents(); i++)
+    for (var i = 0; i < world.plan().accidents(); i++)
       world.stage().clock().after(dice.between(1_000, millis), this::happen);
   }
 
   private void happen() {
     if (world.isCalm()) return;
     int duration = dice.pick(DURATIONS);
-    int kind = dice.between(0, 11);
+    var kind = dice.between(0, 11);
     world.tell("accident " + kind + " for " + duration + " ms");
     switch (kind) {
       case 0, 1, 2 -> befall(dice.pick(world.replicas()), duration);

@@ -26,7 +26,7 @@ final class Liars {
   }
 
   void appearUntil(int millis) {
-    for (int i = 0; i < world.plan().liars(); i++)
+    for (var i = 0; i < world.plan().liars(); i++)
       world
           .stage()
           .clock()

@@ -11,7 +11,6 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.Decision.Abort;
 import network.superblock.protocol.message.Decision.AbortReason.CandidateRejected;
 import network.superblock.protocol.message.SlotRecord.Decided;
-import network.superblock.protocol.message.XtRequest;
 import network.superblock.simulator.world.Liar.Lie;
 import org.junit.jupiter.api.Test;
 
@@ -50,8 +49,8 @@ class LiarsTest {
         0,
         s -> {
           s.after(4_000, () -> s.fault(() -> s.world().liars().lie(s.rollup(A), lie)));
-          for (int i = 0; i < 4; i++) {
-            XtRequest xt = s.world().users().request(kind, List.of(A, B));
+          for (var i = 0; i < 4; i++) {
+            var xt = s.world().users().request(kind, List.of(A, B));
             s.after(5_000 + 900 * i, () -> s.world().users().submit(xt, Duration.ofMinutes(1)));
           }
         },

@@ -36,16 +36,16 @@ final class Users {
   /** Arranges everything that users do while faults last. */
   void beBusyUntil(int millis) {
     var plan = world.plan();
-    for (int i = 0; i < plan.xts(); i++) after(dice.between(0, millis), this::submit);
+    for (var i = 0; i < plan.xts(); i++) after(dice.between(0, millis), this::submit);
     if (plan.xts() > 0 && dice.chance(0.4)) after(dice.between(0, millis / 2), this::submitMany);
     for (var rollup : world.rollups())
-      for (int i = 0; i < plan.locals(); i++)
+      for (var i = 0; i < plan.locals(); i++)
         after(dice.between(0, millis), () -> sendLocal(rollup));
   }
 
   /** Submits xTs that nothing can keep from being settled any more. */
   void submitGoodOnes() {
-    for (int i = 0; i < 2; i++) {
+    for (var i = 0; i < 2; i++) {
       var xt = request(dice.pick(GOOD), world.living());
       mustSettle.add(xt.id());
       submit(xt, Duration.ofMinutes(5));

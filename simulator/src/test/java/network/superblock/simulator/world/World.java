@@ -285,7 +285,7 @@ public final class World {
     var clock = new VirtualClock(START);
     var kafka = new Kafka(clock, dice.split(), plan.weather());
     var chains = new ArrayList<ChainId>();
-    for (int i = 0; i < plan.rollups(); i++) chains.add(new ChainId(i + 1));
+    for (var i = 0; i < plan.rollups(); i++) chains.add(new ChainId(i + 1));
     var verified = new TreeSet<>(chains);
     verified.removeIf(_ -> dice.chance(0.3));
     var schedule =

@@ -96,7 +96,7 @@ public enum XtKind {
       members.remove(dice.between(0, members.size() - 1));
     if (dice.chance(0.5)) Collections.reverse(members);
     var legs = new ArrayList<TransactionRequest>();
-    for (int i = 0; i < members.size(); i++)
+    for (var i = 0; i < members.size(); i++)
       legs.add(new TransactionRequest(members.get(i), leg(number, members, i, transactions)));
     return new XtRequest(legs);
   }
@@ -104,7 +104,7 @@ public enum XtKind {
   private List<Bytes> leg(int number, List<ChainId> members, int place, Transactions transactions) {
     var signed = new ArrayList<Bytes>();
     var sender = Transaction.account(FIRST_ACCOUNT + number);
-    for (int part = 0; part < (this == LONG ? 2 : 1); part++) {
+    for (var part = 0; part < (this == LONG ? 2 : 1); part++) {
       var call = new Call.Script(number, ops(members, place, part));
       var nonce = this == WRONG_NONCE && place == 1 ? 7 : part;
       signed.add(transactions.sign(new Transaction(sender, nonce, GAS, call)));
@@ -167,7 +167,7 @@ public enum XtKind {
 
   private static List<Op> pingPong(boolean isFirst, ChainId peer, int rounds) {
     var ops = new ArrayList<Op>();
-    for (int round = 0; round < rounds; round++) {
+    for (var round = 0; round < rounds; round++) {
       if (isFirst) ops.add(write(peer, "PING" + round));
       ops.add(read(peer, (isFirst ? "PONG" : "PING") + round));
       if (!isFirst) ops.add(write(peer, "PONG" + round));

@@ -52,7 +52,7 @@ class EnvelopeTest {
   @MethodSource("names")
   void believesAMessageWhereItsSenderMayWriteIt(String name) {
     var message = Samples.named(name);
-    int places = 0;
+    var places = 0;
     for (var topic : Topic.values()) {
       var term = topic.hasTerms() ? TERM : NO_TERM;
       for (var role : Role.values()) {
@@ -81,8 +81,8 @@ class EnvelopeTest {
     assertRefused(withHeaders(signed, repeated.toList()), Fault.BAD_HEADER);
     for (var spoilt : List.of("", text + " ", " " + text, "0" + text, text + "\u00e9", "X"))
       assertRefused(signed.with(name, spoilt), Fault.BAD_HEADER);
-    for (int i = 0; i < text.length(); i++) {
-      char other = text.charAt(i) == '1' ? '2' : '1';
+    for (var i = 0; i < text.length(); i++) {
+      var other = text.charAt(i) == '1' ? '2' : '1';
       var changed = text.substring(0, i) + other + text.substring(i + 1);
       assertThat(VERIFIER.verify(signed.with(name, changed))).isInstanceOf(Refused.class);
     }
@@ -116,7 +116,7 @@ class EnvelopeTest {
   @Test
   void refusesEveryChangedByteOfTheValue() {
     var signed = sequencerA.sign(Topic.VOTE, vote);
-    for (int i = 0; i < signed.value().size(); i++) {
+    for (var i = 0; i < signed.value().size(); i++) {
       var changed = signed.value().toArray();
       changed[i] ^= 1;
       assertRefused(withValue(signed, Bytes.of(changed)), Fault.BAD_SIGNATURE);

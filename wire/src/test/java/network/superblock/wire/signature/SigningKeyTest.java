@@ -61,7 +61,7 @@ class SigningKeyTest {
 
   @Test
   void isRecognisedInEverySignature() {
-    for (int i = 0; i < 200; i++) {
+    for (var i = 0; i < 200; i++) {
       var digest = Hash32.of(Keccak256.hash(new byte[] {(byte) i}));
       assertThat(KEY.sign(digest).signerOf(digest)).contains(KEY.address());
     }
@@ -77,7 +77,7 @@ class SigningKeyTest {
   void refusesTheSecondSignature() {
     var digest = DIGEST;
     var rs = KEY.sign(digest).bytes().toArray();
-    int parity = rs[32] & 0x80;
+    var parity = rs[32] & 0x80;
     rs[32] &= 0x7f;
     var s = new BigInteger(1, Arrays.copyOfRange(rs, 32, 64));
     var high = ORDER.subtract(s).toByteArray();

@@ -49,7 +49,7 @@ class TransactionDecoderTest {
                 + "8025a028ef61340bd939bc2195fe537567866003e1a15d3c71ff63e1590620aa636276"
                 + "a067cbe9d8997f761aecb703304b3800ccf555c9f3dc64214b297fb1966a3b6d83");
 
-    SignedTransaction transaction = decoded(new TransactionDecoder(new ChainId(1)).decode(raw));
+    var transaction = decoded(new TransactionDecoder(new ChainId(1)).decode(raw));
 
     assertThat(transaction.sender())
         .isEqualTo(Address.fromHex("9d8a62f656a8d1615c1294fd71e9cfb3e4855a4f"));
@@ -67,7 +67,7 @@ class TransactionDecoderTest {
                 + "0a84deadbeefc001a0b79f95eb1f5c4dde6ddcd115ae9e38e751672552a95ed0202b7b6da41ad2b7"
                 + "81a0499c8d27129c67b9268b35fda8917ad1cf20a8c9c43ce91d82a3818eae1129c9");
 
-    SignedTransaction decoded = decoded(decoder.decode(raw));
+    var decoded = decoded(decoder.decode(raw));
 
     assertThat(decoded.sender()).isEqualTo(key.address());
     assertThat(decoded.body())
@@ -103,14 +103,14 @@ class TransactionDecoderTest {
             Bytes.fromHex("00"),
             accessList);
 
-    SignedTransaction signed = SignedTransaction.sign(body, key, CHAIN);
+    var signed = SignedTransaction.sign(body, key, CHAIN);
 
     assertThat(decoder.decode(signed.raw())).isEqualTo(new TransactionDecoding.Decoded(signed));
   }
 
   @Test
   void refusesAnotherChainsTransaction() {
-    SignedTransaction foreign = SignedTransaction.sign(call(), key, new ChainId(1));
+    var foreign = SignedTransaction.sign(call(), key, new ChainId(1));
 
     assertThat(decoder.decode(foreign.raw()))
         .isEqualTo(new TransactionDecoding.WrongChain(BigInteger.ONE, CHAIN));
@@ -150,7 +150,7 @@ class TransactionDecoderTest {
 
   @Test
   void refusesBytesAfterTheTransaction() {
-    Bytes raw = SignedTransaction.sign(call(), key, CHAIN).raw();
+    var raw = SignedTransaction.sign(call(), key, CHAIN).raw();
 
     assertThat(refusal(raw.concat(Bytes.fromHex("00")))).startsWith("rlp: ");
   }
@@ -158,15 +158,15 @@ class TransactionDecoderTest {
   /** The signature that anyone can make of a valid one. */
   @Test
   void refusesAHighS() throws MalformedRlpException {
-    Bytes raw = SignedTransaction.sign(call(), key, CHAIN).raw();
-    RlpList fields = RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.TRANSACTION).asList();
+    var raw = SignedTransaction.sign(call(), key, CHAIN).raw();
+    var fields = RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.TRANSACTION).asList();
     List<RlpItem> changed = new ArrayList<>(fields.items());
-    BigInteger order =
+    var order =
         new BigInteger("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141", 16);
     changed.set(9, RlpString.of(1 - fields.string(9).toLong()));
     changed.set(11, RlpString.of(order.subtract(fields.string(11).toUint256())));
 
-    Bytes malleated = raw.slice(0, 1).concat(RlpList.of(changed).encoded());
+    var malleated = raw.slice(0, 1).concat(RlpList.of(changed).encoded());
 
     assertThat(refusal(malleated)).isEqualTo("invalid sender: invalid transaction v, r, s values");
   }
@@ -181,8 +181,8 @@ class TransactionDecoderTest {
   @Test
   void aChangedTransactionIsNoLongerItsSenders() {
     var random = new Random(SEED);
-    for (int i = 0; i < 5_000; i++) {
-      byte[] bytes = SIGNED.get(i % SIGNED.size()).toArray();
+    for (var i = 0; i < 5_000; i++) {
+      var bytes = SIGNED.get(i % SIGNED.size()).toArray();
       bytes[random.nextInt(bytes.length)] ^= (byte) (1 + random.nextInt(255));
       if (decoder.decode(Bytes.of(bytes)) instanceof TransactionDecoding.Decoded(var signed))
         assertThat(signed.sender()).isNotEqualTo(key.address());
@@ -192,7 +192,7 @@ class TransactionDecoderTest {
   @Test
   void answersWhateverTheBytes() {
     var random = new Random(SEED);
-    for (int i = 0; i < 10_000; i++) {
+    for (var i = 0; i < 10_000; i++) {
       var bytes = new byte[random.nextInt(200)];
       random.nextBytes(bytes);
       if (bytes.length > 1) bytes[0] = (byte) random.nextInt(4);

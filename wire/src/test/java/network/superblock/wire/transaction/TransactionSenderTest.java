@@ -20,7 +20,7 @@ class TransactionSenderTest {
   @ParameterizedTest
   @EnumSource(Transaction.Type.class)
   void findsTheSenderOfEveryTypeThatWeSign(Transaction.Type type) {
-    for (int nonce = 0; nonce < 8; nonce++) {
+    for (var nonce = 0; nonce < 8; nonce++) {
       var price = Wei.of(7);
       var body =
           new Transaction(
@@ -33,7 +33,7 @@ class TransactionSenderTest {
               Wei.ZERO,
               Bytes.EMPTY,
               List.of());
-      Bytes raw = SignedTransaction.sign(body, KEY, new ChainId(77_777)).raw();
+      var raw = SignedTransaction.sign(body, KEY, new ChainId(77_777)).raw();
 
       assertThat(TransactionSender.of(raw)).contains(KEY.address());
       assertThat(TransactionDecoder.gasLimitOf(raw)).isEqualTo(21_000);
@@ -59,7 +59,7 @@ class TransactionSenderTest {
 
   @Test
   void findsNoneWhereThereIsNoTransaction() {
-    for (String none : List.of("", "02", "c0", "02c0", "05ff"))
+    for (var none : List.of("", "02", "c0", "02c0", "05ff"))
       assertThat(TransactionSender.of(Bytes.fromHex(none)))
           .as(none)
           .isEqualTo(Optional.<Address>empty());

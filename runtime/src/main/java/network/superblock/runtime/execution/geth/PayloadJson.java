@@ -70,8 +70,7 @@ final class PayloadJson {
   /** Reads an answer of {@code engine_getPayload} or {@code testing_buildBlockV1}. */
   static Payload read(JsonNode envelope) {
     var json = Hex.required(envelope, "executionPayload");
-    List<Bytes> requests =
-        Hex.field(envelope, "executionRequests").map(Hex::bytesList).orElse(List.of());
+    var requests = Hex.field(envelope, "executionRequests").map(Hex::bytesList).orElse(List.of());
     var transactions = Hex.bytesList(Hex.required(json, "transactions"));
     var header =
         new BlockHeader(

@@ -10,7 +10,6 @@ import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.protocol.Bytes;
 import network.superblock.runtime.execution.ExecutionClientContract;
-import network.superblock.runtime.execution.Payload;
 import network.superblock.runtime.execution.PayloadStatus.Valid;
 import network.superblock.runtime.execution.TestClient;
 import network.superblock.runtime.jsonrpc.TestNodes;
@@ -31,7 +30,7 @@ class AnvilClientTest extends ExecutionClientContract {
     var code = Bytes.fromHex("6001");
     var creation = node.create(ALICE, code);
     var old = adopt(List.of(creation));
-    Payload sibling = build(List.of());
+    var sibling = build(List.of());
     adopt(List.of(node.pay(ALICE, ALICE.address())));
 
     node.process().stop();

@@ -90,7 +90,7 @@ class GethClientTest extends ExecutionClientContract {
   /** Geth takes 32 blocks back at once, and none before it was told a head since its start. */
   @Test
   void goesBackFarAndRightAfterARestart() {
-    Payload old = adopt(List.of());
+    var old = adopt(List.of());
     var later = new ArrayList<Payload>();
     for (var i = 0; i < 40; i++) later.add(adopt(List.of()));
 
