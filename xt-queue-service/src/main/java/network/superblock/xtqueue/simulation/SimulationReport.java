@@ -26,7 +26,7 @@ public record SimulationReport(
       VoteRefusal.@Nullable Cause cause,
       @Nullable String detail) {}
 
-  static SimulationReport of(XtRequest xt, SimulatedParticipants run) {
+  static SimulationReport of(XtRequest xt, XtSimulationState run) {
     var reason = run.objection().map(XtReason::of).orElse(null);
     var refusals = run.refusals();
     var votes = xt.chains().stream().map(chain -> vote(chain, refusals.get(chain))).toList();
