@@ -29,8 +29,8 @@ import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
 import network.superblock.xtqueue.fold.SuperblockEntry;
 import network.superblock.xtqueue.fold.XtEventApplier;
+import network.superblock.xtqueue.xt.AbortOrRequeueReason;
 import network.superblock.xtqueue.xt.StatusName;
-import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import network.superblock.xtqueue.xt.XtTransition;
 import org.springframework.stereotype.Component;
@@ -220,7 +220,7 @@ public final class QueueStore {
 
     static NewEvent of(XtTransition event) {
       var facts = XtStatusColumns.of(event.xt().status());
-      var reason = event.reason().map(XtReason::toJson);
+      var reason = event.reason().map(AbortOrRequeueReason::toJson);
       return new NewEvent(event.xt().seq(), event.at(), event.name(), facts, reason);
     }
   }
@@ -255,7 +255,7 @@ public final class QueueStore {
           facts,
           xt.offeredIn(),
           last.map(XtTransition::at),
-          reason.map(XtReason::toJson),
+          reason.map(AbortOrRequeueReason::toJson),
           reason
               .filter(
                   why -> why.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH && why.blamed() == null)

@@ -8,7 +8,7 @@ import network.superblock.protocol.Bytes;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.runtime.http.StreamEvent;
-import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.xt.AbortOrRequeueReason;
 import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
 import network.superblock.xtqueue.xt.XtStatusColumns;
@@ -48,7 +48,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       @Nullable String reason) {
 
     EventReport report() {
-      return new EventReport(id, xtId, at, name, facts, XtReason.fromJson(reason));
+      return new EventReport(id, xtId, at, name, facts, AbortOrRequeueReason.fromJson(reason));
     }
 
     public StreamEvent<EventReport> streamed() {

@@ -16,8 +16,8 @@ import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
+import network.superblock.xtqueue.xt.AbortOrRequeueReason;
 import network.superblock.xtqueue.xt.StatusName;
-import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +99,7 @@ public final class XtReports {
         row.signers(),
         row.queuedAt(),
         row.expiresAt(),
-        XtReason.fromJson(row.reason()),
+        AbortOrRequeueReason.fromJson(row.reason()),
         blocks.isEmpty() ? null : blocks,
         legs,
         bundles,

@@ -17,8 +17,8 @@ import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.wire.MessageCodec;
 import network.superblock.wire.XtDecoding;
 import network.superblock.xtqueue.fold.Inclusion;
+import network.superblock.xtqueue.xt.AbortOrRequeueReason;
 import network.superblock.xtqueue.xt.XtEntry;
-import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ record XtRow(
     var blocks = new TreeMap<ChainId, BlockRef>();
     for (var each : facts.instance().map(inclusions::get).orElse(List.of()))
       blocks.put(each.chain(), each.block());
-    var status = facts.toStatus(XtReason.fromJson(reason), blocks);
+    var status = facts.toStatus(AbortOrRequeueReason.fromJson(reason), blocks);
     return new XtEntry(
         seq,
         id,

@@ -32,7 +32,7 @@ public record XtReport(
     List<Address> signers,
     Instant queuedAt,
     Instant expiresAt,
-    @Nullable XtReason reason,
+    @Nullable AbortOrRequeueReason reason,
     @Nullable List<XtBlock> blocks,
     @Nullable List<XtSubmission.SubmittedLeg> transactions,
     @Nullable List<SharedRun> bundles,
@@ -50,5 +50,5 @@ public record XtReport(
       Instant at,
       String event,
       @JsonUnwrapped XtStatusColumns status,
-      @Nullable XtReason reason) {}
+      @Nullable AbortOrRequeueReason reason) {}
 }

@@ -74,7 +74,8 @@ public record XtStatusColumns(
    * @param blocks the accepted blocks that are known to hold the xT
    * @throws IllegalStateException if a fact of the status is missing
    */
-  public XtStatus toStatus(@Nullable XtReason reason, SortedMap<ChainId, BlockRef> blocks) {
+  public XtStatus toStatus(
+      @Nullable AbortOrRequeueReason reason, SortedMap<ChainId, BlockRef> blocks) {
     return switch (status) {
       case QUEUED -> new XtStatus.Queued(known(attempts));
       case WITHDRAWING -> new XtStatus.Withdrawing(known(attempts));

@@ -18,12 +18,14 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
     return XtStatusColumns.of(xt.status()).status().name();
   }
 
-  public Optional<XtReason> reason() {
+  public Optional<AbortOrRequeueReason> reason() {
     if (event instanceof XtEvent.PutOff(_, var abort))
-      return Optional.of(XtReason.of(abort.reason()).inBundle(abort.blamed().contains(xt.id())));
+      return Optional.of(
+          AbortOrRequeueReason.of(abort.reason()).inBundle(abort.blamed().contains(xt.id())));
     if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason, _)))
-      return Optional.of(XtReason.of(reason));
-    if (event instanceof XtEvent.RolledBackTo) return Optional.of(XtReason.rolledBack());
+      return Optional.of(AbortOrRequeueReason.of(reason));
+    if (event instanceof XtEvent.RolledBackTo)
+      return Optional.of(AbortOrRequeueReason.rolledBack());
     return Optional.empty();
   }
 }

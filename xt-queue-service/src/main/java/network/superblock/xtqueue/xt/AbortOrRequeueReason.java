@@ -1,6 +1,7 @@
 package network.superblock.xtqueue.xt;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;
 import network.superblock.protocol.ChainId;
@@ -19,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param blamed only if its bundle was put off: whether this xT caused that
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record XtReason(
+@Schema(name = "XtReason")
+public record AbortOrRequeueReason(
     Kind kind,
     List<ChainId> chains,
     VoteRefusal.@Nullable Cause cause,
@@ -39,31 +41,33 @@ public record XtReason(
     ROLLED_BACK
   }
 
-  public XtReason {
+  public AbortOrRequeueReason {
     chains = chains == null ? List.of() : List.copyOf(chains);
   }
 
-  public static XtReason of(AbortReason reason) {
+  public static AbortOrRequeueReason of(AbortReason reason) {
     return switch (reason) {
       case AbortReason.VotedDown v ->
-          new XtReason(
+          new AbortOrRequeueReason(
               Kind.VOTED_DOWN, List.of(v.chain()), v.refusal().cause(), v.refusal().detail(), null);
       case AbortReason.MailboxMismatch m ->
-          new XtReason(Kind.MAILBOX_MISMATCH, List.of(m.one(), m.other()), null, null, null);
+          new AbortOrRequeueReason(
+              Kind.MAILBOX_MISMATCH, List.of(m.one(), m.other()), null, null, null);
       case AbortReason.TimedOut t -> about(Kind.TIMEOUT, t.silent());
       case AbortReason.CutOff _ -> about(Kind.CUTOVER, List.of());
       case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, List.of());
       case AbortReason.CandidateRejected r ->
-          new XtReason(Kind.CANDIDATE_REJECTED, List.of(r.chain()), null, r.fault(), null);
+          new AbortOrRequeueReason(
+              Kind.CANDIDATE_REJECTED, List.of(r.chain()), null, r.fault(), null);
     };
   }
 
-  XtReason inBundle(boolean isBlamed) {
-    return new XtReason(kind, chains, cause, detail, isBlamed);
+  AbortOrRequeueReason inBundle(boolean isBlamed) {
+    return new AbortOrRequeueReason(kind, chains, cause, detail, isBlamed);
   }
 
   /** The superblock that held it was rolled back on L1. */
-  public static XtReason rolledBack() {
+  public static AbortOrRequeueReason rolledBack() {
     return about(Kind.ROLLED_BACK, List.of());
   }
 
@@ -86,8 +90,8 @@ public record XtReason(
     return JSON.writeValueAsString(this);
   }
 
-  public static @Nullable XtReason fromJson(@Nullable String json) {
-    return json == null ? null : JSON.readValue(json, XtReason.class);
+  public static @Nullable AbortOrRequeueReason fromJson(@Nullable String json) {
+    return json == null ? null : JSON.readValue(json, AbortOrRequeueReason.class);
   }
 
   private VoteRefusal toRefusal() {
@@ -95,7 +99,7 @@ public record XtReason(
     return new VoteRefusal(cause, detail == null ? "" : detail);
   }
 
-  private static XtReason about(Kind kind, Collection<ChainId> chains) {
-    return new XtReason(kind, List.copyOf(chains), null, null, null);
+  private static AbortOrRequeueReason about(Kind kind, Collection<ChainId> chains) {
+    return new AbortOrRequeueReason(kind, List.copyOf(chains), null, null, null);
   }
 }
