@@ -26,7 +26,7 @@ public record SimulationReport(
       VoteRefusal.@Nullable Cause cause,
       @Nullable String detail) {}
 
-  static SimulationReport of(XtRequest xt, XtSimulationEngine run) {
+  static SimulationReport of(XtRequest xt, XtSimulationStateMachine run) {
     var reason = run.objection().map(AbortOrRequeueReason::of).orElse(null);
     var refusals = run.refusals();
     var votes = xt.chains().stream().map(chain -> vote(chain, refusals.get(chain))).toList();

@@ -57,14 +57,14 @@ public final class XtSimulator {
   public Mono<SimulationReport> simulate(Mono<XtRequest> validation) {
     var simulation =
         validation
-            .flatMap(xt -> play(xt, new XtSimulationEngine(xt), 1))
+            .flatMap(xt -> play(xt, new XtSimulationStateMachine(xt), 1))
             .timeout(TIMEOUT, fail(Kind.TOO_SLOW, "Try again, or submit it"))
             .doFinally(_ -> free.release());
     return Mono.defer(
         () -> free.tryAcquire() ? simulation : fail(Kind.BUSY, "Try again in a moment"));
   }
 
-  private Mono<SimulationReport> play(XtRequest xt, XtSimulationEngine run, int round) {
+  private Mono<SimulationReport> play(XtRequest xt, XtSimulationStateMachine run, int round) {
     var questions = run.questions();
     if (questions.isEmpty()) return Mono.just(SimulationReport.of(xt, run));
     if (round > MAX_ROUNDS

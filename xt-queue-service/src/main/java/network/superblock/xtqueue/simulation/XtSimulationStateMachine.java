@@ -28,14 +28,14 @@ import network.superblock.protocol.scp.SimulationResult;
  * execute its leg and passes in all answers, so the outcome does not depend on who answers first.
  * Confined to one thread.
  */
-final class XtSimulationEngine {
+final class XtSimulationStateMachine {
 
   /** A placeholder for simulations. No real instance runs in slot 0. */
   private static final InstanceId NEVER = new InstanceId(new Slot(0), new SequenceNumber(0));
 
   private final SortedMap<ChainId, ParticipantState> participants = new TreeMap<>();
 
-  XtSimulationEngine(XtRequest xt) {
+  XtSimulationStateMachine(XtRequest xt) {
     for (var chain : xt.chains())
       participants.put(chain, ScpParticipant.start(Leg.of(NEVER, chain, xt)));
   }
