@@ -33,7 +33,7 @@ interface ChainAndBlockStatements extends Repository<ChainRow, ChainId> {
   Flux<ChainRow> chains();
 
   @Query("SELECT * FROM run WHERE :chain IS NULL OR chain_id = :chain")
-  Flux<BundleVoteAndCommitRow> runs(@Nullable ChainId chain);
+  Flux<BundleAndCandidateBlockRow> runs(@Nullable ChainId chain);
 
   @Query("SELECT * FROM waiting ORDER BY place")
   Flux<WaitingBlockRow> waiting();

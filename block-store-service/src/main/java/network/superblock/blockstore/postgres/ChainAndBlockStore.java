@@ -68,7 +68,7 @@ public final class ChainAndBlockStore {
   }
 
   public Map<ChainId, ChainState> chains() {
-    var runs = result(rows.runs(null).collectMultimap(BundleVoteAndCommitRow::chainId));
+    var runs = result(rows.runs(null).collectMultimap(BundleAndCandidateBlockRow::chainId));
     var waiting = result(rows.waiting().collectMultimap(WaitingBlockRow::chainId));
     var states = new TreeMap<ChainId, ChainState>();
     for (var row : result(rows.chains().collectList())) {

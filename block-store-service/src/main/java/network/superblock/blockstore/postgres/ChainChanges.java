@@ -20,7 +20,7 @@ public final class ChainChanges {
   record RunKey(ChainId chainId, Slot slot, SequenceNumber sequence) {}
 
   final List<ChainRow> chains = new ArrayList<>();
-  final List<BundleVoteAndCommitRow> runs = new ArrayList<>();
+  final List<BundleAndCandidateBlockRow> runs = new ArrayList<>();
   final List<RunKey> endedRuns = new ArrayList<>();
   final List<WaitingBlockRow> waiting = new ArrayList<>();
   final List<WaitingBlockRow.Key> judged = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class ChainChanges {
       Map<InstanceId, BundleProgress> after) {
     after.forEach((instance, run) -> {
       if (!run.equals(before.get(instance)))
-        runs.add(BundleVoteAndCommitRow.of(chain, instance, run));
+        runs.add(BundleAndCandidateBlockRow.of(chain, instance, run));
     });
     for (var id : before.keySet())
       if (!after.containsKey(id)) endedRuns.add(new RunKey(chain, id.slot(), id.sequence()));

@@ -48,7 +48,8 @@ record ChainRow(
         known.next().sequence());
   }
 
-  ChainState state(Collection<BundleVoteAndCommitRow> runs, Collection<WaitingBlockRow> blocks) {
+  ChainState state(
+      Collection<BundleAndCandidateBlockRow> runs, Collection<WaitingBlockRow> blocks) {
     var waiting = blocks.stream().map(WaitingBlockRow::sent).toList();
     if (head == null) return new Unknown(chainId, term, waiting);
     var xts = new TreeMap<InstanceId, BundleProgress>();

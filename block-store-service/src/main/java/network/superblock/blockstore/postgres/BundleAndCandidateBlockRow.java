@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdict carries only the digests of the xT's messages
  */
-record BundleVoteAndCommitRow(
+record BundleAndCandidateBlockRow(
     ChainId chainId,
     Slot slot,
     SequenceNumber sequence,
@@ -35,7 +35,7 @@ record BundleVoteAndCommitRow(
     @Nullable Instant candidateAt,
     @Nullable CandidateAccepted verdict) {
 
-  static BundleVoteAndCommitRow of(ChainId chain, InstanceId instance, BundleProgress run) {
+  static BundleAndCandidateBlockRow of(ChainId chain, InstanceId instance, BundleProgress run) {
     var candidate =
         switch (run) {
           case BundleProgress.VotedOn voted -> voted.candidate();
@@ -48,7 +48,7 @@ record BundleVoteAndCommitRow(
           case BundleProgress.Owed owed -> owed.digests();
           case BundleProgress.Started _ -> null;
         };
-    return new BundleVoteAndCommitRow(
+    return new BundleAndCandidateBlockRow(
         chain,
         instance.slot(),
         instance.sequence(),
