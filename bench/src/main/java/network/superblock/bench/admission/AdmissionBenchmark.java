@@ -26,7 +26,8 @@ public final class AdmissionBenchmark implements Benchmark {
 
   private static final int CONNECTIONS = 64;
   private static final int WALLETS = 64;
-  private static final int WARM_UP = 8_000;
+  // On two cores the JIT compiler needs this long. Until then it takes much of the processor.
+  private static final int WARM_UP = 40_000;
   private static final int REQUESTS = 15_000;
   private static final int ACCEPTED = 202;
   private static final double PER_SECOND = 1000;
