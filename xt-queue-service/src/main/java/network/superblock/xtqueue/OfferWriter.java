@@ -40,7 +40,7 @@ final class OfferWriter {
 
   private final OfferRepository store;
   private final TopicWriter topic;
-  private final RollupDirectory rollups;
+  private final RollupStatusAndHaltSwitch rollups;
   private final QueueMeters meters;
   private final int maxPerChain;
   private final OfferWindow window;
@@ -51,7 +51,7 @@ final class OfferWriter {
       OfferRepository store,
       TopicWriter topic,
       XtQueueProperties queue,
-      RollupDirectory rollups,
+      RollupStatusAndHaltSwitch rollups,
       QueueMeters meters) {
     this.store = store;
     this.topic = topic;
@@ -70,8 +70,9 @@ final class OfferWriter {
   /** Writes the offers and withdrawals that are due. */
   void offer(Lease lease, OpenSlot open, Instant now) {
     var traffic = rollups.traffic();
-    if (open.chains().isEmpty() || traffic == RollupDirectory.Traffic.NOT_READ_YET) return;
-    var halted = traffic == RollupDirectory.Traffic.HALTED;
+    if (open.chains().isEmpty() || traffic == RollupStatusAndHaltSwitch.Traffic.NOT_READ_YET)
+      return;
+    var halted = traffic == RollupStatusAndHaltSwitch.Traffic.HALTED;
     if (mustResend.getAndSet(false)) resend(open.slot(), halted);
     if (window.size() > 0) withdraw(open.slot(), halted);
     if (!halted) fill(lease, open, now);

@@ -31,8 +31,9 @@ class TestBeans {
     }
 
     @Bean
-    RollupDirectory rollups() {
-      return chain -> network.rollups.getOrDefault(chain, RollupDirectory.Registration.UNKNOWN);
+    RollupStatusAndHaltSwitch rollups() {
+      return chain ->
+          network.rollups.getOrDefault(chain, RollupStatusAndHaltSwitch.Registration.UNKNOWN);
     }
 
     @Bean

@@ -16,7 +16,7 @@ import network.superblock.wire.Role;
 import network.superblock.wire.Sender;
 import network.superblock.wire.envelope.SenderKeys;
 import network.superblock.wire.signature.SigningKey;
-import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
 import network.superblock.xtqueue.SequencerEndpoints;
 import network.superblock.xtqueue.XtQueueApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -70,8 +70,8 @@ class BenchedQueueService {
   }
 
   @Bean
-  RollupDirectory rollups() {
-    return _ -> RollupDirectory.Registration.ACTIVE;
+  RollupStatusAndHaltSwitch rollups() {
+    return _ -> RollupStatusAndHaltSwitch.Registration.ACTIVE;
   }
 
   /** Names no sequencer: only simulations need one, and the benchmark runs none. */

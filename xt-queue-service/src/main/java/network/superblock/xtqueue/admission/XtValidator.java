@@ -19,7 +19,7 @@ import network.superblock.wire.transaction.TransactionDecoder;
 import network.superblock.wire.transaction.TransactionDecoding.Decoded;
 import network.superblock.wire.transaction.TransactionDecoding.Malformed;
 import network.superblock.wire.transaction.TransactionDecoding.WrongChain;
-import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtSubmission.SubmittedLeg;
@@ -35,10 +35,10 @@ import reactor.core.scheduler.Schedulers;
 public final class XtValidator {
 
   private final XtQueueProperties rules;
-  private final RollupDirectory rollups;
+  private final RollupStatusAndHaltSwitch rollups;
   private final InstantSource clock;
 
-  XtValidator(XtQueueProperties rules, RollupDirectory rollups, InstantSource clock) {
+  XtValidator(XtQueueProperties rules, RollupStatusAndHaltSwitch rollups, InstantSource clock) {
     this.rules = rules;
     this.rollups = rollups;
     this.clock = clock;
@@ -131,7 +131,7 @@ public final class XtValidator {
   }
 
   private Optional<Refused> objection(SortedSet<ChainId> chains) {
-    if (rollups.traffic() == RollupDirectory.Traffic.HALTED)
+    if (rollups.traffic() == RollupStatusAndHaltSwitch.Traffic.HALTED)
       return refuse(
           AdmissionRefusal.ADMISSION_PAUSED, "An operator has halted all cross-chain transactions");
     for (var chain : chains)

@@ -3,7 +3,7 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.InstantSource;
-import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +20,14 @@ class AdmissionPauseController {
 
   private final QueueStore queue;
   private final ReportRepository reader;
-  private final RollupDirectory rollups;
+  private final RollupStatusAndHaltSwitch rollups;
   private final InstantSource clock;
 
   AdmissionPauseController(
-      QueueStore queue, ReportRepository reader, RollupDirectory rollups, InstantSource clock) {
+      QueueStore queue,
+      ReportRepository reader,
+      RollupStatusAndHaltSwitch rollups,
+      InstantSource clock) {
     this.clock = clock;
     this.rollups = rollups;
     this.queue = queue;
@@ -38,7 +41,7 @@ class AdmissionPauseController {
    * @param traffic whether the registry on L1 halts all xTs, also those that wait
    */
   record AdmissionReport(
-      boolean paused, @Nullable Instant pausedSince, RollupDirectory.Traffic traffic) {}
+      boolean paused, @Nullable Instant pausedSince, RollupStatusAndHaltSwitch.Traffic traffic) {}
 
   @GetMapping
   @Operation(summary = "Show whether the queue admits new xTs")

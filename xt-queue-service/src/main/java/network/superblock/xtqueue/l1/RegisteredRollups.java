@@ -7,9 +7,9 @@ import java.util.Optional;
 import network.superblock.protocol.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.runtime.l1.RegistryReader;
-import network.superblock.xtqueue.RollupDirectory;
-import network.superblock.xtqueue.RollupDirectory.Registration;
-import network.superblock.xtqueue.RollupDirectory.Traffic;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Registration;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Traffic;
 import network.superblock.xtqueue.SequencerEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 /** Asks the registry as of the last final L1 block. */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class RegisteredRollups implements RollupDirectory, SequencerEndpoints {
+final class RegisteredRollups implements RollupStatusAndHaltSwitch, SequencerEndpoints {
 
   private final RegistryReader registry;
   private final SlotSchedule schedule;

@@ -6,7 +6,7 @@ import network.superblock.runtime.jsonrpc.JsonRpcException;
 import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.lifecycle.Failures;
-import network.superblock.xtqueue.RollupDirectory.Traffic;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Traffic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;

@@ -27,8 +27,8 @@ import network.superblock.runtime.l1.L1Client;
 import network.superblock.runtime.l1.L1Properties;
 import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.xtqueue.RollupDirectory;
-import network.superblock.xtqueue.RollupDirectory.Registration;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
+import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Registration;
 import network.superblock.xtqueue.SequencerEndpoints;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,11 +93,11 @@ class RegistryTest {
 
   @Test
   void aHaltCountsBeforeItIsFinal() {
-    await().until(halt::traffic, RollupDirectory.Traffic.OPEN::equals);
+    await().until(halt::traffic, RollupStatusAndHaltSwitch.Traffic.OPEN::equals);
     l1.own(RegistryContract.haltXts(true));
-    await().until(halt::traffic, RollupDirectory.Traffic.HALTED::equals);
+    await().until(halt::traffic, RollupStatusAndHaltSwitch.Traffic.HALTED::equals);
     l1.own(RegistryContract.haltXts(false));
-    await().until(halt::traffic, RollupDirectory.Traffic.OPEN::equals);
+    await().until(halt::traffic, RollupStatusAndHaltSwitch.Traffic.OPEN::equals);
   }
 
   @Test
@@ -105,11 +105,13 @@ class RegistryTest {
     try (var balancer = new LaggingBalancer(l1.url(), 1)) {
       l1.own(RegistryContract.haltXts(true));
       try (var watcher = new XtHaltSwitchWatcher(client(balancer.url()), properties())) {
-        await().atMost(LONG).until(watcher::traffic, RollupDirectory.Traffic.HALTED::equals);
+        await()
+            .atMost(LONG)
+            .until(watcher::traffic, RollupStatusAndHaltSwitch.Traffic.HALTED::equals);
         balancer.lagFor(_ -> true);
         // One look at the switch takes two calls.
         await().atMost(LONG).until(() -> balancer.staleAnswers() > 4);
-        assertThat(watcher.traffic()).isEqualTo(RollupDirectory.Traffic.HALTED);
+        assertThat(watcher.traffic()).isEqualTo(RollupStatusAndHaltSwitch.Traffic.HALTED);
       }
     }
   }
@@ -140,9 +142,10 @@ class RegistryTest {
   void isAskedOnlyWhereAnL1IsConfigured() {
     try (var without = context(Map.of());
         var with = context(Map.of("superblock.l1.url", l1.url().toString()))) {
-      assertThat(without.getBeansOfType(RollupDirectory.class)).isEmpty();
+      assertThat(without.getBeansOfType(RollupStatusAndHaltSwitch.class)).isEmpty();
       assertThat(without.getBeansOfType(SequencerEndpoints.class)).isEmpty();
-      assertThat(with.getBean(RollupDirectory.class)).isInstanceOf(RegisteredRollups.class);
+      assertThat(with.getBean(RollupStatusAndHaltSwitch.class))
+          .isInstanceOf(RegisteredRollups.class);
       assertThat(with.getBean(SequencerEndpoints.class)).isInstanceOf(RegisteredRollups.class);
     }
   }

@@ -3,7 +3,7 @@ package network.superblock.xtqueue;
 import network.superblock.protocol.ChainId;
 
 /** The rollup registry as of the last finalized L1 block. */
-public interface RollupDirectory {
+public interface RollupStatusAndHaltSwitch {
 
   enum Registration {
     ACTIVE,

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 
 /** Lists in OpenAPI the problems that each operation answers with. */
 @Component
-class ProblemDocumentation implements OpenApiCustomizer {
+class OpenApiProblemResponses implements OpenApiCustomizer {
 
   @Override
   public void customise(OpenAPI api) {
