@@ -102,8 +102,7 @@ final class GossipPublisher {
             .waitDuration(config.timeouts().publishRetry())
             .retryOnResult(sent -> sent.recipients().isEmpty())
             .retryOnException(_ -> false);
-    // resilience4j would lose an exception that a later attempt throws, so it must be in the
-    // future.
+    // resilience4j loses an exception that a later attempt throws, so return a failed future.
     Supplier<CompletionStage<PublishResult>> attempt =
         () -> completedFuture(message).thenCompose(it -> sendOnce(it, signed));
     // The node's own timer would drop a waiting attempt when the node closes.

@@ -26,7 +26,7 @@ public final class AdmissionBenchmark implements Benchmark {
 
   private static final int CONNECTIONS = 64;
   private static final int WALLETS = 64;
-  // On two cores the JIT compiler needs this long. Until then it takes much of the processor.
+  // On two cores the JIT compiler is slow, and a shorter warm-up would measure uncompiled code.
   private static final int WARM_UP = 40_000;
   private static final int REQUESTS = 15_000;
   private static final int ACCEPTED = 202;
