@@ -1,5 +1,5 @@
 # Each service in a container of its own, with real Kafka and Postgres. All keys are public: use it only for trials.
-# The services' settings are in docker/services.yml. See docs/operators/compose.md.
+# The services' settings are in deploy/compose/services.yml. See docs/operators/compose.md.
 x-locked: &locked
   restart: on-failure
   read_only: true
@@ -9,10 +9,10 @@ x-locked: &locked
 x-service: &service
   <<: *locked
   environment: { JAVA_TOOL_OPTIONS: "-XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx192m -XX:+ExitOnOutOfMemoryError" }
-  volumes: ["./docker/services.yml:/etc/superblock/config/config.yml:ro", /var/lib/superblock]
+  volumes: ["./deploy/compose/services.yml:/etc/superblock/config/config.yml:ro", /var/lib/superblock]
   depends_on: { contracts: { condition: service_completed_successfully } }
 x-sequencer: &sequencer { <<: *service, build: { context: ., args: [SERVICE=sequencer-service] } }
-x-devnet: &devnet { <<: *locked, build: { context: ., dockerfile: docker/devnet.Dockerfile } }
+x-devnet: &devnet { <<: *locked, build: { context: ., dockerfile: deploy/images/devnet.Dockerfile } }
 x-anvil: &anvil
   <<: *devnet
   entrypoint: >-
@@ -72,6 +72,6 @@ services:
     ports: ["127.0.0.1:3000:3000"]
     environment: { GF_AUTH_ANONYMOUS_ENABLED: "true", GF_AUTH_DISABLE_LOGIN_FORM: "true" }
     volumes:
-      - ./docker/grafana/datasource.yml:/etc/grafana/provisioning/datasources/superblock.yml:ro
-      - ./docker/grafana/dashboards.yml:/etc/grafana/provisioning/dashboards/superblock.yml:ro
+      - ./deploy/compose/grafana/datasource.yml:/etc/grafana/provisioning/datasources/superblock.yml:ro
+      - ./deploy/compose/grafana/dashboards.yml:/etc/grafana/provisioning/dashboards/superblock.yml:ro
       - ./deploy/grafana:/var/lib/grafana/dashboards:ro

@@ -12,6 +12,6 @@ find_java
 # The optimizing compiler would cost a build more time than it saves.
 JVM_FLAGS+=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m)
 # Maven loads Error Prone again for each module, so loading classes must be cheap.
-JVM_FLAGS+=(-XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote)
+JVM_FLAGS+=(-XX:MetaspaceSize=256m)
 export MAVEN_OPTS="${JVM_FLAGS[*]} ${MAVEN_OPTS:-}"
 exec mvn --no-transfer-progress --batch-mode "$@"

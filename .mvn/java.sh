@@ -1,4 +1,4 @@
-# ./superblock, ./mvnw and bench/run share these functions.
+# ./superblock, ./mvnw and tools/bench/run share these functions.
 
 JVM_FLAGS=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 

@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
+      <artifactId>service-core</artifactId>
     </dependency>
     <!-- The starter would add service discovery and configuration refresh, which the console does not use. -->
     <dependency>

@@ -1,13 +1,13 @@
-// Compiles src/main/solidity with the pinned solc and writes one artifact for each contract to
-// src/main/resources/contracts. With --check it writes nothing and fails when an artifact differs.
+// Compiles src with the pinned solc and writes one artifact for each contract to
+// libs/contract-bindings. With --check it writes nothing and fails when an artifact differs.
 import { createRequire } from 'node:module';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = dirname(fileURLToPath(import.meta.url));
-const sources = join(root, 'src/main/solidity');
-const artifacts = join(root, 'src/main/resources/contracts');
+const sources = join(root, 'src');
+const artifacts = join(root, '../libs/contract-bindings/src/main/resources/contracts');
 const require = createRequire(import.meta.url);
 const solc = require('solc');
 

@@ -47,8 +47,8 @@ once(
   [
     'package-lock.json',
     'compile.mjs',
-    ...filesIn('src/main/solidity'),
-    ...filesIn('src/main/resources/contracts'),
+    ...filesIn('src'),
+    ...filesIn('../libs/contract-bindings/src/main/resources/contracts'),
   ],
   () => run(process.execPath, ['compile.mjs', '--check']),
 );

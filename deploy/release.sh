@@ -16,8 +16,8 @@ sed -i "s|<version>[0-9.]*-SNAPSHOT<|<version>$version<|" pom.xml ./*/pom.xml
   org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom -DoutputFormat=json
 
 rm -rf "$out" && mkdir -p "$out"
-cp ./*/target/*-exec.jar cli/target/superblock.jar target/bom.json LICENSE CHANGELOG.md "$out"
-tar -czf "$out/superblock-devnet-$version.tar.gz" -C devnet/target devnet.jar lib
+cp ./*/target/*-exec.jar tools/cli/target/superblock.jar target/bom.json LICENSE CHANGELOG.md "$out"
+tar -czf "$out/superblock-devnet-$version.tar.gz" -C tools/devnet/target devnet.jar lib
 tar -czf "$out/superblock-$version.tgz" --dereference -C helm superblock
 cd "$out"
 node -e 'for (const { group, name, version, licenses } of require("./bom.json").components) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {IMailbox} from "../contracts/src/main/solidity/IMailbox.sol";
+import {IMailbox} from "../contracts/src/IMailbox.sol";
 
 /// The shop takes the money on one rollup, but only if the theatre issues a ticket on the other.
 contract Shop {

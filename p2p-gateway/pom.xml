@@ -21,7 +21,19 @@
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
+      <artifactId>service-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>ethereum-clients</artifactId>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
@@ -31,13 +43,11 @@
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>libp2p</artifactId>
-      <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -49,14 +59,30 @@
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>preconfirmation</artifactId>
-      <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
-      <version>${project.version}</version>
+      <artifactId>service-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-kafka</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-postgres</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>ethereum-clients</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -83,7 +109,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${project.basedir}/../libp2p/interop/install</executable>
+              <executable>${project.basedir}/../libs/libp2p/interop/install</executable>
               <skip>${skipTests}</skip>
             </configuration>
           </execution>

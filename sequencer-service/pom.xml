@@ -21,11 +21,19 @@
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
+      <artifactId>service-core</artifactId>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>wire</artifactId>
+      <artifactId>service-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>ethereum-clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>messages</artifactId>
     </dependency>
     <!-- The form of preconfirmations and their signatures; the network is the gateway's. -->
     <dependency>
@@ -36,13 +44,23 @@
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
-      <version>${project.version}</version>
+      <artifactId>service-kafka</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>ethereum-clients</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

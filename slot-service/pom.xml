@@ -21,13 +21,20 @@
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
+      <artifactId>service-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>ethereum-clients</artifactId>
     </dependency>
 
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -42,8 +49,19 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
-      <version>${project.version}</version>
+      <artifactId>service-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-kafka</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>ethereum-clients</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -21,17 +21,28 @@
   <dependencies>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
+      <artifactId>service-core</artifactId>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>wire</artifactId>
+      <artifactId>service-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>ethereum-clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>messages</artifactId>
     </dependency>
 
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
-      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -41,8 +52,25 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>runtime</artifactId>
-      <version>${project.version}</version>
+      <artifactId>service-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-kafka</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-postgres</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>ethereum-clients</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

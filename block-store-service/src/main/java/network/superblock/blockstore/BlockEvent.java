@@ -3,12 +3,12 @@ package network.superblock.blockstore;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.runtime.http.StreamEvent;
+import network.superblock.service.http.StreamEvent;
 import org.jspecify.annotations.Nullable;
 
 /**

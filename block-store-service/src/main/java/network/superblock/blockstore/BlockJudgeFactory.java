@@ -1,8 +1,9 @@
 package network.superblock.blockstore;
 
 import network.superblock.blockstore.execution.VerifyingClients;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
+import network.superblock.clients.l1.RegistryReader;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockJudge;
 import network.superblock.protocol.block.BlockValidation;
@@ -11,8 +12,7 @@ import network.superblock.protocol.block.ChainRules;
 import network.superblock.protocol.block.ExpectedBlock;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.runtime.l1.RegistryReader;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.stereotype.Component;
 
 /** Makes the judge of a rollup's blocks from the settings and the registry. */
@@ -50,10 +50,13 @@ final class BlockJudgeFactory {
 
   private Address mailboxOf(ChainId chain) {
     // The publisher may have read more of L1 than this service.
-    if (registry.finalized().rollup(chain).isEmpty()) registry.refresh();
+    if (registry.finalized().rollup(chain).isEmpty()) {
+      registry.refresh();
+    }
     var rollup = registry.finalized().rollup(chain);
-    if (rollup.isEmpty())
+    if (rollup.isEmpty()) {
       throw new UnavailableException("L1 does not know chain " + chain + " yet");
+    }
     return rollup.get().mailbox();
   }
 }

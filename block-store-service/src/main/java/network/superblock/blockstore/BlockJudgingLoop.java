@@ -16,8 +16,12 @@ import java.util.stream.Stream;
 import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.blockstore.postgres.ChainAndBlockStore;
 import network.superblock.blockstore.postgres.ChainChanges;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.block.ChainEffect;
@@ -38,22 +42,18 @@ import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
-import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.inbox.InboxOptions;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.kafka.Receiver;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.runtime.postgres.LeaderLoop;
-import network.superblock.runtime.postgres.LogPosition;
-import network.superblock.runtime.postgres.TopicPositions;
-import network.superblock.wire.Topic;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.inbox.InboxOptions;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.Receiver;
+import network.superblock.service.kafka.SlotReceiver;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicReader;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.postgres.LeaderLoop;
+import network.superblock.service.postgres.TopicPositions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,7 +139,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         new SlotReceiver() {
           @Override
           public void receive(List<SlotEntry> entries) throws InterruptedException {
-            for (var entry : entries) inbox().put(new SlotRead(entry));
+            for (var entry : entries) {
+              inbox().put(new SlotRead(entry));
+            }
           }
 
           @Override
@@ -154,7 +156,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   private void readBlocks() {
     Receiver blocks =
         records -> {
-          for (var record : records) inbox().put(new TopicRead(record));
+          for (var record : records) {
+            inbox().put(new TopicRead(record));
+          }
         };
     var from = ReadFrom.offsets(lease.position().others());
     var reader = topics.read("blocks", Set.of(Topic.BLOCK, Topic.SUPERBLOCK), from, blocks);
@@ -164,9 +168,11 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
 
   @Override
   protected void step(List<Input> inputs) throws InterruptedException {
-    if (!resumed) resume();
+    if (!resumed) {
+      resume();
+    }
     var batch = new InputRouter(position, chains.keySet(), clock.instant());
-    for (var input : inputs)
+    for (var input : inputs) {
       switch (input) {
         case SlotRead(var entry) -> batch.slot(entry);
         case TopicRead(var record) -> batch.topic(record);
@@ -181,6 +187,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
           inbox().at(clock.instant().plus(TICK), input);
         }
       }
+    }
     position = batch.position();
     // A block takes milliseconds to check, and rollups do not depend on each other.
     var steps = batch.inputs().entrySet().parallelStream().map(this::judge).toList();
@@ -192,14 +199,17 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     resumed = true;
     tell(store.untold());
     var steps = new ArrayList<ChainStep>();
-    for (var state : chains.values())
+    for (var state : chains.values()) {
       steps.add(new ChainStep(state, List.of(), judges.of(state.chain()).resume(state)));
+    }
     finish(steps, List.of(), List.of());
   }
 
   private boolean hasRead(InputOffsets ends) {
     var reader = blockReader;
-    if (reader == null) return false;
+    if (reader == null) {
+      return false;
+    }
     var next = reader.next().next();
     return ends.next().entrySet().stream()
         .allMatch(end -> next.getOrDefault(end.getKey(), 0L) >= end.getValue());
@@ -217,7 +227,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     var judge = judges.of(chain);
     var before = chains.getOrDefault(chain, ChainState.unknown(chain));
     var step = Step.<ChainState, ChainEffect>to(before);
-    for (var input : inputs.getValue()) step = step.then(state -> judge.on(state, input));
+    for (var input : inputs.getValue()) {
+      step = step.then(state -> judge.on(state, input));
+    }
     return new ChainStep(before, inputs.getValue(), step);
   }
 
@@ -228,18 +240,27 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     var repeated = new ArrayList<BlockVerdict>();
     for (var each : steps) {
       chains.put(each.before().chain(), each.step().state());
-      for (var effect : each.step().effects())
+      for (var effect : each.step().effects()) {
         if (effect instanceof PublishVerdict(var block, var verdict)) {
           var earlier = acceptedBefore(verdict);
-          if (earlier.isPresent()) repeated.add(earlier.get());
-          else unstored.add(new BlockWithVerdict(block, verdict));
+          if (earlier.isPresent()) {
+            repeated.add(earlier.get());
+          } else {
+            unstored.add(new BlockWithVerdict(block, verdict));
+          }
         }
+      }
     }
     // The verifying clients work while the verdicts are stored. Their answers wait in the inbox.
-    for (var each : steps)
-      for (var effect : each.step().effects()) carryOut(each.before().chain(), effect);
+    for (var each : steps) {
+      for (var effect : each.step().effects()) {
+        carryOut(each.before().chain(), effect);
+      }
+    }
     steps.forEach(this::measure);
-    if (repeated.isEmpty() && requests.isEmpty() && settlements.isEmpty() && mayGather()) return;
+    if (repeated.isEmpty() && requests.isEmpty() && settlements.isEmpty() && mayGather()) {
+      return;
+    }
     var judgements = List.copyOf(unstored);
     unstored.clear();
     if (isStoringDue || !judgements.isEmpty() || !settlements.isEmpty()) {
@@ -253,11 +274,17 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       stored.putAll(chains);
       isStoringDue = false;
     }
-    if (!judgements.isEmpty()) Failpoints.reach("block-store.verdict-recorded");
-    for (var judgement : judgements) report(judgement);
+    if (!judgements.isEmpty()) {
+      Failpoints.reach("block-store.verdict-recorded");
+    }
+    for (var judgement : judgements) {
+      report(judgement);
+    }
     var verdicts = judgements.stream().map(BlockWithVerdict::verdict).toList();
     tell(Stream.of(verdicts, repeated, found(requests)).flatMap(List::stream).toList());
-    if (!judgements.isEmpty()) Failpoints.reach("block-store.verdict-told");
+    if (!judgements.isEmpty()) {
+      Failpoints.reach("block-store.verdict-told");
+    }
   }
 
   /**
@@ -280,22 +307,34 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   /** Measures how long each verdict took, from the reading of the block. */
   private void measure(ChainStep step) {
     var readAt = new HashMap<Hash32, Instant>();
-    for (var sent : step.before().waiting()) readAt.put(sent.block().hash(), sent.at());
-    for (var input : step.inputs())
-      if (input instanceof Sent sent) readAt.putIfAbsent(sent.block().hash(), sent.at());
-    for (var effect : step.step().effects())
-      if (effect instanceof PublishVerdict(var block, _) && readAt.containsKey(block.hash()))
+    for (var sent : step.before().waiting()) {
+      readAt.put(sent.block().hash(), sent.at());
+    }
+    for (var input : step.inputs()) {
+      if (input instanceof Sent sent) {
+        readAt.putIfAbsent(sent.block().hash(), sent.at());
+      }
+    }
+    for (var effect : step.step().effects()) {
+      if (effect instanceof PublishVerdict(var block, _) && readAt.containsKey(block.hash())) {
         metrics.told(readAt.get(block.hash()));
+      }
+    }
   }
 
   /** A repeated block gets its earlier acceptance again, instead of a rejection. */
   private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) {
     if (!(verdict instanceof Rejected rejected)
-        || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) return Optional.empty();
-    for (var earlier : unstored)
+        || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) {
+      return Optional.empty();
+    }
+    for (var earlier : unstored) {
       if (earlier.verdict() instanceof Accepted accepted
           && accepted.chain().equals(rejected.chain())
-          && accepted.hash().equals(rejected.hash())) return Optional.of(accepted);
+          && accepted.hash().equals(rejected.hash())) {
+        return Optional.of(accepted);
+      }
+    }
     return store.acceptanceOf(rejected.chain(), rejected.hash());
   }
 
@@ -304,14 +343,18 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     for (var request : requests) {
       var found = store.find(request.chain(), request.block().hash());
       metrics.requested(found.isPresent());
-      if (found.isEmpty()) log.warn("no stored block matches the request {}", request);
+      if (found.isEmpty()) {
+        log.warn("no stored block matches the request {}", request);
+      }
       found.ifPresent(blocks::add);
     }
     return blocks;
   }
 
   private void tell(List<? extends ProtocolMessage> messages) throws InterruptedException {
-    if (messages.isEmpty()) return;
+    if (messages.isEmpty()) {
+      return;
+    }
     var records =
         messages.stream().map(each -> OutgoingMessage.of(Topic.BLOCK_VERDICT, each)).toList();
     try {
@@ -328,8 +371,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       case Execute(var block) -> clients.execute(block, result -> answer(chain, result));
       case Adopt(var block) -> {
         // One fork choice adopts all earlier blocks too, so catching up needs only a few.
-        if (!isCatchingUp(chain) || block.number().value() % BLOCKS_PER_FORK_CHOICE == 0)
+        if (!isCatchingUp(chain) || block.number().value() % BLOCKS_PER_FORK_CHOICE == 0) {
           clients.adopt(block);
+        }
       }
       case ReadToEnd(var record) ->
           inbox()

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
-import network.superblock.runtime.postgres.LeaderElection;
+import network.superblock.service.postgres.LeaderElection;
 import org.springframework.stereotype.Component;
 
 /** The block store's metrics. Safe for many threads. */
@@ -63,8 +63,9 @@ final class BlockMetrics {
       case CandidateAccepted _ -> verdict("candidate_accepted", "none");
       case Rejected rejected -> verdict("rejected", rejected.reason());
     }
-    if (!(judgement.verdict() instanceof Rejected))
+    if (!(judgement.verdict() instanceof Rejected)) {
       storedBytes.increment(judgement.block().block().size());
+    }
   }
 
   private void verdict(String verdict, String reason) {

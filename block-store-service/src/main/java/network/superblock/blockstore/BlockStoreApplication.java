@@ -1,10 +1,10 @@
 package network.superblock.blockstore;
 
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.runtime.postgres.LeaderElection;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.service.postgres.LeaderElection;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.context.annotation.Bean;

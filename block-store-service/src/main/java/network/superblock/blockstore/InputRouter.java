@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
@@ -30,9 +33,6 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.postgres.LogPosition;
 
 /** Routes a batch of records to the rollups that they concern. Used once, by one thread. */
 final class InputRouter {
@@ -73,10 +73,14 @@ final class InputRouter {
   }
 
   void slot(SlotEntry entry) {
-    if (position.isPast(entry)) return;
+    if (position.isPast(entry)) {
+      return;
+    }
     position = position.after(entry);
     var record = entry.record();
-    for (var chain : concerned(record)) of(chain, new LogRead(record));
+    for (var chain : concerned(record)) {
+      of(chain, new LogRead(record));
+    }
     switch (record) {
       case SlotClosed(_, Outcome.Built built, _) ->
           settlements.add(new SettlementChange.Built(built.number(), built.heads()));
@@ -112,7 +116,9 @@ final class InputRouter {
   }
 
   void topic(ReceivedRecord record) {
-    if (position.isPast(record)) return;
+    if (position.isPast(record)) {
+      return;
+    }
     position = position.after(record);
     switch (record.message()) {
       case SequencerClaim claim -> of(claim.chain(), new SequencerClaimed(claim.term()));

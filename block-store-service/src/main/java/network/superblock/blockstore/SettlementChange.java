@@ -1,7 +1,7 @@
 package network.superblock.blockstore;
 
 import java.util.SortedMap;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.ChainHead;
 

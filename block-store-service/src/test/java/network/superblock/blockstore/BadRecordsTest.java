@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.embedded.junit.RawTopics;
-import network.superblock.embedded.junit.RunningService;
-import network.superblock.embedded.junit.SpoiledTopics;
+import network.superblock.messages.Role;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
-import network.superblock.wire.Role;
-import network.superblock.wire.Topic;
+import network.superblock.testkit.RawTopics;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.SpoiledTopics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

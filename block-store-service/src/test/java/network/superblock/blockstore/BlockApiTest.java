@@ -23,12 +23,12 @@ import java.util.List;
 import java.util.Map;
 import network.superblock.blockstore.postgres.BlockQueries;
 import network.superblock.blockstore.postgres.ChainAndBlockStore;
-import network.superblock.protocol.Vectors;
+import network.superblock.ethereum.Vectors;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
-import network.superblock.wire.Topic;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -98,11 +98,12 @@ class BlockApiTest {
             "/chains/11111/blocks/99999999999999999999",
             "/chains/11111/blocks?limit=abc",
             "/chains/11111/blocks?cursor=%25",
-            "/chains/11111/blocks?cursor=" + "9".repeat(500)))
+            "/chains/11111/blocks?cursor=" + "9".repeat(500))) {
       assertThat(get(path))
           .as(path)
           .contains("problem:invalid-parameter", "\"status\":400")
           .doesNotContain("Exception", "java.");
+    }
     assertThat(get("/chains/33333/blocks/latest")).contains("problem:not-found", "\"status\":404");
   }
 

@@ -1,18 +1,18 @@
 package network.superblock.blockstore;
 
-import static network.superblock.embedded.junit.RunningService.assertUnavailable;
+import static network.superblock.testkit.RunningService.assertUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import network.superblock.embedded.junit.CutLine;
-import network.superblock.embedded.junit.RunningService;
-import network.superblock.embedded.junit.SharedPostgres;
 import network.superblock.embedded.kafka.KafkaOptions;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.wire.Topic;
+import network.superblock.testkit.CutLine;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

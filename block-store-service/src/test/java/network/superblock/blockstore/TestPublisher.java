@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.Vectors;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.Vectors;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.Digests;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.Decision;
@@ -91,7 +91,9 @@ final class TestPublisher {
     var candidate = new CandidateRef(new BlockNumber(1), GENESIS, GENESIS);
     var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
     var votes = new TreeMap<ChainId, CountedVote>();
-    for (var chain : xt.chains()) votes.put(chain, new CountedVote(new VoteNumber(1), ballot));
+    for (var chain : xt.chains()) {
+      votes.put(chain, new CountedVote(new VoteNumber(1), ballot));
+    }
     log.accept(new Decided(instance, List.of(xt.id()), new Decision.Commit(votes)));
   }
 

@@ -1,9 +1,9 @@
 package network.superblock.blockstore;
 
-import network.superblock.protocol.Address;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Vectors;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Vectors;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.ChainHead;

@@ -2,13 +2,13 @@ package network.superblock.blockstore;
 
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import network.superblock.messages.MessageCodec;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeSigner;
+import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.wire.MessageCodec;
-import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.EnvelopeSigner;
-import network.superblock.wire.envelope.SignedRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;

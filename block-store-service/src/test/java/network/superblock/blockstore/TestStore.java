@@ -3,15 +3,15 @@ package network.superblock.blockstore;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import network.superblock.embedded.junit.SharedPostgres;
-import network.superblock.embedded.junit.WrongClock;
 import network.superblock.embedded.postgres.PostgresDatabase;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.wire.Topic;
+import network.superblock.testkit.SharedPostgres;
+import network.superblock.testkit.WrongClock;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** One block store at work for all tests of the JVM. Each test opens slots after those before. */

@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeVerifier;
+import network.superblock.messages.envelope.SignedRecord;
+import network.superblock.messages.envelope.Verification;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.EnvelopeVerifier;
-import network.superblock.wire.envelope.SignedRecord;
-import network.superblock.wire.envelope.Verification;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -46,8 +46,9 @@ final class VerdictReader implements AutoCloseable {
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer());
     var partitions = new ArrayList<TopicPartition>();
-    for (var p = 0; p < Topic.BLOCK_VERDICT.defaultPartitions(); p++)
+    for (var p = 0; p < Topic.BLOCK_VERDICT.defaultPartitions(); p++) {
       partitions.add(new TopicPartition(Topic.BLOCK_VERDICT.topicName(), p));
+    }
     consumer.assign(partitions);
   }
 
@@ -60,7 +61,9 @@ final class VerdictReader implements AutoCloseable {
   List<BlockVerdict> soFar(L2Block block) {
     var ends = consumer.endOffsets(consumer.assignment());
     while (ends.entrySet().stream()
-        .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) poll();
+        .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+      poll();
+    }
     return read(BlockVerdict.class, v -> v.hash().equals(block.hash()));
   }
 

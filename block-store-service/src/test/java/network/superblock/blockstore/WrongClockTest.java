@@ -55,7 +55,9 @@ class WrongClockTest {
       await()
           .atMost(Duration.ofSeconds(60))
           .untilAsserted(() -> {
-            if (secondsAhead < 0 && ahead.timers().isEmpty()) publisher.open();
+            if (secondsAhead < 0 && ahead.timers().isEmpty()) {
+              publisher.open();
+            }
             assertThat(ahead.timers().isEmpty()).isEqualTo(secondsAhead > 0);
           });
     }

@@ -1,7 +1,7 @@
 package network.superblock.console;
 
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.runtime.security.SecurityAutoConfiguration;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.service.security.SecurityAutoConfiguration;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 

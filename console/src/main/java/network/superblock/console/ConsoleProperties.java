@@ -53,7 +53,9 @@ public record ConsoleProperties(
     requireAddress("console.xt-queue-service", xtQueueService);
     requireAddress("console.block-store-service", blockStoreService);
     requireAddress("console.superblock-service", superblockService);
-    if (demos != null) requireAddress("console.demos", demos);
+    if (demos != null) {
+      requireAddress("console.demos", demos);
+    }
     sequencers = List.copyOf(sequencers);
     gateways = List.copyOf(gateways);
   }
@@ -64,15 +66,19 @@ public record ConsoleProperties(
     all.add(new Upstream(Kind.XTS, "xt-queue-service", null, xtQueueService));
     all.add(new Upstream(Kind.BLOCKS, "block-store-service", null, blockStoreService));
     all.add(new Upstream(Kind.SUPERBLOCKS, "superblock-service", null, superblockService));
-    for (var each : sequencers)
+    for (var each : sequencers) {
       all.add(new Upstream(Kind.SEQUENCER, "sequencer-" + each.chain(), each.chain(), each.url()));
-    for (var each : gateways)
+    }
+    for (var each : gateways) {
       all.add(new Upstream(Kind.GATEWAY, "p2p-gateway-" + each.name(), null, each.url()));
+    }
     return all;
   }
 
   private static void requireAddress(String setting, @Nullable URI address) {
-    if (address == null) throw new IllegalArgumentException(setting + " is missing");
+    if (address == null) {
+      throw new IllegalArgumentException(setting + " is missing");
+    }
     var fine =
         ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
             && address.getHost() != null
@@ -80,8 +86,9 @@ public record ConsoleProperties(
             && address.getRawPath().length() <= 1
             && address.getRawQuery() == null
             && address.getRawFragment() == null;
-    if (!fine)
+    if (!fine) {
       throw new IllegalArgumentException(
           setting + " must be http(s)://host:port and nothing more:  " + address);
+    }
   }
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
-import network.superblock.runtime.http.HttpProperties;
-import network.superblock.runtime.http.ProblemType;
+import network.superblock.service.http.HttpProperties;
+import network.superblock.service.http.ProblemType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
@@ -89,7 +89,9 @@ class EventsController {
                 .get()
                 .uri(service.events())
                 .headers(headers -> {
-                  if (!"".equals(last.get())) headers.set(LAST_ID, last.get());
+                  if (!"".equals(last.get())) {
+                    headers.set(LAST_ID, last.get());
+                  }
                 })
                 .retrieve()
                 .bodyToFlux(FRAME))
@@ -97,11 +99,15 @@ class EventsController {
         .index()
         .<Event>handle((indexed, sink) -> {
           var frame = indexed.getT2();
-          if (frame.id() != null) last.set(frame.id());
+          if (frame.id() != null) {
+            last.set(frame.id());
+          }
           // Every service begins its stream with a comment.
-          if (indexed.getT1() == 0) sink.next(connected);
-          else if (frame.event() != null)
+          if (indexed.getT1() == 0) {
+            sink.next(connected);
+          } else if (frame.event() != null) {
             sink.next(new Event(service.name(), frame.event(), frame.id(), frame.data()));
+          }
         })
         .doOnError(WebClientResponseException.Gone.class, _ -> last.set(""))
         .onErrorComplete()
@@ -113,17 +119,22 @@ class EventsController {
 
   /** The id of a frame lists the last event of each service: {@code name=12,other=7}. */
   private static ServerSentEvent<Event> frame(Event event, Map<String, String> ids) {
-    if (event.id() != null) ids.put(event.service(), event.id());
+    if (event.id() != null) {
+      ids.put(event.service(), event.id());
+    }
     var id = ids.entrySet().stream().map(Object::toString).collect(joining(","));
     return ServerSentEvent.builder(event).id(id).build();
   }
 
   private Map<String, String> parse(String header) {
     var ids = new TreeMap<String, String>();
-    if (header.isEmpty()) return ids;
+    if (header.isEmpty()) {
+      return ids;
+    }
     for (var part : header.split(",", -1)) {
-      if (!part.matches("[a-z0-9-]+=\\d{1,18}"))
+      if (!part.matches("[a-z0-9-]+=\\d{1,18}")) {
         throw ProblemType.INVALID_PARAMETER.exception(LAST_ID + " is not an id of this stream");
+      }
       var pair = part.split("=", 2);
       ids.put(pair[0], pair[1]);
     }

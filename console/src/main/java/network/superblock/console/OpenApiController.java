@@ -65,7 +65,9 @@ class OpenApiController {
   }
 
   private static String route(Upstream service, String path) {
-    if (path.equals("/")) return "/rpc/" + service.chainId();
+    if (path.equals("/")) {
+      return "/rpc/" + service.chainId();
+    }
     var shared = service.paths().stream().anyMatch(each -> new AntPathMatcher().match(each, path));
     return shared ? path : service.prefix() + path;
   }
@@ -74,14 +76,16 @@ class OpenApiController {
   private static void add(JsonNode whole, ServiceDocument part) {
     var prefix = part.name() + ".";
     var own = JsonMapper.shared().readTree(part.json().replace(SCHEMAS, SCHEMAS + prefix));
-    for (var schema : own.at("/components/schemas").properties())
+    for (var schema : own.at("/components/schemas").properties()) {
       whole.withObject("/components/schemas").set(prefix + schema.getKey(), schema.getValue());
+    }
     for (var path : own.path("paths").properties()) {
-      for (var method : path.getValue())
+      for (var method : path.getValue()) {
         if (method instanceof ObjectNode operation) {
           operation.put("operationId", prefix + operation.path("operationId").asString(""));
           operation.putArray("tags").add(part.name());
         }
+      }
       whole.withObject("/paths").set(part.route().apply(path.getKey()), path.getValue());
     }
   }

@@ -5,8 +5,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import network.superblock.runtime.http.ProblemType;
-import network.superblock.runtime.jsonrpc.JsonRpcSockets;
+import network.superblock.service.http.ProblemType;
+import network.superblock.service.jsonrpc.JsonRpcSockets;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
 import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.cloud.gateway.route.RouteLocator;
@@ -41,8 +41,9 @@ class Routes {
       var url = service.url();
       var own = service.prefix();
       var secrets = hideCredentials(service);
-      for (var path : service.paths())
+      for (var path : service.paths()) {
         routes.route(own + path, r -> r.path(path).filters(f -> f.filter(away)).uri(url));
+      }
       // `superblock doctor` reads health and metrics.
       routes.route(
           own,
@@ -53,7 +54,9 @@ class Routes {
                       own + "/actuator/metrics/superblock.*")
                   .filters(f -> f.stripPrefix(2).filter(away).filter(secrets))
                   .uri(url));
-      if (service.chainId() == null) continue;
+      if (service.chainId() == null) {
+        continue;
+      }
       var rpc = "/rpc/" + service.chainId();
       var probe = probeBeforeUpgrade(client, url);
       routes.route(
@@ -64,14 +67,18 @@ class Routes {
                   .uri(url));
     }
     var demos = properties.demos();
-    if (demos != null) routes.route("demos", r -> r.path("/api/v1/demos/**").uri(demos));
+    if (demos != null) {
+      routes.route("demos", r -> r.path("/api/v1/demos/**").uri(demos));
+    }
     return routes.build();
   }
 
   /** Another team may run a sequencer, and could use a caller's key at the other services. */
   private static GatewayFilter hideCredentials(Upstream service) {
     return (exchange, chain) -> {
-      if (service.kind() != Upstream.Kind.SEQUENCER) return chain.filter(exchange);
+      if (service.kind() != Upstream.Kind.SEQUENCER) {
+        return chain.filter(exchange);
+      }
       var request = exchange.getRequest().mutate().headers(all -> CREDENTIALS.forEach(all::remove));
       return chain.filter(exchange.mutate().request(request.build()).build());
     };

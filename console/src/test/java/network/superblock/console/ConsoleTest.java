@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.runtime.security.AccessRule;
-import network.superblock.runtime.security.AccessRules;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.service.security.AccessRule;
+import network.superblock.service.security.AccessRules;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -94,8 +94,9 @@ class ConsoleTest {
     @Bean
     WebFilter recordCredentials() {
       return (exchange, chain) -> {
-        for (var name : List.of("Authorization", "Cookie"))
+        for (var name : List.of("Authorization", "Cookie")) {
           credentials.addAll(exchange.getRequest().getHeaders().getOrEmpty(name));
+        }
         return chain.filter(exchange);
       };
     }
@@ -187,9 +188,11 @@ class ConsoleTest {
     var page = get("/");
     assertThat(page.statusCode()).isEqualTo(200);
     assertThat(page.headers().firstValue("content-type").orElse("")).startsWith("text/html");
-    for (var part : page.body().split("\"", -1))
-      if (part.endsWith(".js") || part.endsWith(".css") || part.endsWith(".svg"))
+    for (var part : page.body().split("\"", -1)) {
+      if (part.endsWith(".js") || part.endsWith(".css") || part.endsWith(".svg")) {
         assertThat(get("/" + part).statusCode()).as(part).isEqualTo(200);
+      }
+    }
     assertThat(get("/js/main.js").headers().firstValue("content-type").orElse(""))
         .contains("javascript");
     assertThat(get("/application.yml").statusCode()).isEqualTo(404);
@@ -223,8 +226,9 @@ class ConsoleTest {
 
   @Test
   void answers503ForAServiceThatIsAwayAndStaysReady() throws Exception {
-    for (var path : List.of("slots", "superblocks", "chains/1/blocks", "network/readiness"))
+    for (var path : List.of("slots", "superblocks", "chains/1/blocks", "network/readiness")) {
       assertThat(get("/api/v1/" + path).statusCode()).as(path).isEqualTo(503);
+    }
     assertThat(get("/api/v1/slots").body()).contains("slot-service does not answer");
     assertThat(get("/api/v1/network/readiness").body())
         .contains("\"slot-service\":false", "\"xt-queue-service\":true");
@@ -248,8 +252,9 @@ class ConsoleTest {
     assertThat(rpc.body()).isEqualTo("/");
     var preflight =
         send("OPTIONS", "/rpc/77777", "Origin", DAPP, "Access-Control-Request-Method", "POST");
-    for (var answer : List.of(rpc, preflight, send("GET", "/api/v1/slots", "Origin", DAPP)))
+    for (var answer : List.of(rpc, preflight, send("GET", "/api/v1/slots", "Origin", DAPP))) {
       assertThat(answer.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
+    }
     for (var site : Map.of("cross-site", 403, "same-origin", 200).entrySet()) {
       var headers =
           new String[] {"Origin", DAPP, "Authorization", bearer, "Sec-Fetch-Site", site.getKey()};

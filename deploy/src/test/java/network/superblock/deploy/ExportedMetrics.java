@@ -73,7 +73,9 @@ final class ExportedMetrics {
   static Set<String> names() {
     var names = new TreeSet<>(ofPreconfirmation());
     names.add(KAFKA_LAG);
-    for (var metric : all().values()) metric.series().forEach(names::add);
+    for (var metric : all().values()) {
+      metric.series().forEach(names::add);
+    }
     return names;
   }
 
@@ -82,8 +84,8 @@ final class ExportedMetrics {
     var metrics = new TreeMap<String, Metric>();
     try (var modules = Files.list(Path.of(".."))) {
       for (var module :
-          modules.filter(each -> Files.isRegularFile(each.resolve("pom.xml"))).toList())
-        if (Files.isDirectory(module.resolve("src/main/java")))
+          modules.filter(each -> Files.isRegularFile(each.resolve("pom.xml"))).toList()) {
+        if (Files.isDirectory(module.resolve("src/main/java"))) {
           try (var files = Files.walk(module.resolve("src/main/java"))) {
             files
                 .filter(file -> file.toString().endsWith(".java"))
@@ -92,6 +94,8 @@ final class ExportedMetrics {
                     source -> METER.matcher(source).results().map(meter -> exported(meter, source)))
                 .forEach(metric -> metrics.merge(metric.name(), metric, Metric::and));
           }
+        }
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -108,13 +112,16 @@ final class ExportedMetrics {
                 + text(gateway.resolve("kafka/GossipToKafka.java")))
         .results()
         .forEach(meter -> names.add(meter.group(1) + "_total"));
-    for (var field : SdkMetrics.class.getFields())
+    for (var field : SdkMetrics.class.getFields()) {
       if (field.getType() == String.class) {
         var name = String.valueOf(valueOf(field));
-        if (name.equals(SdkMetrics.REQUEST_LATENCY))
+        if (name.equals(SdkMetrics.REQUEST_LATENCY)) {
           names.addAll(Set.of(name + "_count", name + "_sum", name + "_max"));
-        else names.add(name);
+        } else {
+          names.add(name);
+        }
       }
+    }
     return names;
   }
 
@@ -178,9 +185,15 @@ final class ExportedMetrics {
         arguments.add(source.substring(from, i));
         from = i + 1;
       }
-      if (ends) break;
-      if (c == '(') depth++;
-      if (c == ')') depth--;
+      if (ends) {
+        break;
+      }
+      if (c == '(') {
+        depth++;
+      }
+      if (c == ')') {
+        depth--;
+      }
     }
     return arguments.subList(1, arguments.size());
   }

@@ -43,7 +43,9 @@ class MonitoringTest {
   @Test
   void everyMetricOfARuleIsExported() {
     var named = new TreeSet<String>();
-    for (var alert : alerts()) named.addAll(metricsIn(alert.path("expr").asString("")));
+    for (var alert : alerts()) {
+      named.addAll(metricsIn(alert.path("expr").asString("")));
+    }
     assertThat(named).hasSizeGreaterThan(10);
     assertThat(ExportedMetrics.names()).containsAll(named);
   }
@@ -55,12 +57,13 @@ class MonitoringTest {
       for (var file : files.toList()) {
         var board = JsonMapper.shared().readTree(ExportedMetrics.text(file));
         assertThat(board.path("panels").size()).as(file.toString()).isPositive();
-        for (var panel : board.path("panels"))
+        for (var panel : board.path("panels")) {
           for (var target : panel.path("targets")) {
             var named = metricsIn(target.path("expr").asString(""));
             assertThat(named).as(panel.path("title").asString("")).isNotEmpty();
             assertThat(exported).containsAll(named);
           }
+        }
       }
     }
   }

@@ -32,12 +32,16 @@ class RulesTest {
   void everyAlertHasItsHistories() {
     var firing = new TreeSet<String>();
     var silent = new TreeSet<String>();
-    for (var test : YamlFile.read(PROMETHEUS.resolve("rules.test.yml")).path("tests"))
-      for (var check : test.path("alert_rule_test"))
+    for (var test : YamlFile.read(PROMETHEUS.resolve("rules.test.yml")).path("tests")) {
+      for (var check : test.path("alert_rule_test")) {
         (check.path("exp_alerts").isEmpty() ? silent : firing)
             .add(check.path("alertname").asString(""));
+      }
+    }
     var alerts = new TreeSet<String>();
-    for (var alert : alerts()) alerts.add(alert.path("alert").asString(""));
+    for (var alert : alerts()) {
+      alerts.add(alert.path("alert").asString(""));
+    }
     assertThat(firing).isEqualTo(alerts);
     assertThat(silent).isEqualTo(alerts);
   }

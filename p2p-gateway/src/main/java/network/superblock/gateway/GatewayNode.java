@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import network.superblock.ethereum.ChainId;
 import network.superblock.gateway.postgres.PostgresStorage;
 import network.superblock.libp2p.peer.IdentityFile;
 import network.superblock.preconfirmation.P2pNode;
@@ -24,9 +25,8 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.validation.LinkRule;
-import network.superblock.protocol.ChainId;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.runtime.lifecycle.ServiceTask;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.lifecycle.ServiceTask;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -89,7 +89,9 @@ public final class GatewayNode implements ServiceTask {
     node = Optional.of(started);
     var all = new TreeMap<ChainId, PreconfirmationSdk>();
     try {
-      for (var chain : properties.chains()) all.put(new ChainId(chain.id()), join(started, chain));
+      for (var chain : properties.chains()) {
+        all.put(new ChainId(chain.id()), join(started, chain));
+      }
     } finally {
       chains = Collections.unmodifiableSortedMap(all);
     }
@@ -114,8 +116,9 @@ public final class GatewayNode implements ServiceTask {
         sdk.broken()
             .thenAccept(why -> serviceStop.because("Chain " + chain.id() + " cannot go on", why));
     Thread.ofPlatform().daemon().name("gateway-events-" + chain.id()).start(() -> forward(sdk));
-    if (sdk.storage().confirmedTip().isEmpty())
+    if (sdk.storage().confirmedTip().isEmpty()) {
       sdk.updateHead(ConfirmedTip.at(chain.confirmed())).join();
+    }
     sdk.startCatchUp().join();
     return sdk;
   }

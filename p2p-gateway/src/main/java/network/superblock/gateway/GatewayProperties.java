@@ -7,6 +7,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.gossip.GossipConfig;
 import network.superblock.libp2p.peer.Multiaddr;
@@ -17,8 +19,6 @@ import network.superblock.preconfirmation.lookahead.FollowedLookahead;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.ScheduleSource;
 import network.superblock.preconfirmation.signature.SigningDomain;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -56,7 +56,8 @@ public record GatewayProperties(
    * @param genesis when its first slot begins, seconds since 1970
    * @param slotSeconds a slot's length
    * @param signers the signers, who take turns slot by slot
-   * @param schedule where a schedule is published instead; preconfirmation/README.md has its form
+   * @param schedule where a schedule is published instead; libs/preconfirmation/README.md has its
+   *     form
    * @param confirmed the last block that is settled when the chain is first joined
    * @param publish whether what the chain's sequencers write to Kafka is published from here
    */
@@ -73,9 +74,10 @@ public record GatewayProperties(
       @DefaultValue("true") boolean publish) {
 
     public Chain {
-      if (signers.isEmpty() == (schedule == null))
+      if (signers.isEmpty() == (schedule == null)) {
         throw new IllegalArgumentException(
             "chain " + id + " of gateway.chains needs either signers or a schedule");
+      }
     }
 
     /** Builds the lookahead, and starts following a published schedule. */
@@ -86,8 +88,11 @@ public record GatewayProperties(
     /** A wrong value stops the service at its start, not when the chain is joined. */
     private void check() {
       config();
-      if (schedule == null) fixed();
-      else ScheduleSource.at(schedule);
+      if (schedule == null) {
+        fixed();
+      } else {
+        ScheduleSource.at(schedule);
+      }
     }
 
     private Lookahead fixed() {
@@ -103,8 +108,9 @@ public record GatewayProperties(
   }
 
   public GatewayProperties {
-    if (chains.stream().map(Chain::id).distinct().count() != chains.size())
+    if (chains.stream().map(Chain::id).distinct().count() != chains.size()) {
       throw new IllegalArgumentException("gateway.chains names a chain twice");
+    }
     chains.forEach(Chain::check);
   }
 

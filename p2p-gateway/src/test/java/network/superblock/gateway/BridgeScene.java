@@ -20,15 +20,27 @@ import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.embedded.Port;
-import network.superblock.embedded.junit.RawTopics;
-import network.superblock.embedded.junit.SharedPostgres;
-import network.superblock.embedded.junit.TestL1;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.PostgresDatabase;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
+import network.superblock.messages.Decoding;
+import network.superblock.messages.MessageCodec;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeSigner;
+import network.superblock.messages.envelope.NetworkId;
+import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.preconfirmation.P2pNode;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkConfig;
@@ -37,26 +49,14 @@ import network.superblock.preconfirmation.lookahead.FixedLookahead;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.validation.LinkRule;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.hash.Keccak256;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.wire.Decoding;
-import network.superblock.wire.MessageCodec;
-import network.superblock.wire.Role;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.EnvelopeSigner;
-import network.superblock.wire.envelope.NetworkId;
-import network.superblock.wire.envelope.SignedRecord;
-import network.superblock.wire.signature.SigningKey;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.RawTopics;
+import network.superblock.testkit.SharedPostgres;
+import network.superblock.testkit.TestL1;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -140,7 +140,9 @@ final class BridgeScene implements AutoCloseable {
     settings.put("superblock.identity.key", PUBLISHER.exportHex());
     settings.put("gateway.listen", "/ip4/127.0.0.1/tcp/0");
     settings.put("gateway.identity-file", directory.resolve(name + ".key").toString());
-    if (peers.length > 0) settings.put("gateway.peers", String.join(",", peers));
+    if (peers.length > 0) {
+      settings.put("gateway.peers", String.join(",", peers));
+    }
     var chains = List.of(OURS, THEIRS);
     for (var i = 0; i < chains.size(); i++) {
       var chain = "gateway.chains[" + i + "].";
@@ -199,7 +201,9 @@ final class BridgeScene implements AutoCloseable {
 
   static void awaitMesh(ConfigurableApplicationContext gateway, ChainId... chains) {
     var node = node(gateway).node().orElseThrow();
-    for (var chain : chains) until("mesh of " + chain, () -> isMeshed(node, sdk(gateway, chain)));
+    for (var chain : chains) {
+      until("mesh of " + chain, () -> isMeshed(node, sdk(gateway, chain)));
+    }
   }
 
   static double read(ConfigurableApplicationContext gateway, String outcome) {
@@ -234,15 +238,18 @@ final class BridgeScene implements AutoCloseable {
   /** What gateways wrote of a chain, in no order between the topics. */
   List<Written> writtenByGateways(ChainId chain) {
     var written = new ArrayList<Written>();
-    for (var topic : List.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST))
+    for (var topic : List.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST)) {
       for (var record : raw.read(topic.topicName())) {
         if (record.value() == null
             || !(MessageCodec.decode(Bytes.of(record.value()))
                 instanceof Decoding.Decoded(Sender.Publisher sender, ProtocolMessage message))
             || !(message instanceof PreconfirmationRecord told)
-            || !told.chain().equals(chain)) continue;
+            || !told.chain().equals(chain)) {
+          continue;
+        }
         written.add(new Written(sender.id(), idOf(told)));
       }
+    }
     return written;
   }
 

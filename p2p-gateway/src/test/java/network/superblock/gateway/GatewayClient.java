@@ -7,9 +7,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import network.superblock.ethereum.Hash32;
 import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
-import network.superblock.protocol.Hash32;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Asks a gateway over HTTP, as its users do. */
@@ -41,7 +41,9 @@ record GatewayClient(int port) {
     try {
       var request = HttpRequest.newBuilder(uri(CHAIN + "/head")).build();
       var answer = HTTP.send(request, BodyHandlers.ofString());
-      if (answer.statusCode() != 200) return -1;
+      if (answer.statusCode() != 200) {
+        return -1;
+      }
       return Long.parseLong(JSON.readTree(answer.body()).get("blockNumber").asString());
     } catch (IOException _) {
       return -1;

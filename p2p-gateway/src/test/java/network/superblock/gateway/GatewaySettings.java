@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.embedded.postgres.PostgresDatabase;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 
 /** Settings of a gateway of one chain, on Postgres and without Kafka. */
 final class GatewaySettings {
@@ -29,7 +29,9 @@ final class GatewaySettings {
     settings.put("superblock.postgres.password", database.password());
     settings.put("gateway.listen", "/ip4/127.0.0.1/tcp/0");
     settings.put("gateway.identity-file", identity.toString());
-    if (!peers.isEmpty()) settings.put("gateway.peers", String.join(",", peers));
+    if (!peers.isEmpty()) {
+      settings.put("gateway.peers", String.join(",", peers));
+    }
     settings.put("gateway.chains[0].id", CHAIN);
     settings.put("gateway.chains[0].slasher", Promises.SLASHER.toString());
     settings.put("gateway.chains[0].genesis", 0);

@@ -11,7 +11,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import network.superblock.embedded.junit.SharedPostgres;
 import network.superblock.libp2p.interop.JsPeer;
 import network.superblock.libp2p.peer.IdentityFile;
 import network.superblock.libp2p.peer.PeerId;
@@ -22,7 +21,8 @@ import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.TxListRequest;
-import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,7 +51,9 @@ class GatewaysAndJsPeersTest {
 
   @AfterEach
   void stop() throws Exception {
-    for (var part : open.reversed()) part.close();
+    for (var part : open.reversed()) {
+      part.close();
+    }
   }
 
   @Test
@@ -69,16 +71,22 @@ class GatewaysAndJsPeersTest {
     var killed = open(KillableGateway.start(settings, log));
     var steadyClient = client(steady);
     until("an answer, see " + log, () -> killed.client().head() == 0);
-    for (var peer : List.of(middle, right)) until("a mesh", () -> hasInMeshes(peer, id));
+    for (var peer : List.of(middle, right)) {
+      until("a mesh", () -> hasInMeshes(peer, id));
+    }
     until("the gateways' mesh", () -> hasInMeshes(steady, id));
     // A list that catch-up fetches before gossip brings it is not forwarded.
     until("the end of its catch-up", () -> isSynced(killed.client()));
 
     assertThat(steadyClient.publish(block(1), 0).statusCode()).isEqualTo(202);
-    for (var peer : List.of(left, middle, right)) heardBy(peer, 1);
+    for (var peer : List.of(left, middle, right)) {
+      heardBy(peer, 1);
+    }
     says(left, 2);
     until("block 2 at both", () -> steadyClient.head() == 2 && killed.client().head() == 2);
-    for (var peer : List.of(middle, right)) heardBy(peer, 2);
+    for (var peer : List.of(middle, right)) {
+      heardBy(peer, 2);
+    }
     assertThat(killed.client().publish(block(3), 2).statusCode()).isEqualTo(202);
     until("block 3", () -> steadyClient.head() == 3);
     heardBy(left, 3);
@@ -134,7 +142,9 @@ class GatewaysAndJsPeersTest {
         open(ServiceApplication.start(GatewayApplication.class, GatewayApplication.NAME, settings));
     until("the node", () -> !context.getBean(GatewayNode.class).chains().isEmpty());
     var id = BridgeScene.node(context).node().orElseThrow().host().peerId();
-    for (var peer : peers) until("a mesh", () -> hasInMeshes(peer, id));
+    for (var peer : peers) {
+      until("a mesh", () -> hasInMeshes(peer, id));
+    }
     return context;
   }
 

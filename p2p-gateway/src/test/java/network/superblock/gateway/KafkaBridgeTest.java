@@ -19,28 +19,28 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.superblock.embedded.junit.RunningService;
-import network.superblock.embedded.junit.SpoiledTopics;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.gateway.BridgeScene.Written;
 import network.superblock.gateway.postgres.KafkaRecordRepository;
+import network.superblock.messages.Role;
+import network.superblock.messages.Topic;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkEvent;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.runtime.failpoint.HeldPoint;
-import network.superblock.runtime.postgres.JsonRows;
-import network.superblock.wire.Role;
-import network.superblock.wire.Topic;
+import network.superblock.service.failpoint.HeldPoint;
+import network.superblock.service.postgres.JsonRows;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.SpoiledTopics;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -110,8 +110,9 @@ class KafkaBridgeTest {
 
     var there = sdk(second, OURS);
     until("both blocks at the other gateway", () -> headOf(there) == 2);
-    for (var index : List.of(0, 1))
+    for (var index : List.of(0, 1)) {
       until("their lists", () -> there.storage().txList(Promises.list(index).hash()).isPresent());
+    }
     until("both pieces of garbage", () -> BridgeScene.read(first, "malformed") == 2);
     assertThat(BridgeScene.read(first, "refused")).isGreaterThanOrEqualTo(3);
     until("the all-clear", () -> lines.stream().anyMatch(line -> line.contains("published again")));
@@ -171,7 +172,9 @@ class KafkaBridgeTest {
     String place;
     try (var saved = HeldPoint.at("p2p-gateway.records-saved")) {
       // The position is stored only after some dozen records.
-      for (var i = 0; i < 16; i++) order(OURS, 3, next);
+      for (var i = 0; i < 16; i++) {
+        order(OURS, 3, next);
+      }
       assertThat(saved.isReachedWithin(LONG)).isTrue();
       place = position();
       assertThat(records.among(OURS, new JsonRows(idsOf(next, 3))).toIterable()).hasSize(2);
@@ -193,8 +196,9 @@ class KafkaBridgeTest {
           new Term(0),
           new SuperblockStatus.Reorged(new SuperblockNumber(1), hash));
       var next = events.nextEvent(LONG);
-      while (!next.equals(Optional.of(new SdkEvent.ReorgNoticed(UInt256.of(1)))))
+      while (!next.equals(Optional.of(new SdkEvent.ReorgNoticed(UInt256.of(1))))) {
         next = Optional.of(events.nextEvent(LONG).orElseThrow());
+      }
     }
     assertThat(headOf(node)).isEqualTo(4);
   }

@@ -4,6 +4,9 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
@@ -11,9 +14,6 @@ import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Hash32;
-import network.superblock.wire.signature.SigningKey;
 
 /** Promises of blocks 1, 2, ... by one signer, all in one slot that does not end in our time. */
 final class Promises {

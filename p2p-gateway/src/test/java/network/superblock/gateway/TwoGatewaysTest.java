@@ -20,16 +20,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import network.superblock.embedded.junit.SharedPostgres;
 import network.superblock.embedded.postgres.PostgresDatabase;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.libp2p.wire.TestBytes;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkMetrics;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
-import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,8 +69,9 @@ class TwoGatewaysTest {
     eventually("the mesh of lists", () -> isMeshed(a, lists) && isMeshed(b, lists));
 
     var blocks = Promises.chain(6);
-    for (var i = 0; i < 3; i++)
+    for (var i = 0; i < 3; i++) {
       assertThat(publish(a, blocks.get(i), i).statusCode()).isEqualTo(202);
+    }
     eventually("three at b", () -> head(b) == 3);
     assertThat(client(b).hearsOf("CommitmentAccepted", 3)).isTrue();
     var hash = blocks.getFirst().preconfirmation().hash();
@@ -83,13 +84,17 @@ class TwoGatewaysTest {
     var identity = bean(b).node().orElseThrow().host().peerId();
     b.close();
 
-    for (var i = 3; i < 6; i++) publish(a, blocks.get(i), i);
+    for (var i = 3; i < 6; i++) {
+      publish(a, blocks.get(i), i);
+    }
     eventually("six at a", () -> head(a) == 6);
     var again = start("b", databaseB, Optional.of(address));
     assertThat(bean(again).node().orElseThrow().host().peerId()).isEqualTo(identity);
     eventually("six at b", () -> head(again) == 6);
     var listed = get(again, "/api/v1/chains/" + CHAIN + "/commitments?limit=10").body();
-    for (var block : blocks) assertThat(listed).contains(TestBytes.hex(block.encode()));
+    for (var block : blocks) {
+      assertThat(listed).contains(TestBytes.hex(block.encode()));
+    }
     var list = Promises.list(5);
     eventually(
         "the last list",
@@ -107,10 +112,11 @@ class TwoGatewaysTest {
     sdk(a).publish(known).join();
     var topic = sdk(a).config().protocols().txListTopic();
     bean(a).node().orElseThrow().host().gossip().publish(topic, garbage);
-    for (var name : metrics())
+    for (var name : metrics()) {
       eventually(
           name,
           () -> Stream.of(a, b).anyMatch(each -> get(each, METRICS).body().contains("\n" + name)));
+    }
   }
 
   private static List<String> metrics() {

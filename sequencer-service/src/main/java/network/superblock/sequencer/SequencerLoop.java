@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiConsumer;
-import network.superblock.protocol.message.BlockRef;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientOrder;
@@ -12,11 +12,11 @@ import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerEffect;
 import network.superblock.protocol.sequencer.SequencerInput;
-import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.lifecycle.ServiceStop;
 import network.superblock.sequencer.kafka.SequencerWriter;
 import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.lifecycle.ServiceStop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,9 +59,12 @@ final class SequencerLoop {
 
   void accept(List<SequencerInput> batch) {
     for (var input : batch) {
-      if (input instanceof SequencerInput.Ticked) nextTick = Instant.MAX;
-      if (input instanceof SequencerInput.SlotRecordRead(var record))
+      if (input instanceof SequencerInput.Ticked) {
+        nextTick = Instant.MAX;
+      }
+      if (input instanceof SequencerInput.SlotRecordRead(var record)) {
         Failpoints.reach("sequencer.read", List.of(record));
+      }
       var now = clock.instant();
       sequencer.on(input, now).forEach(effect -> carryOut(effect, now));
       outbox.flush();
@@ -93,12 +96,15 @@ final class SequencerLoop {
     switch (effect) {
       case SequencerEffect.GiveOrder(var number, var order) -> {
         client.accept(number, order);
-        if (isForCommittedXts(order)) Failpoints.reach("sequencer.xt-block-ordered");
+        if (isForCommittedXts(order)) {
+          Failpoints.reach("sequencer.xt-block-ordered");
+        }
       }
       case SequencerEffect.Send(var term, var message) -> {
         Failpoints.reach("sequencer.sending", List.of(message));
-        if (message instanceof L2Block block && !block.includedXts().isEmpty())
+        if (message instanceof L2Block block && !block.includedXts().isEmpty()) {
           Failpoints.reach("sequencer.xt-block-adopted");
+        }
         outbox.send(term, message);
         monitor.sent(message, now);
       }
@@ -111,9 +117,10 @@ final class SequencerLoop {
         log.error("{}", alarm);
         monitor.alarmed(alarm, now);
         // A restarted process takes over again, so the rollup goes on if the other one has ended.
-        if (alarm instanceof SequencerAlert.Replaced)
+        if (alarm instanceof SequencerAlert.Replaced) {
           serviceStop.because(
               "The rollup has another sequencer", new IllegalStateException(alarm.toString()));
+        }
       }
     }
   }

@@ -4,26 +4,26 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import network.superblock.clients.execution.WrongClientException;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.protocol.sequencer.SequencerRules;
-import network.superblock.runtime.execution.WrongClientException;
-import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.inbox.InboxOptions;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Phases;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.runtime.lifecycle.Threads;
-import network.superblock.runtime.lifecycle.UnavailableException;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.ClientThread;
 import network.superblock.sequencer.kafka.SequencerInputReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
 import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.inbox.InboxOptions;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.lifecycle.BackOff;
+import network.superblock.service.lifecycle.Phases;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.lifecycle.Threads;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +73,9 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
 
   @Override
   public synchronized void start() {
-    if (isRunning()) return;
+    if (isRunning()) {
+      return;
+    }
     starter = Thread.ofVirtual().name("sequencer-start").start(this::begin);
   }
 
@@ -84,9 +86,13 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
       starting = starter;
       starter = null;
     }
-    if (starting == null) return;
+    if (starting == null) {
+      return;
+    }
     Threads.stop(starting);
-    for (var resource : open) close(resource);
+    for (var resource : open) {
+      close(resource);
+    }
     open.clear();
   }
 
@@ -145,8 +151,9 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
             var reason = String.valueOf(e.getMessage());
             monitor.waiting(reason);
             // Each attempt raises the alarm, so the alert lasts until a person has acted.
-            if (e instanceof WrongClientException)
+            if (e instanceof WrongClientException) {
               monitor.alarmed(new SequencerAlert.ClientFailed(reason), clock.instant());
+            }
             throw e;
           }
         });

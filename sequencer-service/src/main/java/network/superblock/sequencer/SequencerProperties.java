@@ -6,11 +6,11 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
-import network.superblock.protocol.Address;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.signature.Signer;
 import network.superblock.protocol.sequencer.BlockClock;
-import network.superblock.runtime.settings.AccountKey;
-import network.superblock.runtime.settings.SignerProperties;
-import network.superblock.wire.signature.Signer;
+import network.superblock.service.settings.AccountKey;
+import network.superblock.service.settings.SignerProperties;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -54,9 +54,10 @@ public record SequencerProperties(
     @DefaultValue Set<String> extraMethods) {
 
   public SequencerProperties {
-    if ((engine == null) != (jwtSecretFile == null))
+    if ((engine == null) != (jwtSecretFile == null)) {
       throw new IllegalArgumentException(
           "superblock.sequencer.engine and jwt-secret-file belong together");
+    }
     var _ = new BlockClock(blockTime, mailbox);
   }
 

@@ -4,25 +4,25 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.UUID;
-import network.superblock.protocol.ChainId;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.anvil.AnvilClient;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.Sender;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerRules;
-import network.superblock.runtime.execution.ExecutionClient;
-import network.superblock.runtime.execution.anvil.AnvilClient;
-import network.superblock.runtime.execution.geth.EngineToken;
-import network.superblock.runtime.execution.geth.GethClient;
-import network.superblock.runtime.jsonrpc.CallGuardFactory;
-import network.superblock.runtime.jsonrpc.JsonRpcClient;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.DependencyMonitor;
-import network.superblock.runtime.metrics.AccountMeters;
-import network.superblock.runtime.security.AccessRule;
-import network.superblock.runtime.security.AccessRules;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.ExecutionClientHealthCheck;
-import network.superblock.wire.Sender;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.DependencyMonitor;
+import network.superblock.service.metrics.AccountMeters;
+import network.superblock.service.security.AccessRule;
+import network.superblock.service.security.AccessRules;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
@@ -36,7 +36,9 @@ class SequencerServiceConfiguration {
 
   @Bean
   ChainId chain(Sender sender) {
-    if (sender instanceof Sender.Sequencer(var chain)) return chain;
+    if (sender instanceof Sender.Sequencer(var chain)) {
+      return chain;
+    }
     throw new IllegalArgumentException(
         "superblock.identity.sender must be sequencer/<chain id>, not " + sender.id());
   }
@@ -56,7 +58,9 @@ class SequencerServiceConfiguration {
       InstantSource clock) {
     var engine = sequencer.engine();
     var secret = sequencer.jwtSecretFile();
-    if (engine == null || secret == null) return new AnvilClient(rpc, chain);
+    if (engine == null || secret == null) {
+      return new AnvilClient(rpc, chain);
+    }
     var guard = guards.create("l2-engine");
     var token = EngineToken.of(secret, clock);
     return new GethClient(

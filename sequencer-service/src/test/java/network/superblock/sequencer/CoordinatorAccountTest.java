@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.Map;
-import network.superblock.embedded.junit.RunningService;
-import network.superblock.embedded.junit.TestSigner;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.TestSigner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -158,7 +158,9 @@ class JsonRpcTest {
     try (var http = HttpClient.newHttpClient()) {
       var sockets = new ArrayList<WebSocket>();
       try {
-        for (var i = 0; i < 16; i++) assertThat(subscribe(http, sockets)).contains("result");
+        for (var i = 0; i < 16; i++) {
+          assertThat(subscribe(http, sockets)).contains("result");
+        }
         assertThat(subscribe(http, sockets)).doesNotContain("result");
         sockets.getFirst().abort();
         await()

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.Map;
-import network.superblock.embedded.junit.RecordedMetrics;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RecordedMetrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

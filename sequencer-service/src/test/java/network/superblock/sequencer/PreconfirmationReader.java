@@ -9,14 +9,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Topic;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.PreconfirmationRecord;
-import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.wire.Topic;
+import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicReader;
 
 /** Reads what sequencers promise. */
 final class PreconfirmationReader implements AutoCloseable {

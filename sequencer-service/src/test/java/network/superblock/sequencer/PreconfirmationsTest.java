@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import network.superblock.ethereum.Address;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.signature.SignerRecovery;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
-import network.superblock.protocol.Address;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.wire.Role;
-import network.superblock.wire.Sender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -33,8 +33,12 @@ class RestartTest {
 
   @AfterAll
   static void stop() {
-    if (sequencer != null) sequencer.close();
-    if (rollup != null) rollup.close();
+    if (sequencer != null) {
+      sequencer.close();
+    }
+    if (rollup != null) {
+      rollup.close();
+    }
   }
 
   @BeforeEach
@@ -72,7 +76,9 @@ class RestartTest {
     rollup.process().kill();
     sequencer.close();
     rollup.process().awaitAnswer();
-    if (rollup.height() > kept) rollup.client().read("debug_setHead", "0x%x".formatted(kept));
+    if (rollup.height() > kept) {
+      rollup.client().read("debug_setHead", "0x%x".formatted(kept));
+    }
     assertThat(rollup.holds(lost)).as("the client still has %s", lost).isFalse();
     startAgain();
     await().atMost(LONG).until(() -> rollup.holds(lost));

@@ -13,8 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -50,13 +53,10 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.TopicReader;
+import network.superblock.service.kafka.TopicWriter;
 import org.awaitility.Awaitility;
 
 /**
@@ -317,12 +317,15 @@ final class ScriptedPublisher implements AutoCloseable {
 
   private synchronized void say(SlotRecord record) {
     slots.append(new OutgoingMessage(Topic.SLOT, TERM, record)).join();
-    for (var judged : rollups.values()) tell(judged.judge(new ChainInput.LogRead(record)));
+    for (var judged : rollups.values()) {
+      tell(judged.judge(new ChainInput.LogRead(record)));
+    }
   }
 
   void tell(List<BlockVerdict> told) {
-    for (var verdict : told)
+    for (var verdict : told) {
       verdicts.append(OutgoingMessage.of(Topic.BLOCK_VERDICT, verdict)).join();
+    }
   }
 
   private synchronized void receive(List<ReceivedRecord> records) {
@@ -355,6 +358,8 @@ final class ScriptedPublisher implements AutoCloseable {
 
   private void judge(ChainId chain, ChainInput input) {
     var judged = rollups.get(chain);
-    if (judged != null) tell(judged.judge(input));
+    if (judged != null) {
+      tell(judged.judge(input));
+    }
   }
 }

@@ -21,22 +21,22 @@ import network.superblock.embedded.Port;
 import network.superblock.embedded.ProcessWatchdog;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.envelope.KeyRing;
+import network.superblock.messages.envelope.SenderKeys;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.hash.Keccak256;
-import network.superblock.runtime.clock.WallClock;
-import network.superblock.runtime.kafka.KeyRing;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.runtime.settings.SettingsAutoConfiguration;
-import network.superblock.runtime.tracing.TracingAutoConfiguration;
-import network.superblock.wire.Role;
-import network.superblock.wire.Sender;
-import network.superblock.wire.envelope.SenderKeys;
-import network.superblock.wire.signature.SigningKey;
+import network.superblock.service.clock.WallClock;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.settings.SettingsAutoConfiguration;
+import network.superblock.service.tracing.TracingAutoConfiguration;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
@@ -94,7 +94,9 @@ final class TestNetwork implements AutoCloseable {
   }
 
   synchronized ScriptedPublisher publisher() {
-    if (publisher.isEmpty()) publisher = Optional.of(new ScriptedPublisher(this));
+    if (publisher.isEmpty()) {
+      publisher = Optional.of(new ScriptedPublisher(this));
+    }
     return publisher.get();
   }
 
@@ -244,7 +246,7 @@ final class TestNetwork implements AutoCloseable {
 
   /** What L1 would say; the runtime's own tests read it from a real node. */
   @Configuration(proxyBeanMethods = false)
-  @Import(network.superblock.runtime.kafka.TopicsAutoConfiguration.class)
+  @Import(network.superblock.service.kafka.TopicsAutoConfiguration.class)
   static class Registry {
 
     @Bean

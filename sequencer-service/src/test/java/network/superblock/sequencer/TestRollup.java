@@ -11,34 +11,34 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.anvil.AnvilClient;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.contracts.RollupDeployment;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.embedded.ethereum.NodeOptions;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.ethereum.BlockHeader;
-import network.superblock.protocol.ethereum.CallFrame;
-import network.superblock.protocol.message.BlockRef;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.block.CallFrame;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.sequencer.BlockAttributes;
-import network.superblock.runtime.clock.WallClock;
-import network.superblock.runtime.execution.BuildResult;
-import network.superblock.runtime.execution.ExecutionClient;
-import network.superblock.runtime.execution.PayloadStatus;
-import network.superblock.runtime.execution.anvil.AnvilClient;
-import network.superblock.runtime.execution.geth.EngineToken;
-import network.superblock.runtime.execution.geth.GethClient;
-import network.superblock.runtime.execution.rpc.Hex;
-import network.superblock.runtime.jsonrpc.TestNodes;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
-import network.superblock.wire.signature.SigningKey;
-import network.superblock.wire.transaction.SignedTransaction;
-import network.superblock.wire.transaction.Transaction;
-import network.superblock.wire.transaction.Wei;
+import network.superblock.service.clock.WallClock;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
@@ -198,8 +198,9 @@ public final class TestRollup implements AutoCloseable {
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), DEPLOYER.address());
     if (!(client.build(attributes, creations) instanceof BuildResult.Built(var payload))
         || !(client.adopt(payload) instanceof PayloadStatus.Valid)
-        || client.trace(payload).stream().anyMatch(CallFrame::failed))
+        || client.trace(payload).stream().anyMatch(CallFrame::failed)) {
       throw new AssertionError("the contracts could not be deployed");
+    }
     return payload.header();
   }
 

@@ -11,8 +11,8 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.slot.Publisher;
 import network.superblock.protocol.slot.PublisherEffect;
 import network.superblock.protocol.slot.PublisherInput;
-import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.lifecycle.Failures;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.lifecycle.Failures;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
 import network.superblock.slot.kafka.SlotLogWriter;
 import org.slf4j.Logger;
@@ -55,7 +55,7 @@ final class PublisherLoop {
   }
 
   void accept(List<SlotInput> batch) {
-    for (var input : batch)
+    for (var input : batch) {
       switch (input) {
         case SlotInput.EntryRead(var entry) -> {
           take(new PublisherInput.LogRead(entry.record()));
@@ -67,14 +67,18 @@ final class PublisherLoop {
         }
         case SlotInput.TimerFired(var at) -> {
           // The inbox cannot cancel a timer, so an alarm that was replaced is ignored here.
-          if (at.equals(alarm)) take(new PublisherInput.TimePassed());
+          if (at.equals(alarm)) {
+            take(new PublisherInput.TimePassed());
+          }
         }
         case SlotInput.OtherInput(var told) -> {
-          if (told instanceof PublisherInput.InputRead read)
+          if (told instanceof PublisherInput.InputRead read) {
             observers.forEach(observer -> observer.received(read.message()));
+          }
           take(told);
         }
       }
+    }
   }
 
   private void take(PublisherInput input) {
@@ -82,7 +86,9 @@ final class PublisherLoop {
     publisher.on(input, clock.instant()).forEach(this::carryOut);
     var standing = publisher.standing();
     if (before.getClass().equals(standing.getClass())
-        && !(input instanceof PublisherInput.LogCaughtUp)) return;
+        && !(input instanceof PublisherInput.LogCaughtUp)) {
+      return;
+    }
     log.info("{}, term {}", standing.getClass().getSimpleName(), standing.term());
     observers.forEach(observer -> observer.standing(standing));
   }
@@ -120,9 +126,10 @@ final class PublisherLoop {
   private void answer(Term term, CompletableFuture<?> appended, Supplier<SlotInput> success) {
     var _ =
         appended.whenComplete((_, failure) -> {
-          if (failure != null)
+          if (failure != null) {
             log.warn(
                 "term {} ends: the log did not acknowledge: {}", term, Failures.describe(failure));
+          }
           var answer =
               failure == null
                   ? success.get()

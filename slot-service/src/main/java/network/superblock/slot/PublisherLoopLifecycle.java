@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import network.superblock.messages.Sender;
 import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.Publisher;
-import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.inbox.InboxOptions;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.runtime.lifecycle.ServiceTask;
-import network.superblock.runtime.settings.NetworkProperties;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.inbox.InboxOptions;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.lifecycle.ServiceTask;
+import network.superblock.service.settings.NetworkProperties;
 import network.superblock.slot.kafka.KafkaPublisherInputs;
 import network.superblock.slot.kafka.SlotLogReader;
 import network.superblock.slot.kafka.SlotLogWriter;
 import network.superblock.slot.status.RecentSlotReports;
-import network.superblock.wire.Sender;
 import org.springframework.stereotype.Component;
 
 /** Runs one replica of the publisher: its inbox, its readers and its loop. */

@@ -3,9 +3,9 @@ package network.superblock.slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.slot.PublisherInput;
-import network.superblock.runtime.kafka.SlotEntry;
 
 /** An input in the replica's inbox. */
 public sealed interface SlotInput {

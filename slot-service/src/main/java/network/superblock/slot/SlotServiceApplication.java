@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.service.lifecycle.ServiceApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.embedded.junit.RawTopics;
-import network.superblock.embedded.junit.RunningService;
-import network.superblock.embedded.junit.SpoiledTopics;
+import network.superblock.messages.Role;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.message.SettlementEvent.RollBackReorgedOut;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
-import network.superblock.wire.Role;
-import network.superblock.wire.Topic;
+import network.superblock.testkit.RawTopics;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.SpoiledTopics;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,8 +51,9 @@ class BadInputTest {
   }
 
   private static void refusesRequests(RunningService service) {
-    for (var bad : List.of("/abc", "/-1", "/9999999999999999999999", "?limit=0", "?cursor=%25"))
+    for (var bad : List.of("/abc", "/-1", "/9999999999999999999999", "?limit=0", "?cursor=%25")) {
       problem(service, "/api/v1/slots" + bad, 400, "invalid-parameter");
+    }
     problem(service, "/api/v1/slots/999999999", 404, "not-found");
     assertThat(service.get("/v3/api-docs").body()).contains("/api/v1/slots/{slot}");
   }

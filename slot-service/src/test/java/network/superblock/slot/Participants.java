@@ -14,16 +14,20 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
-import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateRef;
@@ -43,13 +47,9 @@ import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.TopicReader;
+import network.superblock.service.kafka.TopicWriter;
 
 /**
  * Rollups, queue and block store that do their part at once, as the slot topic tells them: there is
@@ -132,7 +132,9 @@ final class Participants implements AutoCloseable {
           votes,
           Topic.VOTE,
           new Vote(start.instance(), start.bundle().firstId(), chain, number, ballot));
-      if (!changeTheirMind || !chain.equals(A)) return;
+      if (!changeTheirMind || !chain.equals(A)) {
+        return;
+      }
       write(votes, Topic.VOTE, new VoteWithdrawn(start.instance(), chain, number));
       var against = new Vote.Ballot.Abort(REVERTED);
       write(
@@ -164,7 +166,9 @@ final class Participants implements AutoCloseable {
 
   /** Says what L1 did to superblocks. */
   void tell(SettlementEvent... events) {
-    for (var event : events) write(superblocks, Topic.SUPERBLOCK, event);
+    for (var event : events) {
+      write(superblocks, Topic.SUPERBLOCK, event);
+    }
   }
 
   private void write(TopicWriter writer, Topic topic, ProtocolMessage message) {
@@ -172,7 +176,9 @@ final class Participants implements AutoCloseable {
         writer
             .append(OutgoingMessage.of(topic, message))
             .whenComplete((_, failure) -> {
-              if (failure != null) failures.add(failure);
+              if (failure != null) {
+                failures.add(failure);
+              }
             });
   }
 

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
 import java.util.Optional;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
-import network.superblock.runtime.failpoint.HeldPoint;
-import network.superblock.runtime.kafka.SlotEntry;
+import network.superblock.service.failpoint.HeldPoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,8 +37,9 @@ class TakeOverTest {
         await().atMost(LONG).until(() -> closingOf(last, participants).isPresent());
         var closed = closingOf(last, participants).orElseThrow();
         assertThat(closed.leftOut()).isEmpty();
-        if (last.decision().isCommit())
+        if (last.decision().isCommit()) {
           assertThat(((Outcome.Built) closed.outcome()).xts()).containsKey(last.instance());
+        }
       }
       participants.awaitBuilt(1);
       participants.assertThatNothingContradicts();

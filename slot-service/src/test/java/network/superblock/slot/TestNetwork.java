@@ -17,33 +17,33 @@ import java.util.stream.Stream;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
-import network.superblock.embedded.junit.CutLine;
-import network.superblock.embedded.junit.TestL1;
-import network.superblock.embedded.junit.WrongClock;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.KeyRing;
+import network.superblock.messages.envelope.SenderKeys;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.hash.Keccak256;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.ActiveRollups;
-import network.superblock.runtime.clock.WallClock;
-import network.superblock.runtime.kafka.KeyRing;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.runtime.settings.SettingsAutoConfiguration;
-import network.superblock.runtime.tracing.TracingAutoConfiguration;
-import network.superblock.wire.Role;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.SenderKeys;
-import network.superblock.wire.signature.SigningKey;
+import network.superblock.service.clock.WallClock;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.settings.SettingsAutoConfiguration;
+import network.superblock.service.tracing.TracingAutoConfiguration;
+import network.superblock.testkit.CutLine;
+import network.superblock.testkit.TestL1;
+import network.superblock.testkit.WrongClock;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -174,7 +174,9 @@ final class TestNetwork implements AutoCloseable {
 
   void stopPublisher(String name) {
     var context = open.remove(slots(name));
-    if (context != null) context.close();
+    if (context != null) {
+      context.close();
+    }
   }
 
   /** Cuts off all that the slot topic holds, as retention does; the offset of its next record. */
@@ -272,7 +274,7 @@ final class TestNetwork implements AutoCloseable {
   /** What L1 would say, for the tests that have none. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnProperty(name = "superblock.l1.url", matchIfMissing = true, havingValue = "none")
-  @Import(network.superblock.runtime.kafka.TopicsAutoConfiguration.class)
+  @Import(network.superblock.service.kafka.TopicsAutoConfiguration.class)
   static class Registry {
 
     @Bean
@@ -294,7 +296,9 @@ final class TestNetwork implements AutoCloseable {
     @Bean
     ActiveRollupSource rollups() {
       var anchors = new TreeMap<ChainId, BlockRef>();
-      for (var chain : List.of(A, B)) anchors.put(chain, anchorOf(chain));
+      for (var chain : List.of(A, B)) {
+        anchors.put(chain, anchorOf(chain));
+      }
       var active = new ActiveRollups(new L1BlockRef(1, Hash32.ZERO), anchors);
       return _ -> Optional.of(active);
     }

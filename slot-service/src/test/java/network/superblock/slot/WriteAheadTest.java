@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import network.superblock.embedded.Polling;
-import network.superblock.embedded.junit.RunningService;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason.VotedDown;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
-import network.superblock.runtime.failpoint.HeldPoint;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
+import network.superblock.service.failpoint.HeldPoint;
+import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -58,7 +58,9 @@ class WriteAheadTest {
       }
       // Now and then the log answers before the leader can go on without the answer.
       var hasGathered = false;
-      while (!hasGathered) hasGathered = gathersWhileRecordsAreOnTheirWay(leader, participants);
+      while (!hasGathered) {
+        hasGathered = gathersWhileRecordsAreOnTheirWay(leader, participants);
+      }
       participants.awaitBuilt(2);
       participants.assertThatNothingContradicts();
     }
@@ -74,7 +76,9 @@ class WriteAheadTest {
     try (var held = HeldPoint.at("slot.acknowledged.StartSc")) {
       participants.haveXts = true;
       assertThat(held.isReachedWithin(LONG)).isTrue();
-      if (!Polling.until(GATHERING, () -> votesAgainst(leader) > against)) return false;
+      if (!Polling.until(GATHERING, () -> votesAgainst(leader) > against)) {
+        return false;
+      }
       start = participants.all(StartSc.class).getLast();
     } finally {
       participants.changeTheirMind = false;
@@ -84,7 +88,9 @@ class WriteAheadTest {
         .until(() -> !decisionsOn(start, participants.all(Decided.class)).isEmpty());
     var decided = (Decided) decisionsOn(start, participants.all(Decided.class)).getFirst();
     // The timer or the other votes may have decided before the withdrawal came.
-    if (!(decided.decision() instanceof Decision.Abort(VotedDown _, _))) return false;
+    if (!(decided.decision() instanceof Decision.Abort(VotedDown _, _))) {
+      return false;
+    }
     assertThat(participants.batchOf(decided))
         .anyMatch(record ->
             record instanceof VoteReleased released

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.messages.Topic;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.postgres.AnnouncementOutbox;
 import network.superblock.superblock.postgres.AnnouncementOutbox.Announcement;
-import network.superblock.wire.Topic;
 import org.springframework.stereotype.Component;
 
 /**

@@ -10,8 +10,12 @@ package network.superblock.superblock;
 record GasRules(long max, int bufferPercent) {
 
   GasRules {
-    if (max < 21_000) throw new IllegalArgumentException("no transaction fits in gas " + max);
-    if (bufferPercent < 0) throw new IllegalArgumentException("gas buffer must not be negative");
+    if (max < 21_000) {
+      throw new IllegalArgumentException("no transaction fits in gas " + max);
+    }
+    if (bufferPercent < 0) {
+      throw new IllegalArgumentException("gas buffer must not be negative");
+    }
   }
 
   long limitFor(long estimate, int superblocks) {

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.DependencyMonitor;
-import network.superblock.runtime.lifecycle.Failures;
-import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.runtime.lifecycle.Threads;
+import network.superblock.service.lifecycle.BackOff;
+import network.superblock.service.lifecycle.DependencyMonitor;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.Outage;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.lifecycle.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Status;
@@ -68,7 +68,9 @@ final class PollingLoop {
         var _ = wakeUps.tryAcquire(interval.toNanos(), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException | RuntimeException | Error e) {
-      if (!closed) serviceStop.because(name + " failed", e);
+      if (!closed) {
+        serviceStop.because(name + " failed", e);
+      }
     }
   }
 
@@ -82,12 +84,15 @@ final class PollingLoop {
   }
 
   private void report(Throwable failure) {
-    if (!failing) log.info("{} will try again: {}", name, Failures.describe(failure));
+    if (!failing) {
+      log.info("{} will try again: {}", name, Failures.describe(failure));
+    }
     failing = true;
     // A DependencyMonitor that is down has logged the outage already, so do not warn again.
-    if (monitors.stream().anyMatch(monitor -> !monitor.health().getStatus().equals(Status.UP)))
+    if (monitors.stream().anyMatch(monitor -> !monitor.health().getStatus().equals(Status.UP))) {
       unexplainedFailures = 0;
-    else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING)
+    } else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING) {
       outage.failed(name + " keeps failing: " + Failures.describe(failure));
+    }
   }
 }

@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.runtime.failpoint.Failpoints;
+import network.superblock.service.failpoint.Failpoints;
 import network.superblock.superblock.PublishingStatus.Stuck;
 import network.superblock.superblock.l1.GasAnswer;
 import network.superblock.superblock.l1.L1Receipt;
@@ -103,7 +103,9 @@ final class PublicationSender {
           attempt, publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT, view);
     }
     // One bad superblock must not hold up those before it. Older contracts also lack publishAll.
-    if (headers.size() > 1) return publish(publish, headers.subList(0, 1), view);
+    if (headers.size() > 1) {
+      return publish(publish, headers.subList(0, 1), view);
+    }
 
     metrics.sending(SendOutcome.REVERTING);
     var reason =
@@ -147,7 +149,9 @@ final class PublicationSender {
                 nodeMessage);
     var words = nodeMessage.toLowerCase(Locale.ROOT);
     // Our replacements always outbid our own transactions, so the one in the way is not ours.
-    if (words.contains("replace")) return facts + ". " + keyIsShared();
+    if (words.contains("replace")) {
+      return facts + ". " + keyIsShared();
+    }
     return words.contains("funds") ? facts + ". The operator must fund " + l1.publisher() : facts;
   }
 

@@ -5,14 +5,14 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.lifecycle.DependencyMonitor;
-import network.superblock.runtime.lifecycle.Failures;
-import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.runtime.lifecycle.ServiceTask;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.clients.l1.L1Properties;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.lifecycle.DependencyMonitor;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.Outage;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.lifecycle.ServiceTask;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.postgres.SettlementStore;
 import network.superblock.superblock.postgres.WriterFence;
 import org.springframework.stereotype.Component;
@@ -98,7 +98,9 @@ final class ServiceLoops implements ServiceTask {
   private void settle() {
     try {
       // L1 must be compared with the whole log.
-      if (caughtUp) driver.look();
+      if (caughtUp) {
+        driver.look();
+      }
     } catch (RuntimeException e) {
       driver.away(Failures.describe(e));
       throw e;

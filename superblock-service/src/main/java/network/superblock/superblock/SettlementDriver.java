@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.PublishingStatus.Behind;
 import network.superblock.superblock.PublishingStatus.Halted;
 import network.superblock.superblock.PublishingStatus.Held;
@@ -84,7 +84,9 @@ final class SettlementDriver {
 
   /** Polls L1 once and acts on the result. */
   void look() {
-    if (pollsToSkip.decrementAndGet() > 0 && isIdle()) return;
+    if (pollsToSkip.decrementAndGet() > 0 && isIdle()) {
+      return;
+    }
     pollsToSkip.set(POLLS_PER_IDLE_LOOK);
     try {
       compare();
@@ -96,9 +98,13 @@ final class SettlementDriver {
 
   /** Finds out with at most one call that there is nothing to send and that L1 has no news. */
   private boolean isIdle() {
-    if (!(health.status() instanceof Working working) || working.missing() > 0) return false;
+    if (!(health.status() instanceof Working working) || working.missing() > 0) {
+      return false;
+    }
     var view = previous.orElseThrow();
-    if (!isAllFinal) return l1.latestBlock().equals(view.latest());
+    if (!isAllFinal) {
+      return l1.latestBlock().equals(view.latest());
+    }
     // All is final, so only a rollback can change L1. That takes minutes, so check it seldom.
     var isHeadCheckDue = pollsToSkip.get() == POLLS_PER_IDLE_LOOK / 2;
     return !isHeadCheckDue || l1.head().equals(view.head());
@@ -158,18 +164,24 @@ final class SettlementDriver {
     }
     var fault = audit.run(view);
     // A superblock on top of a faulty one would have to be rolled back.
-    if (fault.isPresent()) report(refused(fault.get()));
-    else publish(changes.isEmpty() ? standing : await(store.standing()), view);
+    if (fault.isPresent()) {
+      report(refused(fault.get()));
+    } else {
+      publish(changes.isEmpty() ? standing : await(store.standing()), view);
+    }
   }
 
   private void apply(List<L1Change> changes) {
     var transactions = new HashSet<Hash32>();
     for (var applied : await(store.apply(changes))) {
-      if (!(applied.change() instanceof L1Change.Followed)) log.info("L1: {}", applied.change());
+      if (!(applied.change() instanceof L1Change.Followed)) {
+        log.info("L1: {}", applied.change());
+      }
       metrics.applied(applied);
       if (applied.change() instanceof L1Change.Included included
-          && transactions.add(included.where().transaction()))
+          && transactions.add(included.where().transaction())) {
         sender.receipt(included.where().transaction()).ifPresent(metrics::mined);
+      }
     }
   }
 
@@ -185,12 +197,14 @@ final class SettlementDriver {
             .next(standing, view, attempt)
             .filter(_ -> !l1.hasPublishedSince(view))
             .flatMap(action -> sender.carryOut(action, stored, view));
-    if (standing.gate() instanceof RollBackHold.Held(var rollBack)) report(new Held(rollBack));
-    else
+    if (standing.gate() instanceof RollBackHold.Held(var rollBack)) {
+      report(new Held(rollBack));
+    } else {
       report(
           await(store.refusal())
               .<PublishingStatus>map(this::refused)
               .orElseGet(() -> outcome.orElseGet(() -> working(standing, view))));
+    }
   }
 
   private Optional<StoredAttempt> attempt(Nonce nonce) {
@@ -201,13 +215,16 @@ final class SettlementDriver {
   private void reportSpent(L1View before, L1View now) {
     var nonce = before.nonce();
     if (now.nonce().compareTo(nonce) <= 0
-        || now.head().number().compareTo(before.head().number()) > 0) return;
+        || now.head().number().compareTo(before.head().number()) > 0) {
+      return;
+    }
     var receipt = attempt(nonce).flatMap(ours -> sender.receipt(ours.transaction().hash()));
     if (receipt.isPresent() && !receipt.get().succeeded()) {
       log.warn("our L1 transaction with nonce {} was reverted", nonce);
       metrics.mined(receipt.get());
-    } else if (receipt.isEmpty() && now.rollBacks() == before.rollBacks())
+    } else if (receipt.isEmpty() && now.rollBacks() == before.rollBacks()) {
       log.warn("an unknown transaction has spent nonce {}. {}", nonce, sender.keyIsShared());
+    }
   }
 
   private static Working working(StoredSettlement standing, L1View view) {
@@ -231,8 +248,11 @@ final class SettlementDriver {
     var high = Math.min(standing.highest().value(), view.head().number().value());
     while (low < high) {
       var middle = low + (high - low + 1) / 2;
-      if (isAgreed(new SuperblockNumber(middle), view)) low = middle;
-      else high = middle - 1;
+      if (isAgreed(new SuperblockNumber(middle), view)) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
     }
     return new SuperblockNumber(low);
   }

@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.RollupLedger.Membership;
@@ -12,11 +14,9 @@ import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicReader;
+import network.superblock.service.kafka.SlotReceiver;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicReader;
 import network.superblock.superblock.check.PrePublishCheck;
 import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.superblock.metrics.SuperblockMetrics;
@@ -58,7 +58,9 @@ final class SlotFollower implements SlotReceiver {
     lastStart = from;
     place = from;
     onSuperblock = listener;
-    if (!from.equals(SlotLogPosition.BEGINNING)) settled = Optional.empty();
+    if (!from.equals(SlotLogPosition.BEGINNING)) {
+      settled = Optional.empty();
+    }
     return topics.readSlots("slots", from, this);
   }
 
@@ -66,26 +68,35 @@ final class SlotFollower implements SlotReceiver {
   public void receive(List<SlotEntry> entries) {
     for (var entry : entries) {
       // A call that failed half way is repeated as a whole.
-      if (entry.offset() < place.next()) continue;
+      if (entry.offset() < place.next()) {
+        continue;
+      }
       read(entry);
       place = entry.after();
     }
   }
 
   private void read(SlotEntry entry) {
-    if (entry.record() instanceof Opens opens) start(opens);
-    if (entry.record() instanceof SlotClosed closed)
+    if (entry.record() instanceof Opens opens) {
+      start(opens);
+    }
+    if (entry.record() instanceof SlotClosed closed) {
       settled.ifPresent(before -> keep(before, closed, entry.timestamp()));
+    }
   }
 
   private void start(Opens opens) {
     var ledger = opens.opening().ledger();
-    if (opens instanceof StartSlot) settled.ifPresent(known -> requireToFollow(known, ledger));
+    if (opens instanceof StartSlot) {
+      settled.ifPresent(known -> requireToFollow(known, ledger));
+    }
     var heads = new TreeMap<ChainId, ChainHead>();
     ledger
         .rollups()
         .forEach((chain, rollup) -> {
-          if (rollup.membership() != Membership.RETIRED) heads.put(chain, rollup.settled());
+          if (rollup.membership() != Membership.RETIRED) {
+            heads.put(chain, rollup.settled());
+          }
         });
     settled = Optional.of(new SettledState(ledger.number(), ledger.hash(), ledger.built(), heads));
     rollBacks = ledger.rollBacks();
@@ -95,10 +106,14 @@ final class SlotFollower implements SlotReceiver {
   private void keep(SettledState before, SlotClosed closed, Instant at) {
     var slot = PrePublishCheck.of(before, rollBacks, closed, at);
     var kept = store.keep(slot, lastStart).blockOptional().orElseThrow();
-    if (slot instanceof SlotCheckResult.Built built) settled = Optional.of(built.settled());
+    if (slot instanceof SlotCheckResult.Built built) {
+      settled = Optional.of(built.settled());
+    }
     report(slot, kept);
     metrics.kept(slot, kept);
-    if (slot instanceof SlotCheckResult.Built) onSuperblock.run();
+    if (slot instanceof SlotCheckResult.Built) {
+      onSuperblock.run();
+    }
   }
 
   private static void report(SlotCheckResult slot, SlotResult kept) {
@@ -121,9 +136,10 @@ final class SlotFollower implements SlotReceiver {
 
   /** Refuses a log that has a gap or belongs to another network. */
   private static void requireToFollow(SettledState known, Ledger ledger) {
-    if (!known.number().equals(ledger.number()) || !known.hash().equals(ledger.hash()))
+    if (!known.number().equals(ledger.number()) || !known.hash().equals(ledger.hash())) {
       throw new IllegalStateException(
           "a slot starts after superblock %s %s, but this service knows the superblocks up to %s %s"
               .formatted(ledger.number(), ledger.hash(), known.number(), known.hash()));
+    }
   }
 }

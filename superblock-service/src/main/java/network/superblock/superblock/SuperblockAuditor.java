@@ -55,7 +55,9 @@ final class SuperblockAuditor {
    * @return the lowest superblock at fault; empty if none is known
    */
   Optional<SuperblockFault> run(L1View view) {
-    for (var number : due(view.head().number())) verify(number, view);
+    for (var number : due(view.head().number())) {
+      verify(number, view);
+    }
     return superblocks.faultAbove(GENESIS).blockOptional();
   }
 
@@ -69,9 +71,15 @@ final class SuperblockAuditor {
             .blockOptional()
             .map(SuperblockFault::number)
             .orElse(GENESIS);
-    if (lastFaulty.value() > 0) due.add(lastFaulty);
-    if (next < 1 || next > head.value()) next = head.value();
-    if (next > 0) due.add(new SuperblockNumber(next--));
+    if (lastFaulty.value() > 0) {
+      due.add(lastFaulty);
+    }
+    if (next < 1 || next > head.value()) {
+      next = head.value();
+    }
+    if (next > 0) {
+      due.add(new SuperblockNumber(next--));
+    }
     return due;
   }
 
@@ -81,8 +89,9 @@ final class SuperblockAuditor {
       case Lookup.Damaged(var reason) -> found(number, Optional.of(reason));
       case Lookup.Found kept -> {
         // The contract no longer holds superblocks above a rollback that is not final.
-        if (!kept.onL1() || number.compareTo(view.head().number()) <= 0)
+        if (!kept.onL1() || number.compareTo(view.head().number()) <= 0) {
           found(number, faultOf(kept, view));
+        }
       }
     }
   }
@@ -99,9 +108,14 @@ final class SuperblockAuditor {
 
   private void found(SuperblockNumber number, Optional<String> fault) {
     metrics.verified(fault);
-    if (!await(superblocks.verified(number, fault))) return;
-    if (fault.isPresent()) log.error("superblock {} fails its check: {}", number, fault.get());
-    else log.warn("superblock {} passes its check again", number);
+    if (!await(superblocks.verified(number, fault))) {
+      return;
+    }
+    if (fault.isPresent()) {
+      log.error("superblock {} fails its check: {}", number, fault.get());
+    } else {
+      log.warn("superblock {} passes its check again", number);
+    }
   }
 
   private static <T> T await(Mono<T> mono) {

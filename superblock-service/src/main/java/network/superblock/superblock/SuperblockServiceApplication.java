@@ -1,11 +1,11 @@
 package network.superblock.superblock;
 
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.runtime.settings.NetworkProperties;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.service.settings.NetworkProperties;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;

@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
-import network.superblock.embedded.junit.CutLine;
-import network.superblock.embedded.junit.LaggingBalancer;
-import network.superblock.embedded.junit.RecordedMetrics;
-import network.superblock.embedded.junit.TestSigner;
 import network.superblock.superblock.l1.TestL1;
+import network.superblock.testkit.CutLine;
+import network.superblock.testkit.LaggingBalancer;
+import network.superblock.testkit.RecordedMetrics;
+import network.superblock.testkit.TestSigner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +39,9 @@ class L1FaultsTest {
 
   @AfterEach
   void leaveNothingWaiting() {
-    if (hasOtherSettings) restart(Map.of());
+    if (hasOtherSettings) {
+      restart(Map.of());
+    }
     l1.nextBaseFee(GWEI);
     network.mineUntil(network.build().number(), "FINALIZED");
   }
@@ -160,7 +162,9 @@ class L1FaultsTest {
 
     l1.nextBaseFee(GWEI);
     l1.mine(1);
-    for (var number : numbers) network.awaitStatus(number, "SENT");
+    for (var number : numbers) {
+      network.awaitStatus(number, "SENT");
+    }
     l1.mine(1);
     network.awaitStatus(numbers.getLast(), "INCLUDED");
     network.mineUntil(numbers.getLast(), "FINALIZED");

@@ -1,6 +1,6 @@
 package network.superblock.superblock;
 
-import static network.superblock.embedded.junit.RunningService.assertUnavailable;
+import static network.superblock.testkit.RunningService.assertUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,22 +11,22 @@ import java.util.List;
 import java.util.Map;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
-import network.superblock.embedded.junit.CutLine;
-import network.superblock.embedded.junit.PostgresAdmin;
-import network.superblock.embedded.junit.RunningService;
-import network.superblock.embedded.junit.SharedPostgres;
-import network.superblock.embedded.junit.SmallDatabase;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.PostgresDatabase;
+import network.superblock.messages.Sender;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
 import network.superblock.protocol.message.SuperblockStatus.Included;
 import network.superblock.protocol.message.SuperblockStatus.Published;
-import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.l1.TestL1;
-import network.superblock.wire.Sender;
+import network.superblock.testkit.CutLine;
+import network.superblock.testkit.PostgresAdmin;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.SharedPostgres;
+import network.superblock.testkit.SmallDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;

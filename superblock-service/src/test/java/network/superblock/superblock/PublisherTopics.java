@@ -6,23 +6,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import network.superblock.embedded.junit.ManualPublisher;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.Decoding;
+import network.superblock.messages.MessageCodec;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeSigner;
+import network.superblock.messages.envelope.NetworkId;
+import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.protocol.Term;
-import network.superblock.protocol.hash.Keccak256;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
-import network.superblock.wire.Decoding;
-import network.superblock.wire.MessageCodec;
-import network.superblock.wire.Role;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.EnvelopeSigner;
-import network.superblock.wire.envelope.NetworkId;
-import network.superblock.wire.envelope.SignedRecord;
-import network.superblock.wire.signature.SigningKey;
+import network.superblock.testkit.ManualPublisher;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -78,8 +78,9 @@ final class PublisherTopics implements AutoCloseable {
   /** Everything that the service has ever told the network. */
   List<ProtocolMessage> announced() {
     for (var record : consumer.poll(Duration.ofMillis(20))) {
-      if (!(MessageCodec.decode(Bytes.of(record.value())) instanceof Decoding.Decoded decoded))
+      if (!(MessageCodec.decode(Bytes.of(record.value())) instanceof Decoding.Decoded decoded)) {
         throw new AssertionError("not a message");
+      }
       announced.add(decoded.message());
     }
     return List.copyOf(announced);
@@ -97,8 +98,9 @@ final class PublisherTopics implements AutoCloseable {
             signed.topic().topicName(),
             signed.key().isEmpty() ? null : signed.key().toArray(),
             signed.value().toArray());
-    for (var header : signed.headers())
+    for (var header : signed.headers()) {
       record.headers().add(header.key(), header.value().toArray());
+    }
     return record;
   }
 }

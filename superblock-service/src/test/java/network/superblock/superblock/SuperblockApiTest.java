@@ -9,12 +9,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.embedded.junit.RawTopics;
-import network.superblock.embedded.junit.RunningService;
-import network.superblock.embedded.junit.SpoiledTopics;
+import network.superblock.messages.Role;
+import network.superblock.messages.Topic;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
-import network.superblock.wire.Role;
-import network.superblock.wire.Topic;
+import network.superblock.testkit.RawTopics;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.SpoiledTopics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -55,11 +55,17 @@ class SuperblockApiTest {
     var types = new ArrayList<String>();
     try (var lines = lines(eventsAfter(0))) {
       for (var line : (Iterable<String>) lines::iterator) {
-        if (!line.startsWith("data:")) continue;
+        if (!line.startsWith("data:")) {
+          continue;
+        }
         var event = JsonMapper.shared().readTree(line.substring(5));
-        if (event.path("number").asLong(-1) != number) continue;
+        if (event.path("number").asLong(-1) != number) {
+          continue;
+        }
         types.add(event.get("type").asString());
-        if (types.getLast().equals("superblock-finalized")) break;
+        if (types.getLast().equals("superblock-finalized")) {
+          break;
+        }
       }
     }
     assertThat(types)

@@ -13,14 +13,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.superblock.contracts.SettlementContract;
-import network.superblock.embedded.junit.RecordedMetrics;
-import network.superblock.embedded.junit.WrongClock;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent;
@@ -34,6 +32,8 @@ import network.superblock.protocol.message.SuperblockStatus.Reorged;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.postgres.AnnouncementOutbox;
+import network.superblock.testkit.RecordedMetrics;
+import network.superblock.testkit.WrongClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -212,17 +212,19 @@ class SuperblockServiceTest {
     assertThat(first.lastValid()).isEqualTo(state);
     var late = network.build();
     var again = awaitRollBack(late);
-    for (var isVoid : List.of(second, held, late))
+    for (var isVoid : List.of(second, held, late)) {
       assertThat(network.superblock(isVoid.built().hash()).get("status").asString())
           .isEqualTo("ROLLED_BACK");
+    }
 
     network.rollBack(first);
     assertThat(network.script.rollBacks()).as("it says too little").isLessThan(first.ordinal());
     network.rollBack(again);
     var next = network.build();
     assertThat(number(next)).isEqualTo(number(lastValid) + 1);
-    for (var isVoid : List.of(second, held, late))
+    for (var isVoid : List.of(second, held, late)) {
       assertThat(next.built().xts()).containsAllEntriesOf(isVoid.built().xts());
+    }
     network.mineUntil(number(next), "FINALIZED");
     assertThat(hash(network.superblock(number(next)).get("hash"))).isEqualTo(next.built().hash());
   }
@@ -355,10 +357,11 @@ class SuperblockServiceTest {
           network.mineUntil(number(network.build()), "FINALIZED");
           return network.metric("superblock_clock_ahead_seconds_max", "") > 0;
         });
-    for (var sender : List.of(PublisherTopics.LEADER.id()))
+    for (var sender : List.of(PublisherTopics.LEADER.id())) {
       assertThat(network.metric("superblock_clock_ahead_seconds_max", sender))
           .isPositive()
           .isLessThanOrEqualTo(2);
+    }
     network.stopService();
     network.startService();
   }

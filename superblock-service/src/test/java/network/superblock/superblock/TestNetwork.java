@@ -20,17 +20,17 @@ import java.util.Map;
 import java.util.Optional;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
-import network.superblock.embedded.junit.SharedPostgres;
-import network.superblock.embedded.junit.WrongClock;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.PostgresDatabase;
+import network.superblock.messages.Sender;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
-import network.superblock.runtime.lifecycle.ServiceApplication;
+import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.l1.TestL1;
-import network.superblock.wire.Sender;
+import network.superblock.testkit.SharedPostgres;
+import network.superblock.testkit.WrongClock;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -152,7 +152,9 @@ final class TestNetwork implements AutoCloseable {
     return inTables(statement -> {
       var found = new ArrayList<String>();
       var rows = statement.executeQuery(query);
-      while (rows.next()) found.add(rows.getString(1));
+      while (rows.next()) {
+        found.add(rows.getString(1));
+      }
       return found;
     });
   }

@@ -4,7 +4,7 @@ import static network.superblock.superblock.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import network.superblock.runtime.failpoint.HeldPoint;
+import network.superblock.service.failpoint.HeldPoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

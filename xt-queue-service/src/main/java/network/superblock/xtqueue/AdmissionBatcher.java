@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import network.superblock.protocol.queue.RequestLimits;
-import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.inbox.InboxOptions;
-import network.superblock.runtime.inbox.InboxStoppedException;
-import network.superblock.runtime.inbox.Inboxes;
-import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.runtime.tracing.XtTracer;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.inbox.InboxOptions;
+import network.superblock.service.inbox.InboxStoppedException;
+import network.superblock.service.inbox.Inboxes;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.tracing.XtTracer;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
@@ -84,7 +84,9 @@ public final class AdmissionBatcher implements AutoCloseable {
             Math.toIntExact(RequestLimits.sizeOf(request.xt())),
             new CompletableFuture<>());
     if (freeBytes.tryAcquire(waiting.bytes())) {
-      if (inbox.offer(waiting)) return waiting.answer();
+      if (inbox.offer(waiting)) {
+        return waiting.answer();
+      }
       freeBytes.release(waiting.bytes());
     }
     throw new UnavailableException("requests come faster than they can be stored");
@@ -101,15 +103,18 @@ public final class AdmissionBatcher implements AutoCloseable {
     try {
       var answers = store.admit(batch.stream().map(PendingAdmission::request).toList());
       Failpoints.reach("xt-queue.admitted");
-      for (var i = 0; i < batch.size(); i++) answer(batch.get(i), answers.get(i));
+      for (var i = 0; i < batch.size(); i++) {
+        answer(batch.get(i), answers.get(i));
+      }
     } catch (RuntimeException e) {
       batch.forEach(each -> each.answer().completeExceptionally(e));
     }
   }
 
   private void answer(PendingAdmission waiting, AdmissionResult admission) {
-    if (admission instanceof AdmissionResult.Queued(var xt))
+    if (admission instanceof AdmissionResult.Queued(var xt)) {
       tracer.admitted(xt, waiting.request().receivedAt());
+    }
     waiting.answer().complete(admission);
   }
 }

@@ -8,18 +8,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.queue.OfferWindow;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
-import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.postgres.JsonRows;
-import network.superblock.runtime.postgres.TopicPositions.Lease;
-import network.superblock.wire.Topic;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.postgres.JsonRows;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.OfferRepository.OfferRow;
@@ -70,19 +70,28 @@ final class OfferWriter {
   /** Writes the offers and withdrawals that are due. */
   void offer(Lease lease, OpenSlot open, Instant now) {
     var traffic = rollups.traffic();
-    if (open.chains().isEmpty() || traffic == RollupStatusAndHaltSwitch.Traffic.NOT_READ_YET)
+    if (open.chains().isEmpty() || traffic == RollupStatusAndHaltSwitch.Traffic.NOT_READ_YET) {
       return;
+    }
     var halted = traffic == RollupStatusAndHaltSwitch.Traffic.HALTED;
-    if (mustResend.getAndSet(false)) resend(open.slot(), halted);
-    if (window.size() > 0) withdraw(open.slot(), halted);
-    if (!halted) fill(lease, open, now);
+    if (mustResend.getAndSet(false)) {
+      resend(open.slot(), halted);
+    }
+    if (window.size() > 0) {
+      withdraw(open.slot(), halted);
+    }
+    if (!halted) {
+      fill(lease, open, now);
+    }
   }
 
   private void resend(Slot slot, boolean halted) {
     withdrawn.clear();
     var marked = list(store.offered(slot));
     marked.forEach(row -> window.add(row.offer().id(), row.offer().xt().chains()));
-    if (!halted) write(marked.stream().filter(OfferRow::queued).map(OfferRow::offer).toList());
+    if (!halted) {
+      write(marked.stream().filter(OfferRow::queued).map(OfferRow::offer).toList());
+    }
   }
 
   private void withdraw(Slot slot, boolean all) {
@@ -96,9 +105,13 @@ final class OfferWriter {
   private void fill(Lease lease, OpenSlot open, Instant now) {
     var room = new JsonRows(window.withRoom(open.chains()));
     // An xT needs two chains.
-    if (room.rows().size() < 2) return;
+    if (room.rows().size() < 2) {
+      return;
+    }
     var chosen = window.fill(list(store.candidates(room, now, maxPerChain)), now);
-    if (chosen.isEmpty()) return;
+    if (chosen.isEmpty()) {
+      return;
+    }
     var marked =
         list(store.mark(JsonRows.of(chosen, WaitingXt::id), open.slot(), now, lease.epoch()));
     // A user may have withdrawn a chosen xT in the meantime.
@@ -110,12 +123,16 @@ final class OfferWriter {
   }
 
   private void write(List<? extends ProtocolMessage> messages) {
-    if (messages.isEmpty()) return;
+    if (messages.isEmpty()) {
+      return;
+    }
     var written =
         topic.append(messages.stream().map(each -> OutgoingMessage.of(Topic.XT, each)).toList());
     var _ =
         written.whenComplete((_, failure) -> {
-          if (failure != null) mustResend.set(true);
+          if (failure != null) {
+            mustResend.set(true);
+          }
         });
   }
 

@@ -6,17 +6,17 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.superblock.runtime.inbox.InboxOptions;
-import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.kafka.Receiver;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.postgres.LeaderLoop;
-import network.superblock.runtime.postgres.LogPosition;
-import network.superblock.runtime.postgres.TopicPositions.Lease;
-import network.superblock.wire.Topic;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.service.inbox.InboxOptions;
+import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.Receiver;
+import network.superblock.service.kafka.SlotReceiver;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.postgres.LeaderLoop;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.fold.OpenSlot;
 import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
 import network.superblock.xtqueue.postgres.QueueStore;
@@ -80,11 +80,15 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   protected void open() {
     SlotReceiver slots =
         entries -> {
-          for (var entry : entries) inbox().put(new SlotRead(entry));
+          for (var entry : entries) {
+            inbox().put(new SlotRead(entry));
+          }
         };
     Receiver outcomes =
         records -> {
-          for (var record : records) inbox().put(new TopicRead(record));
+          for (var record : records) {
+            inbox().put(new TopicRead(record));
+          }
         };
     var offsets = ReadFrom.offsets(lease.position().others());
     onClose(topics.readSlots("slots", lease.position().slot(), slots)::close);
@@ -96,13 +100,15 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   @Override
   protected void storeChanged() {
-    if (!isNoticePending.getAndSet(true)) inbox().at(Instant.EPOCH, new StoreChanged());
+    if (!isNoticePending.getAndSet(true)) {
+      inbox().at(Instant.EPOCH, new StoreChanged());
+    }
   }
 
   @Override
   protected void step(List<Input> inputs) {
     var batch = new RecordsAndAffectedKeys();
-    for (var input : inputs)
+    for (var input : inputs) {
       switch (input) {
         case SlotRead(var entry) when !position.isPast(entry) -> {
           position = position.after(entry);
@@ -118,30 +124,45 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         }
         case SlotRead _, TopicRead _, Ticked _ -> {}
       }
-    if (!batch.isEmpty()) fold(batch);
-    if (inputs.contains(new Ticked())) tick(clock.instant());
-    if (mayHaveWaiting) offers.offer(lease, slot, clock.instant());
+    }
+    if (!batch.isEmpty()) {
+      fold(batch);
+    }
+    if (inputs.contains(new Ticked())) {
+      tick(clock.instant());
+    }
+    if (mayHaveWaiting) {
+      offers.offer(lease, slot, clock.instant());
+    }
   }
 
   private void fold(RecordsAndAffectedKeys batch) {
     var fold = store.fold(lease, batch, position, clock.instant());
     slot = batch.openedSlot().orElse(slot);
-    for (var change : fold.changes())
-      if (change.after().offeredIn().isEmpty()) offers.ended(change.after().id());
+    for (var change : fold.changes()) {
+      if (change.after().offeredIn().isEmpty()) {
+        offers.ended(change.after().id());
+      }
+    }
     fold.transitions().forEach(this::report);
   }
 
   private void tick(Instant now) {
     var hasMore = false;
-    if (mayHaveWaiting) mayHaveWaiting = store.hasWaiting();
+    if (mayHaveWaiting) {
+      mayHaveWaiting = store.hasWaiting();
+    }
     if (mayHaveWaiting) {
       var expired = store.expire(now);
       expired.forEach(this::report);
       hasMore = expired.size() == QueueStore.PORTION;
     }
     if (!now.isBefore(pruneAt)) {
-      if (store.prune(lease, position, now) == QueueStore.PORTION) hasMore = true;
-      else pruneAt = now.plus(BETWEEN_PRUNINGS);
+      if (store.prune(lease, position, now) == QueueStore.PORTION) {
+        hasMore = true;
+      } else {
+        pruneAt = now.plus(BETWEEN_PRUNINGS);
+      }
     }
     inbox().at(hasMore ? clock.instant() : now.plus(TICK), new Ticked());
   }

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
-import network.superblock.runtime.postgres.LeaderElection;
+import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.Depth;

@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 
 /** The rollup registry as of the last finalized L1 block. */
 public interface RollupStatusAndHaltSwitch {
@@ -15,7 +15,7 @@ public interface RollupStatusAndHaltSwitch {
   /**
    * Whether a chain takes part now.
    *
-   * @throws network.superblock.runtime.lifecycle.UnavailableException as long as L1 has not been
+   * @throws network.superblock.service.lifecycle.UnavailableException as long as L1 has not been
    *     read
    */
   Registration registrationOf(ChainId chain);

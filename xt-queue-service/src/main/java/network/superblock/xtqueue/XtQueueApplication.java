@@ -1,13 +1,13 @@
 package network.superblock.xtqueue;
 
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.runtime.postgres.LeaderElection;
-import network.superblock.runtime.security.AccessRule;
-import network.superblock.runtime.security.AccessRules;
-import network.superblock.runtime.security.ApiRole;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.service.postgres.LeaderElection;
+import network.superblock.service.security.AccessRule;
+import network.superblock.service.security.AccessRules;
+import network.superblock.service.security.ApiRole;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;

@@ -49,8 +49,9 @@ public record XtQueueProperties(
     var _ =
         new QueueRules(
             maxWaiting, maxPerSigner, maxAttempts, maxHeadStart, abortPenalty, maxPenalty);
-    if (maxExpiry.compareTo(defaultExpiry) < 0)
+    if (maxExpiry.compareTo(defaultExpiry) < 0) {
       throw new IllegalArgumentException("the longest expiry must not be shorter than the default");
+    }
   }
 
   public QueueRules queueRules() {

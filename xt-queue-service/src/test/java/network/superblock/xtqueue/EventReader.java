@@ -15,8 +15,9 @@ final class EventReader implements AutoCloseable {
   private final BufferedReader lines;
 
   EventReader(HttpResponse<InputStream> response) {
-    if (response.statusCode() != 200)
+    if (response.statusCode() != 200) {
       throw new IllegalStateException("no stream: " + response.statusCode());
+    }
     this.lines = new BufferedReader(new InputStreamReader(response.body(), UTF_8));
   }
 
@@ -30,10 +31,18 @@ final class EventReader implements AutoCloseable {
     var data = "";
     try {
       for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith("id:")) id = line.substring(3).strip();
-        if (line.startsWith("event:")) name = line.substring(6).strip();
-        if (line.startsWith("data:")) data = line.substring(5).strip();
-        if (line.isEmpty() && !data.isEmpty()) return new Event(id, name, data);
+        if (line.startsWith("id:")) {
+          id = line.substring(3).strip();
+        }
+        if (line.startsWith("event:")) {
+          name = line.substring(6).strip();
+        }
+        if (line.startsWith("data:")) {
+          data = line.substring(5).strip();
+        }
+        if (line.isEmpty() && !data.isEmpty()) {
+          return new Event(id, name, data);
+        }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

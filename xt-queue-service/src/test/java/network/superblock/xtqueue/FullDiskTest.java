@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.embedded.junit.RunningService.assertUnavailable;
+import static network.superblock.testkit.RunningService.assertUnavailable;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,8 +12,8 @@ import ch.qos.logback.core.read.ListAppender;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import network.superblock.embedded.junit.SmallDatabase;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.SmallDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,9 @@ class FullDiskTest {
     for (var wallet = 1_000; ; wallet++) {
       var xt = new Wallet(wallet).xt(A, B);
       var answer = client.submit(xt);
-      if (answer.status() == 202) continue;
+      if (answer.status() == 202) {
+        continue;
+      }
       assertUnavailable(answer.response());
       return xt;
     }

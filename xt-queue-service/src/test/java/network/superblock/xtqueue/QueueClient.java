@@ -10,11 +10,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.stream.Collectors;
-import network.superblock.embedded.junit.RunningService;
-import network.superblock.protocol.Bytes;
+import network.superblock.ethereum.Bytes;
+import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.wire.MessageCodec;
+import network.superblock.testkit.RunningService;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -101,7 +101,9 @@ final class QueueClient {
   /** Opens an event stream; the caller closes it. */
   HttpResponse<InputStream> stream(String path, String lastEventId) {
     var request = HttpRequest.newBuilder(base.resolve(path)).header("Accept", "text/event-stream");
-    if (!lastEventId.isEmpty()) request.header("Last-Event-ID", lastEventId);
+    if (!lastEventId.isEmpty()) {
+      request.header("Last-Event-ID", lastEventId);
+    }
     try {
       return HTTP.send(request.build(), BodyHandlers.ofInputStream());
     } catch (IOException | InterruptedException e) {

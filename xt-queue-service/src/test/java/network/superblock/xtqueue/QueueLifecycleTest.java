@@ -11,9 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import network.superblock.embedded.junit.RawTopics;
-import network.superblock.embedded.junit.SpoiledTopics;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.L1BlockRef;
@@ -22,9 +23,8 @@ import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.wire.Role;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
+import network.superblock.testkit.RawTopics;
+import network.superblock.testkit.SpoiledTopics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -100,7 +100,9 @@ class QueueLifecycleTest {
       assertThat(client.xt(xt).at("/reason/kind").asString()).isEqualTo("ROLLED_BACK");
     }
     publisher.nextSlot();
-    for (var xt : List.of(first, second)) scene.awaitStatus(xt, "SETTLED");
+    for (var xt : List.of(first, second)) {
+      scene.awaitStatus(xt, "SETTLED");
+    }
     // Late news of the void superblock, whose number the new one has: it changes nothing.
     tell(finalized(isVoid));
     var again = publisher.built();
@@ -318,8 +320,11 @@ class QueueLifecycleTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> {
-          for (var message : publisher.poll())
-            if (message instanceof XtOffer offer && xts.contains(offer.xt())) offers.add(offer);
+          for (var message : publisher.poll()) {
+            if (message instanceof XtOffer offer && xts.contains(offer.xt())) {
+              offers.add(offer);
+            }
+          }
           return offers.size() == 2;
         });
 

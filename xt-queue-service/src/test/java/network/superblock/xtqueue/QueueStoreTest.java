@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.embedded.postgres.PostgresDatabase;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -42,9 +42,9 @@ import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
-import network.superblock.runtime.postgres.JsonRows;
-import network.superblock.runtime.postgres.LeaderElection;
-import network.superblock.runtime.postgres.TopicPositions.Lease;
+import network.superblock.service.postgres.JsonRows;
+import network.superblock.service.postgres.LeaderElection;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
@@ -112,9 +112,12 @@ class QueueStoreTest {
       await()
           .atMost(QueueScene.LONG)
           .until(() -> store.prune(lease, lease.position(), now.plus(Duration.ofDays(8))) == 0);
-      for (var table : query("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"))
-        if (!Set.of("queue", "topic_position", "flyway_schema_history").contains(table))
+      for (var table :
+          query("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")) {
+        if (!Set.of("queue", "topic_position", "flyway_schema_history").contains(table)) {
           assertThat(query("SELECT 1 FROM " + table)).as(table).isEmpty();
+        }
+      }
     }
   }
 
@@ -177,7 +180,9 @@ class QueueStoreTest {
         var statement = connection.createStatement()) {
       connection.setSchema("xt_queue_service");
       var values = new ArrayList<String>();
-      for (var rows = statement.executeQuery(sql); rows.next(); ) values.add(rows.getString(1));
+      for (var rows = statement.executeQuery(sql); rows.next(); ) {
+        values.add(rows.getString(1));
+      }
       return values;
     }
   }

@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.embedded.junit.RunningService.assertUnavailable;
+import static network.superblock.testkit.RunningService.assertUnavailable;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
-import network.superblock.embedded.junit.PostgresAdmin;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
+import network.superblock.testkit.PostgresAdmin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -94,7 +94,9 @@ class RefusalTest {
   @Test
   void refusesWhatASignerHasTooManyOf() {
     var wallet = new Wallet(22);
-    for (var i = 0; i < 2; i++) assertThat(client.submit(wallet.xt(A, B)).status()).isEqualTo(202);
+    for (var i = 0; i < 2; i++) {
+      assertThat(client.submit(wallet.xt(A, B)).status()).isEqualTo(202);
+    }
     assertPassing(client.submit(wallet.xt(A, B)), 429, "signer-limit");
     assertThat(client.submit(new Wallet(23).xt(A, B)).status()).isEqualTo(202);
   }
@@ -103,8 +105,9 @@ class RefusalTest {
   void refusesWhatTheQueueHasNoRoomFor() {
     var first = new Wallet(24).xt(A, B);
     assertThat(client.submit(first).status()).isEqualTo(202);
-    for (var i = 25; i < 28; i++)
+    for (var i = 25; i < 28; i++) {
       assertThat(client.submit(new Wallet(i).xt(A, C)).status()).isEqualTo(202);
+    }
     assertPassing(client.submit(new Wallet(28).xt(A, B)), 503, "queue-full");
     // What is in there already has its place.
     assertThat(client.submit(first).status()).isEqualTo(200);
@@ -123,8 +126,9 @@ class RefusalTest {
   void openApiNamesEveryProblemThatASubmissionMayMeet() {
     var api = client.get("/v3/api-docs").body();
     var submission = api.at("/paths/~1api~1v1~1xts/post/responses").toString();
-    for (var refusal : AdmissionRefusal.values())
+    for (var refusal : AdmissionRefusal.values()) {
       assertThat(submission).contains("urn:superblock:problem:" + nameOf(refusal) + "\"");
+    }
     assertThat(submission).contains("malformed-body", "body-too-large", "\"202\"");
     assertThat(api.at("/paths/~1api~1v1~1xts~1simulate/post/responses").toString())
         .contains("sequencer-silent", "simulation-too-deep");

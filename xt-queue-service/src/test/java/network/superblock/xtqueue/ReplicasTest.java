@@ -79,8 +79,11 @@ class ReplicasTest {
     assertThat(leads(other)).isFalse();
     publisher.commitAll(List.of(here.id(), there.id()));
     publisher.makeBlocks();
-    for (var client : List.of(one, other))
-      for (var xt : List.of(here, there)) awaitStatus(client, xt.id(), "INCLUDED");
+    for (var client : List.of(one, other)) {
+      for (var xt : List.of(here, there)) {
+        awaitStatus(client, xt.id(), "INCLUDED");
+      }
+    }
     assertThat(publisher.startsOf(here.id())).isEqualTo(1);
     assertThat(publisher.startsOf(there.id())).isEqualTo(1);
   }
@@ -91,7 +94,9 @@ class ReplicasTest {
       QueueClient one,
       QueueClient other) {
     var xts = IntStream.range(41, 45).mapToObj(number -> new Wallet(number).xt(A, B)).toList();
-    for (var xt : xts) assertThat(one.submit(xt).status()).isEqualTo(202);
+    for (var xt : xts) {
+      assertThat(one.submit(xt).status()).isEqualTo(202);
+    }
     var ids = xts.stream().map(XtRequest::id).toList();
     await()
         .atMost(LONG)
@@ -108,7 +113,9 @@ class ReplicasTest {
   private static List<XtId> offersStandWhenTheLastOneGoes(
       TestPublisher publisher, ConfigurableApplicationContext last, QueueClient client) {
     var xts = List.of(new Wallet(46).xt(A, B), new Wallet(47).xt(A, B));
-    for (var xt : xts) assertThat(client.submit(xt).status()).isEqualTo(202);
+    for (var xt : xts) {
+      assertThat(client.submit(xt).status()).isEqualTo(202);
+    }
     var ids = xts.stream().map(XtRequest::id).toList();
     await()
         .atMost(LONG)

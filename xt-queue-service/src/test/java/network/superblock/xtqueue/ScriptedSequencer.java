@@ -12,8 +12,8 @@ import java.net.URI;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.runtime.simulation.SimulateLegRequest;
-import network.superblock.runtime.simulation.SimulationJson;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulationJson;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -65,8 +65,9 @@ final class ScriptedSequencer implements AutoCloseable {
   }
 
   private String answer(JsonNode request) {
-    if (!request.path("method").asString("").equals(SimulateLegRequest.METHOD))
+    if (!request.path("method").asString("").equals(SimulateLegRequest.METHOD)) {
       return error(-32601, "no such method");
+    }
     return script.apply(SimulationJson.question(request.path("params").get(0)));
   }
 

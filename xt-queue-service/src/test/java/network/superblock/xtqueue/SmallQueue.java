@@ -2,7 +2,7 @@ package network.superblock.xtqueue;
 
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Map;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 
 /** A queue with little room and its users, for all tests of the JVM. */
 final class SmallQueue {

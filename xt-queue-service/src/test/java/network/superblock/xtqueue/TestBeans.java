@@ -2,7 +2,7 @@ package network.superblock.xtqueue;
 
 import java.time.InstantSource;
 import java.util.Optional;
-import network.superblock.runtime.kafka.KeyRing;
+import network.superblock.messages.envelope.KeyRing;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

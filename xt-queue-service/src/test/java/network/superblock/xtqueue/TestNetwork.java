@@ -9,25 +9,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import network.superblock.embedded.junit.SharedPostgres;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.PostgresDatabase;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeSigner;
+import network.superblock.messages.envelope.KeyRing;
+import network.superblock.messages.envelope.NetworkId;
+import network.superblock.messages.envelope.SenderKeys;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.runtime.clock.ManualClock;
-import network.superblock.runtime.kafka.KeyRing;
-import network.superblock.runtime.lifecycle.ServiceApplication;
-import network.superblock.wire.Role;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
-import network.superblock.wire.envelope.EnvelopeSigner;
-import network.superblock.wire.envelope.NetworkId;
-import network.superblock.wire.envelope.SenderKeys;
-import network.superblock.wire.signature.SigningKey;
+import network.superblock.service.clock.ManualClock;
+import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.SharedPostgres;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -70,14 +70,17 @@ final class TestNetwork implements AutoCloseable {
             Map.of("bootstrap.servers", kafka.bootstrapServers(), "linger.ms", "0"),
             new ByteArraySerializer(),
             new ByteArraySerializer());
-    for (var chain : Set.of(Wallet.A, Wallet.B, Wallet.C))
+    for (var chain : Set.of(Wallet.A, Wallet.B, Wallet.C)) {
       rollups.put(chain, RollupStatusAndHaltSwitch.Registration.ACTIVE);
+    }
     current = this;
   }
 
   static TestNetwork current() {
     var network = current;
-    if (network == null) throw new IllegalStateException("no test has a network");
+    if (network == null) {
+      throw new IllegalStateException("no test has a network");
+    }
     return network;
   }
 

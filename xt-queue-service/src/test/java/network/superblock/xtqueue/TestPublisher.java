@@ -12,10 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import network.superblock.embedded.junit.ManualPublisher;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Decoding;
+import network.superblock.messages.MessageCodec;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
@@ -31,11 +35,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
-import network.superblock.wire.Decoding;
-import network.superblock.wire.MessageCodec;
-import network.superblock.wire.Role;
-import network.superblock.wire.Sender;
-import network.superblock.wire.Topic;
+import network.superblock.testkit.ManualPublisher;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -82,16 +82,18 @@ final class TestPublisher implements AutoCloseable {
 
   /** Moves the clock to the cutover, where the next slot starts, and has new blocks accepted. */
   void nextSlot() {
-    if (network.clock.instant().isBefore(publisher.cutover()))
+    if (network.clock.instant().isBefore(publisher.cutover())) {
       network.clock.set(publisher.cutover());
+    }
     publisher.passTimeUntil(network.clock.instant());
     makeBlocks();
   }
 
   /** Has the next block of each rollup accepted, with all xTs that it owes. */
   void makeBlocks() {
-    for (var chain : List.of(A, B))
+    for (var chain : List.of(A, B)) {
       network.write(STORE, Topic.BLOCK_VERDICT, new Term(0), publisher.makeBlock(chain));
+    }
   }
 
   /** Takes what the queue has written so far. */
@@ -102,18 +104,23 @@ final class TestPublisher implements AutoCloseable {
   /** Reads what the queue has written so far, and does nothing about it yet. */
   List<ProtocolMessage> poll() {
     var messages = new ArrayList<ProtocolMessage>();
-    for (var record : offers.poll(Duration.ofMillis(20)))
+    for (var record : offers.poll(Duration.ofMillis(20))) {
       if (record.value() != null
-          && MessageCodec.decode(Bytes.of(record.value())) instanceof Decoding.Decoded decoded)
+          && MessageCodec.decode(Bytes.of(record.value())) instanceof Decoding.Decoded decoded) {
         messages.add(decoded.message());
+      }
+    }
     received.addAll(messages);
     return messages;
   }
 
   /** Takes the offers of an xT that were read before. */
   void take(XtId xt) {
-    for (var message : received)
-      if (message instanceof XtOffer offer && offer.id().equals(xt)) publisher.read(offer);
+    for (var message : received) {
+      if (message instanceof XtOffer offer && offer.id().equals(xt)) {
+        publisher.read(offer);
+      }
+    }
   }
 
   /** How often an xT was started. */
@@ -148,13 +155,14 @@ final class TestPublisher implements AutoCloseable {
         .atMost(LONG)
         .until(() -> {
           takeOffers();
-          for (var xt : List.copyOf(undecided))
+          for (var xt : List.copyOf(undecided)) {
             if (publisher.running(xt).isPresent()) {
               var bundle =
                   undecided.stream().filter(each -> publisher.running(each).isPresent()).toList();
               votesFor(xt);
               undecided.removeAll(bundle);
             }
+          }
           return undecided.isEmpty();
         });
   }
@@ -193,9 +201,12 @@ final class TestPublisher implements AutoCloseable {
   /** L1 declares all superblocks after that void; the next slot says so. */
   void rollBackTo(SettledState lastValid) {
     var xts = new TreeMap<InstanceId, CommittedBundle>();
-    for (var record : publisher.written())
+    for (var record : publisher.written()) {
       if (record instanceof SlotClosed(_, Outcome.Built built, _)
-          && built.number().compareTo(lastValid.number()) > 0) xts.putAll(built.xts());
+          && built.number().compareTo(lastValid.number()) > 0) {
+        xts.putAll(built.xts());
+      }
+    }
     var ledger = publisher.state().ledger();
     publisher.read(new RollBackFinalized(ledger.rollBacks() + 1, lastValid, ledger.number(), xts));
   }

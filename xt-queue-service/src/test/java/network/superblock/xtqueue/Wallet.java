@@ -2,9 +2,9 @@ package network.superblock.xtqueue;
 
 import java.math.BigInteger;
 import java.util.List;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import org.web3j.crypto.AccessListObject;

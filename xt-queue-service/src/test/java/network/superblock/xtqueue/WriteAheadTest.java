@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import network.superblock.protocol.XtId;
-import network.superblock.runtime.failpoint.HeldPoint;
+import network.superblock.service.failpoint.HeldPoint;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

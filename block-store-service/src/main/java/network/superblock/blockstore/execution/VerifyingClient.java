@@ -7,19 +7,19 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import network.superblock.blockstore.postgres.ChainAndBlockStore;
-import network.superblock.protocol.ChainId;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.FoundInvalid;
 import network.superblock.protocol.block.ChainInput.FoundValid;
-import network.superblock.protocol.ethereum.EthereumBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.rlp.MalformedRlpException;
-import network.superblock.runtime.execution.ExecutionClient;
-import network.superblock.runtime.execution.Payload;
-import network.superblock.runtime.execution.PayloadStatus;
-import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Failures;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.lifecycle.BackOff;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,8 +63,9 @@ final class VerifyingClient implements AutoCloseable {
 
   void adopt(L2Block block) {
     tasks.execute(() -> {
-      if (untilAnswered(block, client::adopt).orElse(null) instanceof PayloadStatus.Invalid bad)
+      if (untilAnswered(block, client::adopt).orElse(null) instanceof PayloadStatus.Invalid bad) {
         log.error("chain {}: the client refuses block {}: {}", chain, block.hash(), bad.reason());
+      }
     });
   }
 
@@ -105,7 +106,9 @@ final class VerifyingClient implements AutoCloseable {
     var parent = parentOf(block);
     while (parent.isPresent() && !tasks.isShutdown()) {
       missing.push(parent.get());
-      if (!(client.execute(payload(parent.get())) instanceof PayloadStatus.Syncing)) break;
+      if (!(client.execute(payload(parent.get())) instanceof PayloadStatus.Syncing)) {
+        break;
+      }
       parent = parentOf(parent.get());
     }
     for (var each : missing) {

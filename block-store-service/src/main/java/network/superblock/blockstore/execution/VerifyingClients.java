@@ -13,15 +13,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.superblock.blockstore.BlockStoreProperties;
 import network.superblock.blockstore.postgres.ChainAndBlockStore;
-import network.superblock.protocol.ChainId;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.clients.l1.RegistryReader;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.runtime.execution.geth.EngineToken;
-import network.superblock.runtime.execution.geth.GethClient;
-import network.superblock.runtime.jsonrpc.CallGuardFactory;
-import network.superblock.runtime.jsonrpc.JsonRpcClient;
-import network.superblock.runtime.l1.RegistryReader;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Health;
@@ -82,8 +82,9 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
    */
   public void execute(L2Block block, Consumer<ChainInput> answer) {
     var client = clients.get(block.chain());
-    if (client != null) client.execute(block, answer);
-    else if (missing.add(block.chain())) {
+    if (client != null) {
+      client.execute(block, answer);
+    } else if (missing.add(block.chain())) {
       log.error("chain {}: {}", block.chain(), MISSING);
       measure(block.chain(), () -> 1);
     }

@@ -5,17 +5,17 @@ import io.swagger.v3.oas.annotations.Parameter;
 import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.BlockReport;
 import network.superblock.blockstore.postgres.BlockQueries;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
-import network.superblock.runtime.http.Cursor;
-import network.superblock.runtime.http.EventHistory;
-import network.superblock.runtime.http.EventStreams;
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.http.Page;
-import network.superblock.runtime.http.PageRequest;
-import network.superblock.runtime.http.ProblemType;
-import network.superblock.runtime.postgres.PrunedEvents;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.service.http.Cursor;
+import network.superblock.service.http.EventHistory;
+import network.superblock.service.http.EventStreams;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.http.Page;
+import network.superblock.service.http.PageRequest;
+import network.superblock.service.http.ProblemType;
+import network.superblock.service.postgres.PrunedEvents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
@@ -72,8 +72,9 @@ class BlockController {
       @RequestParam(required = false) @Nullable String cursor) {
     var request = PageRequest.of(limit, cursor);
     var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
-    if (before < 0)
+    if (before < 0) {
       throw ProblemType.INVALID_PARAMETER.exception("cursor does not match this list");
+    }
     return blocks
         .list(chain(chainId), before, request.fetch())
         .collectList()
@@ -116,12 +117,16 @@ class BlockController {
   }
 
   private static ChainId chain(long chainId) {
-    if (chainId <= 0) throw ProblemType.INVALID_PARAMETER.exception("chainId must be positive");
+    if (chainId <= 0) {
+      throw ProblemType.INVALID_PARAMETER.exception("chainId must be positive");
+    }
     return new ChainId(chainId);
   }
 
   private Mono<BlockReport> lookUp(ChainId chain, String name) {
-    if (name.equals("latest")) return blocks.list(chain, Long.MAX_VALUE, 1).singleOrEmpty();
+    if (name.equals("latest")) {
+      return blocks.list(chain, Long.MAX_VALUE, 1).singleOrEmpty();
+    }
     try {
       return name.startsWith("0x")
           ? blocks.byHash(chain, Hash32.fromHex(name))

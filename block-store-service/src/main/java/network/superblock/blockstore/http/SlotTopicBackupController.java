@@ -4,8 +4,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import network.superblock.blockstore.postgres.SlotLogRepository;
 import network.superblock.blockstore.postgres.SlotLogRepository.CopiedRecord;
-import network.superblock.runtime.http.PageRequest;
-import network.superblock.runtime.http.ProblemType;
+import network.superblock.service.http.PageRequest;
+import network.superblock.service.http.ProblemType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -38,7 +38,9 @@ class SlotTopicBackupController {
   Flux<CopiedRecord> records(
       @Parameter(description = "the offset to begin at") @RequestParam long from,
       @RequestParam(required = false) @Nullable Integer limit) {
-    if (from < 0) throw ProblemType.INVALID_PARAMETER.exception("from must not be negative");
+    if (from < 0) {
+      throw ProblemType.INVALID_PARAMETER.exception("from must not be negative");
+    }
     return copy.from(from, PageRequest.of(limit, null).limit());
   }
 }

@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import network.superblock.blockstore.postgres.SlotLogRepository;
 import network.superblock.blockstore.postgres.SlotLogRepository.CopiedRecord;
-import network.superblock.protocol.Bytes;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.ServiceTask;
-import network.superblock.runtime.lifecycle.Threads;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.ethereum.Bytes;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.lifecycle.BackOff;
+import network.superblock.service.lifecycle.ServiceTask;
+import network.superblock.service.lifecycle.Threads;
+import network.superblock.service.postgres.JsonRows;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.compress.Compression;
@@ -59,14 +59,18 @@ final class SlotTopicCopier implements ServiceTask {
 
   @Override
   public synchronized void stop() {
-    if (thread == null) return;
+    if (thread == null) {
+      return;
+    }
     Threads.stop(thread);
     thread = null;
   }
 
   private void run() {
     try {
-      while (true) BackOff.DEFAULT.retry("copying the slot topic", _ -> true, this::copyNext);
+      while (true) {
+        BackOff.DEFAULT.retry("copying the slot topic", _ -> true, this::copyNext);
+      }
     } catch (InterruptedException _) {
       // The service stops.
     }
@@ -80,7 +84,11 @@ final class SlotTopicCopier implements ServiceTask {
         seekToEndOfCopy(topic);
       }
       var records = new ArrayList<CopiedRecord>();
-      while (records.isEmpty()) for (var record : topic.poll(POLL)) records.add(copied(record));
+      while (records.isEmpty()) {
+        for (var record : topic.poll(POLL)) {
+          records.add(copied(record));
+        }
+      }
       copy.add(new JsonRows(records)).block(PATIENCE);
       return records.size();
     } catch (RuntimeException e) {
@@ -97,14 +105,17 @@ final class SlotTopicCopier implements ServiceTask {
     topic.seekToBeginning(slots);
     for (var partition : slots) {
       noteLoss(next - topic.endOffsets(slots).getOrDefault(partition, 0L));
-      if (next > topic.position(partition)) topic.seek(partition, next);
+      if (next > topic.position(partition)) {
+        topic.seek(partition, next);
+      }
     }
   }
 
   private void noteLoss(long records) {
-    if (missing == 0 && records > 0)
+    if (missing == 0 && records > 0) {
       log.error(
           "sbcp.slot has lost its last {} records: ./superblock doctor says what to do", records);
+    }
     missing = Math.max(0, records);
   }
 

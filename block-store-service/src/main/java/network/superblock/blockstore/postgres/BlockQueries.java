@@ -2,9 +2,9 @@ package network.superblock.blockstore.postgres;
 
 import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.BlockReport;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
 import org.springframework.data.r2dbc.repository.Query;

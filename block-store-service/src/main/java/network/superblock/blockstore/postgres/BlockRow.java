@@ -2,15 +2,15 @@ package network.superblock.blockstore.postgres;
 
 import java.time.Instant;
 import java.util.List;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.ethereum.EthereumBlock;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.rlp.MalformedRlpException;
 
 /** A row of the table {@code block}. */
 record BlockRow(

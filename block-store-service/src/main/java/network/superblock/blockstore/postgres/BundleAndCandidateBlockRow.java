@@ -3,8 +3,8 @@ package network.superblock.blockstore.postgres;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Instant;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -66,8 +66,12 @@ record BundleAndCandidateBlockRow(
 
   BundleProgress run() {
     var bundle = start.bundle();
-    if (verdict == null) return new BundleProgress.Started(bundle, new VoteNumber(released));
-    if (candidate == null) return new BundleProgress.Inherited(bundle, verdict.digests());
+    if (verdict == null) {
+      return new BundleProgress.Started(bundle, new VoteNumber(released));
+    }
+    if (candidate == null) {
+      return new BundleProgress.Inherited(bundle, verdict.digests());
+    }
     var sent =
         new CandidateSent(requireNonNull(candidateTerm), candidate, requireNonNull(candidateAt));
     var voted = new BundleProgress.Candidate(sent, verdict.digests());

@@ -1,10 +1,10 @@
 package network.superblock.blockstore.postgres;
 
 import java.time.Instant;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;

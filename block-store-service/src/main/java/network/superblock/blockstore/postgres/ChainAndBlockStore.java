@@ -13,9 +13,10 @@ import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.BlockWithVerdict;
 import network.superblock.blockstore.SettlementChange;
 import network.superblock.blockstore.postgres.BlockQueries.BlockBody;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.block.ChainState;
 import network.superblock.protocol.message.BlockVerdict;
@@ -24,10 +25,9 @@ import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.runtime.postgres.JsonRows;
-import network.superblock.runtime.postgres.LogPosition;
-import network.superblock.runtime.postgres.TopicPositions;
-import network.superblock.runtime.postgres.TopicPositions.Lease;
+import network.superblock.service.postgres.JsonRows;
+import network.superblock.service.postgres.TopicPositions;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -99,10 +99,13 @@ public final class ChainAndBlockStore {
     var accepted = new ArrayList<BlockRow>();
     var events = new ArrayList<BlockEvent>();
     for (var each : judgements) {
-      if (each.verdict() instanceof Accepted verdict)
+      if (each.verdict() instanceof Accepted verdict) {
         accepted.add(BlockRow.of(each.block(), verdict, now));
+      }
       // Candidate blocks are not public, because their xTs are undecided.
-      if (!(each.verdict() instanceof CandidateAccepted)) events.add(event(each, now));
+      if (!(each.verdict() instanceof CandidateAccepted)) {
+        events.add(event(each, now));
+      }
     }
     var work =
         Flux.concat(

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -29,7 +29,9 @@ public final class ChainChanges {
     for (var state : current) {
       var before = durable(stored.getOrDefault(state.chain(), ChainState.unknown(state.chain())));
       var after = durable(state);
-      if (after.equals(before)) continue;
+      if (after.equals(before)) {
+        continue;
+      }
       chains.add(ChainRow.of(after));
       compareRuns(state.chain(), runsOf(before), runsOf(after));
       compareWaiting(waitingOf(before), waitingOf(after));
@@ -41,18 +43,30 @@ public final class ChainChanges {
       Map<InstanceId, BundleProgress> before,
       Map<InstanceId, BundleProgress> after) {
     after.forEach((instance, run) -> {
-      if (!run.equals(before.get(instance)))
+      if (!run.equals(before.get(instance))) {
         runs.add(BundleAndCandidateBlockRow.of(chain, instance, run));
+      }
     });
-    for (var id : before.keySet())
-      if (!after.containsKey(id)) endedRuns.add(new RunKey(chain, id.slot(), id.sequence()));
+    for (var id : before.keySet()) {
+      if (!after.containsKey(id)) {
+        endedRuns.add(new RunKey(chain, id.slot(), id.sequence()));
+      }
+    }
   }
 
   private void compareWaiting(
       Map<WaitingBlockRow.Key, WaitingBlockRow> before,
       Map<WaitingBlockRow.Key, WaitingBlockRow> after) {
-    for (var row : after.values()) if (!before.containsKey(row.key())) waiting.add(row);
-    for (var key : before.keySet()) if (!after.containsKey(key)) judged.add(key);
+    for (var row : after.values()) {
+      if (!before.containsKey(row.key())) {
+        waiting.add(row);
+      }
+    }
+    for (var key : before.keySet()) {
+      if (!after.containsKey(key)) {
+        judged.add(key);
+      }
+    }
   }
 
   /** A running execution is not stored, so the verifying client is asked again after a restart. */

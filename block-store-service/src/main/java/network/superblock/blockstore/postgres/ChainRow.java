@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -34,8 +34,9 @@ record ChainRow(
     @Nullable SequenceNumber nextSequence) {
 
   static ChainRow of(ChainState state) {
-    if (!(state instanceof Known known))
+    if (!(state instanceof Known known)) {
       return new ChainRow(state.chain(), state.term(), null, null, null, null);
+    }
     var head =
         new BlockVerdict.Accepted(
             known.chain(), known.head(), Hash32.ZERO, List.of(), CheckedBy.EVIDENCE);
@@ -51,9 +52,13 @@ record ChainRow(
   ChainState state(
       Collection<BundleAndCandidateBlockRow> runs, Collection<WaitingBlockRow> blocks) {
     var waiting = blocks.stream().map(WaitingBlockRow::sent).toList();
-    if (head == null) return new Unknown(chainId, term, waiting);
+    if (head == null) {
+      return new Unknown(chainId, term, waiting);
+    }
     var xts = new TreeMap<InstanceId, BundleProgress>();
-    for (var row : runs) xts.put(row.start().instance(), row.run());
+    for (var row : runs) {
+      xts.put(row.start().instance(), row.run());
+    }
     var next = new InstanceId(requireNonNull(nextSlot), requireNonNull(nextSequence));
     return new Known(chainId, term, requireNonNull(since), head.head(), next, xts, waiting);
   }

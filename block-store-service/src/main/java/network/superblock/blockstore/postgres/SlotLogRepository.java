@@ -1,8 +1,8 @@
 package network.superblock.blockstore.postgres;
 
 import java.time.Instant;
-import network.superblock.protocol.Bytes;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.ethereum.Bytes;
+import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;

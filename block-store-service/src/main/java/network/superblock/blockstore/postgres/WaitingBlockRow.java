@@ -1,8 +1,8 @@
 package network.superblock.blockstore.postgres;
 
 import java.time.Instant;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;

@@ -80,7 +80,9 @@ final class Chart {
             .withNamespace(NAMESPACE)
             .withKubeVersion(KUBERNETES)
             .withValuesFile(values);
-    for (var value : more) command.set(value.split("=", 2)[0], value.split("=", 2)[1]);
+    for (var value : more) {
+      command.set(value.split("=", 2)[0], value.split("=", 2)[1]);
+    }
     return new Rendered(YamlFile.parse(command.call()));
   }
 

@@ -21,16 +21,22 @@ class ChartReadmeTest {
     var path = new ArrayList<String>();
     for (var line : Files.readAllLines(Chart.DEFAULTS)) {
       var value = VALUE.matcher(line);
-      if (!value.matches()) continue;
+      if (!value.matches()) {
+        continue;
+      }
       path.subList(value.group(1).length() / 2, path.size()).clear();
       path.add(value.group(2));
-      if (value.group(3) == null) continue;
+      if (value.group(3) == null) {
+        continue;
+      }
       assertThat(line).contains(" # -- ");
       var item = "- `%s: %s`".formatted(String.join(".", path), value.group(3));
       var gap = item.length() + value.group(4).length() < 119 ? " " : "\n  ";
       readme.append(item).append(gap).append(value.group(4)).append(".\n");
     }
-    if ("write".equals(System.getProperty("readme"))) Files.writeString(file, readme);
+    if ("write".equals(System.getProperty("readme"))) {
+      Files.writeString(file, readme);
+    }
     assertThat(file).as("run this test with -Dreadme=write").hasContent(readme.toString());
   }
 }

@@ -23,7 +23,9 @@ class ChartSettingsTest {
   void everyServiceKnowsAndAcceptsItsSettings(Chart.Rendered rendered) {
     for (var workload : rendered.of("Deployment", "StatefulSet")) {
       var name = Chart.name(workload).substring("one-superblock-".length());
-      if (name.equals("devnet")) continue;
+      if (name.equals("devnet")) {
+        continue;
+      }
       var environment = environment(rendered, name);
       assertThat(environment.bindAll())
           .contains(name.equals("console") ? name : "superblock.identity");
@@ -97,15 +99,20 @@ class ChartSettingsTest {
     var container = rendered.pod(service).at("/spec/containers/0");
     var variables = new TreeMap<String, String>();
     variables.put("HOSTNAME", "pod");
-    for (var variable : container.path("env"))
+    for (var variable : container.path("env")) {
       variables.put(variable.path("name").asString(), value(variable));
+    }
     var file = rendered.named("ConfigMap", "one-superblock-" + service).at("/data/config.yml");
     return new ServiceEnvironment(container.path("name").asString(), file.asString(), variables);
   }
 
   private static String value(JsonNode variable) {
-    if (variable.has("value")) return variable.path("value").asString();
-    if (variable.at("/valueFrom/fieldRef").isObject()) return "0";
+    if (variable.has("value")) {
+      return variable.path("value").asString();
+    }
+    if (variable.at("/valueFrom/fieldRef").isObject()) {
+      return "0";
+    }
     assertThat(variable.path("name").asString()).matches(KNOWN::hasVariable);
     return SECRET + variable.at("/valueFrom/secretKeyRef/key").asString();
   }

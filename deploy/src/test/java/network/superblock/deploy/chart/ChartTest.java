@@ -106,8 +106,9 @@ class ChartTest {
   @Test
   void helmTestAsksEveryService() {
     var asked = Chart.production().of("Pod").getFirst().at("/spec/containers/0/env/0/value");
-    for (var name : names(Chart.production().of("Deployment", "StatefulSet")))
+    for (var name : names(Chart.production().of("Deployment", "StatefulSet"))) {
       assertThat(asked.asString()).contains("http://" + name + ":8080/actuator/health/readiness");
+    }
   }
 
   @Test
@@ -130,14 +131,20 @@ class ChartTest {
       var volumes = new TreeSet<String>();
       for (var volume : pod.path("volumes")) {
         volumes.add(volume.path("name").asString());
-        if (volume.has("configMap"))
+        if (volume.has("configMap")) {
           assertThat(configs).contains(volume.at("/configMap/name").asString());
+        }
       }
-      for (var claim : workload.at("/spec/volumeClaimTemplates")) volumes.add(Chart.name(claim));
-      for (var kind : List.of("containers", "initContainers"))
-        for (var container : pod.path(kind))
-          for (var mount : container.path("volumeMounts"))
+      for (var claim : workload.at("/spec/volumeClaimTemplates")) {
+        volumes.add(Chart.name(claim));
+      }
+      for (var kind : List.of("containers", "initContainers")) {
+        for (var container : pod.path(kind)) {
+          for (var mount : container.path("volumeMounts")) {
             assertThat(volumes).as(Chart.name(workload)).contains(mount.path("name").asString());
+          }
+        }
+      }
     }
   }
 
@@ -148,8 +155,9 @@ class ChartTest {
     for (var workload : rendered.of(WORKLOADS)) {
       var labels = workload.at("/spec/template/metadata/labels");
       // A Job's selector is made by Kubernetes.
-      if (!workload.path("kind").asString().equals("Job"))
+      if (!workload.path("kind").asString().equals("Job")) {
         assertThat(selects(workload.at("/spec/selector/matchLabels"), labels)).isTrue();
+      }
       pods.add(labels.toString());
     }
     for (var each : rendered.of("Service", "PodDisruptionBudget")) {
@@ -168,17 +176,21 @@ class ChartTest {
     for (var workload : rendered.of("Deployment", "StatefulSet")) {
       var container = workload.at("/spec/template/spec/containers/0");
       var ports = new TreeSet<String>();
-      for (var port : container.path("ports")) ports.add(port.path("name").asString());
+      for (var port : container.path("ports")) {
+        ports.add(port.path("name").asString());
+      }
       open.put(component(workload), ports);
       for (var probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
         assertThat(container.has(probe)).as(Chart.name(workload) + " " + probe).isTrue();
         assertThat(ports).contains(container.path(probe).at("/httpGet/port").asString());
       }
     }
-    for (var service : rendered.of("Service"))
-      for (var port : service.at("/spec/ports"))
+    for (var service : rendered.of("Service")) {
+      for (var port : service.at("/spec/ports")) {
         assertThat(open.get(service.at("/spec/selector/app.kubernetes.io~1component").asString()))
             .contains(port.path("targetPort").asString());
+      }
+    }
   }
 
   /** Two gateways that know each other: neither has a peer before one of them is reached. */
@@ -193,11 +205,11 @@ class ChartTest {
   void probesAskForHealthGroups() throws IOException {
     String defaults;
     try (var in =
-        getClass().getResourceAsStream("/network/superblock/runtime/defaults.properties")) {
+        getClass().getResourceAsStream("/network/superblock/service/defaults.properties")) {
       assertThat(in).isNotNull();
       defaults = new String(in.readAllBytes(), UTF_8);
     }
-    for (var workload : Chart.production().of("Deployment", "StatefulSet"))
+    for (var workload : Chart.production().of("Deployment", "StatefulSet")) {
       for (var probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
         var path =
             workload.at("/spec/template/spec/containers/0/" + probe + "/httpGet/path").asString();
@@ -205,6 +217,7 @@ class ChartTest {
         var group = path.substring("/actuator/health/".length());
         assertThat(defaults).contains("management.endpoint.health.group." + group + ".include");
       }
+    }
   }
 
   @Test
@@ -239,16 +252,20 @@ class ChartTest {
         .contains("ingress")
         .doesNotContain("{}");
     var ports = new TreeSet<Integer>();
-    for (var rule : everybody.at("/spec/egress"))
-      for (var port : rule.path("ports")) ports.add(port.path("port").asInt());
+    for (var rule : everybody.at("/spec/egress")) {
+      for (var port : rule.path("ports")) {
+        ports.add(port.path("port").asInt());
+      }
+    }
     assertThat(ports).containsExactly(53, 443, 4318, 6432, 8080, 8545, 8551, 9093);
   }
 
   private static Map<String, Integer> replicas(Chart.Rendered rendered) {
     var replicas = new HashMap<String, Integer>();
-    for (var each : rendered.of("Deployment", "StatefulSet"))
+    for (var each : rendered.of("Deployment", "StatefulSet")) {
       replicas.put(
           each.path("kind").asString() + " " + component(each), each.at("/spec/replicas").asInt());
+    }
     return replicas;
   }
 
@@ -273,9 +290,12 @@ class ChartTest {
     given
         .properties()
         .forEach(each -> {
-          if (values.path(each.getKey()) instanceof ObjectNode deeper && each.getValue().isObject())
+          if (values.path(each.getKey()) instanceof ObjectNode deeper
+              && each.getValue().isObject()) {
             merge(deeper, each.getValue());
-          else values.set(each.getKey(), each.getValue());
+          } else {
+            values.set(each.getKey(), each.getValue());
+          }
         });
   }
 }

@@ -22,16 +22,19 @@ class ManifestsTest {
   @MethodSource("all")
   void everyFieldIsOneOfKubernetes(Chart.Rendered rendered) {
     assertThat(rendered.manifests()).hasSizeGreaterThan(4);
-    for (var manifest : rendered.manifests())
-      if (KubernetesModel.has(manifest.path("kind").asString("")))
+    for (var manifest : rendered.manifests()) {
+      if (KubernetesModel.has(manifest.path("kind").asString(""))) {
         assertThat(KubernetesModel.complaint(manifest)).as(label(manifest)).isEmpty();
+      }
+    }
   }
 
   @ParameterizedTest
   @MethodSource("all")
   void everyManifestFitsItsSchema(Chart.Rendered rendered) {
-    for (var manifest : rendered.manifests())
+    for (var manifest : rendered.manifests()) {
       assertThat(ManifestSchema.complaints(manifest)).as(label(manifest)).isEmpty();
+    }
   }
 
   @ParameterizedTest
@@ -43,8 +46,9 @@ class ManifestsTest {
   @Test
   void theExamplesHaveEveryKind() {
     var kinds = new TreeSet<String>();
-    for (var rendered : Chart.all())
+    for (var rendered : Chart.all()) {
       rendered.getPayload().manifests().forEach(each -> kinds.add(each.path("kind").asString("")));
+    }
     assertThat(kinds)
         .containsExactlyInAnyOrder(
             "ConfigMap",

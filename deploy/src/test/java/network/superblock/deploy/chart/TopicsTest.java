@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.deploy.Programs;
-import network.superblock.runtime.kafka.TopicProperties;
-import network.superblock.wire.Role;
-import network.superblock.wire.Topic;
+import network.superblock.messages.Role;
+import network.superblock.messages.Topic;
+import network.superblock.service.kafka.TopicProperties;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,21 +68,27 @@ class TopicsTest {
     var _ = created(Chart.production());
     var expected = new TreeSet<String>();
     var users = new TreeMap<>(Map.of("sequencer-902", Role.SEQUENCER));
-    for (var role : Role.values())
+    for (var role : Role.values()) {
       users.put(role == Role.SEQUENCER ? "sequencer-901" : role.wireName(), role);
+    }
     for (var user : users.keySet()) {
       var role = users.get(user);
       for (var topic : Topic.values()) {
         expected.add(user + " Describe " + topic.topicName());
         expected.add(user + " Describe " + topic.deadLetterTopicName());
-        if (topic.writers().contains(role)) expected.add(user + " Write " + topic.topicName());
-        if (!topic.readers().contains(role)) continue;
+        if (topic.writers().contains(role)) {
+          expected.add(user + " Write " + topic.topicName());
+        }
+        if (!topic.readers().contains(role)) {
+          continue;
+        }
         expected.add(user + " Read " + topic.topicName());
         expected.add(user + " Write " + topic.deadLetterTopicName());
       }
     }
-    for (var group : List.of("slot-service", "sequencer-901", "sequencer-902"))
+    for (var group : List.of("slot-service", "sequencer-901", "sequencer-902")) {
       expected.add(group + " Read prefixed group example-mainnet-" + group + "-");
+    }
     assertThat(acls).isEqualTo(expected);
   }
 
@@ -93,8 +99,9 @@ class TopicsTest {
     for (var user : following("--allow-principal", words)) {
       var who = user.replace("User:", "") + " " + operation + " ";
       following("--topic", words).forEach(topic -> given.add(who + topic));
-      for (var pattern : following("--resource-pattern-type", words))
+      for (var pattern : following("--resource-pattern-type", words)) {
         following("--group", words).forEach(group -> given.add(who + pattern + " group " + group));
+      }
     }
     return given;
   }
@@ -133,8 +140,11 @@ class TopicsTest {
     var created = new TreeMap<String, Created>();
     for (var line : ended.output().lines().toList()) {
       var words = line.split(" ", -1);
-      if (words[0].equals("ACL")) acls.addAll(rights(words));
-      else read(words, created);
+      if (words[0].equals("ACL")) {
+        acls.addAll(rights(words));
+      } else {
+        read(words, created);
+      }
     }
     return created;
   }
@@ -142,11 +152,14 @@ class TopicsTest {
   private static void read(String[] arguments, Map<String, Created> into) {
     var options = new HashMap<String, String>();
     var configs = new TreeMap<String, String>();
-    for (var i = 0; i + 1 < arguments.length; i++)
+    for (var i = 0; i + 1 < arguments.length; i++) {
       if (arguments[i].equals("--config")) {
         var config = arguments[i + 1].split("=", 2);
         configs.put(config[0], config[1]);
-      } else options.put(arguments[i], arguments[i + 1]);
+      } else {
+        options.put(arguments[i], arguments[i + 1]);
+      }
+    }
     assertThat(Arrays.asList(arguments)).contains("--create", "--if-not-exists");
     into.put(
         options.get("--topic"),
@@ -158,14 +171,14 @@ class TopicsTest {
 
   /** As KafkaBroker defines them, which is nobody else's business but this comparison's. */
   private static Map<String, Created> definitions(TopicProperties properties) throws Exception {
-    var type = Class.forName("network.superblock.runtime.kafka.KafkaBroker");
+    var type = Class.forName("network.superblock.service.kafka.KafkaBroker");
     var constructor = type.getDeclaredConstructors()[0];
     constructor.setAccessible(true);
     var broker = constructor.newInstance(null, properties);
     var define = type.getDeclaredMethod("definitions", Topic.class);
     define.setAccessible(true);
     var definitions = new TreeMap<String, Created>();
-    for (var topic : Topic.values())
+    for (var topic : Topic.values()) {
       ((Stream<?>) define.invoke(broker, topic))
           .map(NewTopic.class::cast)
           .forEach(each ->
@@ -175,6 +188,7 @@ class TopicsTest {
                       each.numPartitions(),
                       each.replicationFactor(),
                       new TreeMap<>(each.configs()))));
+    }
     return definitions;
   }
 }

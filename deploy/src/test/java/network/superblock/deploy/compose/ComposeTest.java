@@ -25,11 +25,17 @@ class ComposeTest {
   @Test
   void mountedFilesExistAndPortsStayOnThisMachine() {
     for (var service : SERVICES) {
-      for (var volume : service.path("volumes"))
-        if (volume.asString().startsWith("./"))
+      for (var volume : service.path("volumes")) {
+        if (volume.asString().startsWith("./")) {
           assertThat(ROOT.resolve(volume.asString().split(":", 2)[0])).exists();
-      for (var port : service.path("ports")) assertThat(port.asString()).startsWith("127.0.0.1:");
-      if (service.has("build")) assertThat(service.path("read_only").asBoolean()).isTrue();
+        }
+      }
+      for (var port : service.path("ports")) {
+        assertThat(port.asString()).startsWith("127.0.0.1:");
+      }
+      if (service.has("build")) {
+        assertThat(service.path("read_only").asBoolean()).isTrue();
+      }
     }
   }
 

@@ -46,7 +46,7 @@ class ImageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Dockerfile", "docker/devnet.Dockerfile"})
+  @ValueSource(strings = {"Dockerfile", "deploy/images/devnet.Dockerfile"})
   void imagesRunAsNobodyAndHoldNoSecrets(String name) {
     var file = YamlFile.text(ROOT.resolve(name));
     var lines = file.lines().toList();
@@ -60,7 +60,7 @@ class ImageTest {
 
   /** What is copied must come through .dockerignore, which keeps out everything else. */
   @ParameterizedTest
-  @ValueSource(strings = {"Dockerfile", "docker/devnet.Dockerfile"})
+  @ValueSource(strings = {"Dockerfile", "deploy/images/devnet.Dockerfile"})
   void whatIsCopiedIsInTheContext(String name) {
     var let =
         YamlFile.text(ROOT.resolve(".dockerignore"))
@@ -70,18 +70,20 @@ class ImageTest {
                 Pattern.compile(line.substring(1).replace(".", "\\.").replace("*", "[^/]*")))
             .toList();
     for (var line : YamlFile.text(ROOT.resolve(name)).lines().toList()) {
-      if (!line.startsWith("COPY ") || line.contains("--from=")) continue;
+      if (!line.startsWith("COPY ") || line.contains("--from=")) {
+        continue;
+      }
       var source =
           line.split(" ", -1)[1].replace("${SERVICE}", "slot-service").replaceFirst("/$", "");
       assertThat(let)
           .as(source)
           .anyMatch(pattern -> pattern.matcher(source.replace("*", "0.1.0")).matches());
     }
-    assertThat(ROOT.resolve("docker/healthcheck.sh")).exists();
+    assertThat(ROOT.resolve("deploy/images/healthcheck.sh")).exists();
   }
 
   private static int healthCheck(int port) throws IOException {
-    var script = ROOT.resolve("docker/healthcheck.sh").toString();
+    var script = ROOT.resolve("deploy/images/healthcheck.sh").toString();
     var command =
         List.of("env", "SERVER_PORT=" + port, "bash", script, "/actuator/health/readiness");
     return Programs.runAnyway(ROOT, command).code();

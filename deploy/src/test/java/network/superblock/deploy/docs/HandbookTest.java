@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.superblock.deploy.YamlFile;
 import network.superblock.deploy.settings.KnownSettings;
-import network.superblock.wire.Role;
-import network.superblock.wire.Topic;
+import network.superblock.messages.Role;
+import network.superblock.messages.Topic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -96,9 +96,11 @@ class HandbookTest {
   @Test
   void everyPageIsInTheTableOfContents() throws IOException {
     var contents = YamlFile.text(ROOT.resolve("docs/README.md"));
-    for (var page : pages())
-      if (!page.endsWith("README.md"))
+    for (var page : pages()) {
+      if (!page.endsWith("README.md")) {
         assertThat(contents).contains(ROOT.resolve("docs").relativize(page).toString());
+      }
+    }
   }
 
   /** Values of the chart, settings, addresses and contract functions that the pages name. */
@@ -107,17 +109,20 @@ class HandbookTest {
   void whatIsNamedExists(Path page) throws IOException {
     var text = YamlFile.text(page);
     var values = YamlFile.read(ROOT.resolve("helm/superblock/values.yaml"));
-    var solidity = sources("contracts/src/main/solidity", ".sol");
+    var solidity = sources("contracts/src", ".sol");
     for (var quoted : QUOTED.matcher(text).results().map(found -> found.group(1)).toList()) {
       if (quoted.matches("[a-zA-Z0-9]+(\\.[a-zA-Z0-9]+)+")
-          && values.has(quoted.substring(0, quoted.indexOf('.'))))
+          && values.has(quoted.substring(0, quoted.indexOf('.')))) {
         assertThat(values.at("/" + quoted.replace('.', '/')).isMissingNode()).as(quoted).isFalse();
-      if (quoted.matches("superblock\\.[a-z0-9.-]+") && !quoted.endsWith(".jar"))
+      }
+      if (quoted.matches("superblock\\.[a-z0-9.-]+") && !quoted.endsWith(".jar")) {
         assertThat(KNOWN.names().stream().anyMatch(name -> name.startsWith(plain(quoted))))
             .as(quoted)
             .isTrue();
-      if (quoted.matches("[a-zA-Z]+\\([a-z0-9,]+\\)"))
+      }
+      if (quoted.matches("[a-zA-Z]+\\([a-z0-9,]+\\)")) {
         assertThat(solidity).contains("function " + quoted.substring(0, quoted.indexOf('(') + 1));
+      }
     }
     var services = restPaths();
     Pattern.compile("/api/v1/[a-z]+")
@@ -157,7 +162,9 @@ class HandbookTest {
   }
 
   private static String sources(String directory, String suffix) throws IOException {
-    if (!Files.isDirectory(ROOT.resolve(directory))) return "";
+    if (!Files.isDirectory(ROOT.resolve(directory))) {
+      return "";
+    }
     try (var files = Files.walk(ROOT.resolve(directory))) {
       return files
           .filter(file -> file.toString().endsWith(suffix))
@@ -170,7 +177,9 @@ class HandbookTest {
     var parts = target.split("#", 2);
     var file = parts[0].isEmpty() ? from : beside(from, parts[0]).normalize();
     assertThat(file).as(target).exists();
-    if (parts.length == 1) return;
+    if (parts.length == 1) {
+      return;
+    }
     assertThat(
             HEADING.matcher(YamlFile.text(file)).results().map(heading -> anchor(heading.group(1))))
         .as(target)

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import network.superblock.deploy.YamlFile;
-import network.superblock.protocol.Address;
+import network.superblock.ethereum.Address;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -25,7 +25,8 @@ public final class KnownSettings {
 
   private static final Pattern OF_POSTGRES = Pattern.compile("superblock\\.postgres\\.([a-z]+)");
   private static final Path POSTGRES =
-      Path.of("../runtime/src/main/java/network/superblock/runtime/postgres/PostgresSettings.java");
+      Path.of(
+          "../libs/service-postgres/src/main/java/network/superblock/service/postgres/PostgresSettings.java");
 
   private final SortedSet<String> names = new TreeSet<>();
   private final SortedSet<String> prefixes = new TreeSet<>();
@@ -35,15 +36,17 @@ public final class KnownSettings {
   /** Everything that a service may be told. */
   public static KnownSettings ofServices() {
     var known = new KnownSettings();
-    for (var type : SettingsTypes.all())
+    for (var type : SettingsTypes.all()) {
       known.addRecord(type.getAnnotation(ConfigurationProperties.class).value() + ".", type);
+    }
     // Not bound to a class: derived into Spring's own.
     OF_POSTGRES
         .matcher(YamlFile.text(POSTGRES))
         .results()
         .forEach(match -> known.names.add("superblock.postgres." + match.group(1)));
-    for (var name : new String[] {"username", "password"})
+    for (var name : new String[] {"username", "password"}) {
       known.names.add("superblock.postgres." + name);
+    }
     known.addSpring();
     return known;
   }
@@ -68,10 +71,15 @@ public final class KnownSettings {
   private void addRecord(String prefix, Class<?> type) {
     for (var component : type.getRecordComponents()) {
       var name = prefix + component.getName();
-      if (Map.class.isAssignableFrom(component.getType())) prefixes.add(plain(name) + ".");
+      if (Map.class.isAssignableFrom(component.getType())) {
+        prefixes.add(plain(name) + ".");
+      }
       var held = held(component);
-      if (held.isRecord() && held != Address.class) addRecord(name + ".", held);
-      else names.add(plain(name));
+      if (held.isRecord() && held != Address.class) {
+        addRecord(name + ".", held);
+      } else {
+        names.add(plain(name));
+      }
     }
   }
 
@@ -80,7 +88,9 @@ public final class KnownSettings {
     var type = component.getGenericType();
     if (Collection.class.isAssignableFrom(component.getType())
         && type instanceof ParameterizedType list
-        && list.getActualTypeArguments()[0] instanceof Class<?> element) return element;
+        && list.getActualTypeArguments()[0] instanceof Class<?> element) {
+      return element;
+    }
     return component.getType();
   }
 
@@ -90,15 +100,18 @@ public final class KnownSettings {
           KnownSettings.class
               .getClassLoader()
               .getResources("META-INF/spring-configuration-metadata.json");
-      for (var file : Collections.list(files))
+      for (var file : Collections.list(files)) {
         try (var in = file.openStream()) {
           for (var property : JsonMapper.shared().readTree(in).path("properties")) {
             var name = plain(property.path("name").asString(""));
             if (property.path("type").asString("").startsWith("java.util.Map")) {
               prefixes.add(name + ".");
-            } else names.add(name);
+            } else {
+              names.add(name);
+            }
           }
         }
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -84,7 +84,9 @@ public final class ServiceEnvironment {
     var bound = new TreeSet<String>();
     for (var type : SettingsTypes.all()) {
       var prefix = type.getAnnotation(ConfigurationProperties.class).value();
-      if (!isGiven(prefix)) continue;
+      if (!isGiven(prefix)) {
+        continue;
+      }
       binderOf(prefix)
           .bindOrCreate(
               prefix,
@@ -104,16 +106,20 @@ public final class ServiceEnvironment {
             .map(ConfigurationPropertyName::of)
             .toList();
     var sources = new ArrayList<ConfigurationPropertySource>();
-    for (var source : ConfigurationPropertySources.get(environment))
+    for (var source : ConfigurationPropertySources.get(environment)) {
       sources.add(
           source.filter(name -> others.stream().noneMatch(other -> other.isAncestorOf(name))));
+    }
     return new Binder(sources, new PropertySourcesPlaceholdersResolver(environment));
   }
 
   private boolean isGiven(String prefix) {
     var name = ConfigurationPropertyName.of(prefix);
-    for (var source : ConfigurationPropertySources.get(environment))
-      if (source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) return true;
+    for (var source : ConfigurationPropertySources.get(environment)) {
+      if (source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) {
+        return true;
+      }
+    }
     return false;
   }
 

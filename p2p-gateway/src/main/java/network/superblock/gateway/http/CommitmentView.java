@@ -1,10 +1,10 @@
 package network.superblock.gateway.http;
 
 import java.math.BigInteger;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.storage.KnownCommitment;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.Hash32;
 
 /**
  * A commitment as callers see it.

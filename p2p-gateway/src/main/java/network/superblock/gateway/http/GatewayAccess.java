@@ -1,8 +1,8 @@
 package network.superblock.gateway.http;
 
-import network.superblock.runtime.security.AccessRule;
-import network.superblock.runtime.security.AccessRules;
-import network.superblock.runtime.security.ApiRole;
+import network.superblock.service.security.AccessRule;
+import network.superblock.service.security.AccessRules;
+import network.superblock.service.security.ApiRole;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;

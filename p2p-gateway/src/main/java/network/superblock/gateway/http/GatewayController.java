@@ -6,19 +6,19 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.gateway.GatewayNode;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
-import network.superblock.runtime.http.Cursor;
-import network.superblock.runtime.http.EventStreams;
-import network.superblock.runtime.http.Page;
-import network.superblock.runtime.http.PageRequest;
-import network.superblock.runtime.http.ProblemType;
+import network.superblock.service.http.Cursor;
+import network.superblock.service.http.EventStreams;
+import network.superblock.service.http.Page;
+import network.superblock.service.http.PageRequest;
+import network.superblock.service.http.ProblemType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -144,9 +144,12 @@ class GatewayController {
     var list = txList == null ? null : RawTxList.of(bytes(txList));
     var published =
         Mono.fromFuture(() -> {
-          if (commitment == null && list == null)
+          if (commitment == null && list == null) {
             throw ProblemType.MALFORMED_BODY.exception("commitment and txList are both missing");
-          if (commitment == null) return sdk.publish(Objects.requireNonNull(list));
+          }
+          if (commitment == null) {
+            return sdk.publish(Objects.requireNonNull(list));
+          }
           return list == null ? sdk.publish(read(commitment)) : sdk.publish(read(commitment), list);
         });
     return published
@@ -164,9 +167,13 @@ class GatewayController {
   }
 
   private PreconfirmationSdk chain(long chainId) {
-    if (chainId <= 0) throw ProblemType.INVALID_PARAMETER.exception("chainId must be positive");
+    if (chainId <= 0) {
+      throw ProblemType.INVALID_PARAMETER.exception("chainId must be positive");
+    }
     var sdk = gateway.chains().get(new ChainId(chainId));
-    if (sdk == null) throw ProblemType.NOT_FOUND.exception("Chain " + chainId + " is not carried");
+    if (sdk == null) {
+      throw ProblemType.NOT_FOUND.exception("Chain " + chainId + " is not carried");
+    }
     return sdk;
   }
 

@@ -1,7 +1,7 @@
 package network.superblock.gateway.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import org.jspecify.annotations.Nullable;
 
 /**

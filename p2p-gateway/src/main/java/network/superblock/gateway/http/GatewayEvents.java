@@ -2,12 +2,12 @@ package network.superblock.gateway.http;
 
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
+import network.superblock.ethereum.ChainId;
 import network.superblock.gateway.GatewayNode;
 import network.superblock.preconfirmation.SdkEvent;
-import network.superblock.protocol.ChainId;
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.http.RecentEvents;
-import network.superblock.runtime.http.StreamEvent;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.http.RecentEvents;
+import network.superblock.service.http.StreamEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -37,7 +37,9 @@ final class GatewayEvents {
 
   private synchronized void add(ChainId chain, SdkEvent event) {
     // Peers could flood the buffer with these events.
-    if (event instanceof SdkEvent.RequestServed) return;
+    if (event instanceof SdkEvent.RequestServed) {
+      return;
+    }
     var type = event.getClass().getSimpleName();
     var told = new GatewayEvent(chain, commitmentOf(event), event.toString());
     recent.add(new StreamEvent<>(last.incrementAndGet(), type, told));
@@ -45,8 +47,12 @@ final class GatewayEvents {
   }
 
   private static @Nullable CommitmentView commitmentOf(SdkEvent event) {
-    if (event instanceof SdkEvent.CommitmentAccepted e) return CommitmentView.of(e.commitment());
-    if (event instanceof SdkEvent.CommitmentPending e) return CommitmentView.of(e.commitment());
+    if (event instanceof SdkEvent.CommitmentAccepted e) {
+      return CommitmentView.of(e.commitment());
+    }
+    if (event instanceof SdkEvent.CommitmentPending e) {
+      return CommitmentView.of(e.commitment());
+    }
     return null;
   }
 }

@@ -2,7 +2,7 @@ package network.superblock.gateway.http;
 
 import java.util.concurrent.CompletionException;
 import network.superblock.preconfirmation.SdkException;
-import network.superblock.runtime.http.ProblemType;
+import network.superblock.service.http.ProblemType;
 import org.springframework.http.HttpStatus;
 
 /** Maps a node's failures to HTTP problems. */
@@ -20,7 +20,9 @@ final class SdkProblems {
 
   static Throwable of(Throwable failure) {
     var cause = failure instanceof CompletionException e ? e.getCause() : failure;
-    if (!(cause instanceof SdkException known)) return failure;
+    if (!(cause instanceof SdkException known)) {
+      return failure;
+    }
     var detail = String.valueOf(known.getMessage());
     return switch (known) {
       case SdkException.Validation _ -> REFUSED.exception(detail);

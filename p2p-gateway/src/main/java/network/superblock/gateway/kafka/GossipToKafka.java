@@ -13,23 +13,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.libp2p.wire.LruMap;
+import network.superblock.messages.Topic;
 import network.superblock.preconfirmation.EventSubscription;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkEvent;
 import network.superblock.preconfirmation.SdkException;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.storage.KnownCommitment;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.PreconfirmationRecord;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.wire.Topic;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.BackOff;
+import network.superblock.service.lifecycle.Outage;
+import network.superblock.service.lifecycle.ServiceStop;
 
 /**
  * Writes each commitment and list that one chain's node accepts to Kafka, once. It finds in the
@@ -69,12 +69,15 @@ final class GossipToKafka {
   void run(ServiceStop serviceStop) {
     try (var events = sdk.subscribe()) {
       writeStored();
-      while (true) writeNext(events);
+      while (true) {
+        writeNext(events);
+      }
     } catch (InterruptedException | SdkException.Shutdown _) {
       // The gateway is stopping.
     } catch (RuntimeException e) {
-      if (!Thread.currentThread().isInterrupted())
+      if (!Thread.currentThread().isInterrupted()) {
         serviceStop.because("Chain " + chain + " cannot be written to Kafka", e);
+      }
     }
   }
 
@@ -83,10 +86,15 @@ final class GossipToKafka {
     var lists = new ArrayList<Hash32>();
     var next = events.nextEvent(Duration.ofHours(1));
     while (next.isPresent()) {
-      if (next.get() instanceof SdkEvent.EventsMissed) writeStored();
-      if (next.get() instanceof SdkEvent.CommitmentAccepted e) commitments.add(e.commitment());
-      if (next.get() instanceof SdkEvent.TxListAccepted e && awaitedLists.remove(e.hash()))
+      if (next.get() instanceof SdkEvent.EventsMissed) {
+        writeStored();
+      }
+      if (next.get() instanceof SdkEvent.CommitmentAccepted e) {
+        commitments.add(e.commitment());
+      }
+      if (next.get() instanceof SdkEvent.TxListAccepted e && awaitedLists.remove(e.hash())) {
         lists.add(e.hash());
+      }
       next = commitments.size() < AT_ONCE ? events.nextEvent(Duration.ZERO) : Optional.empty();
     }
     write(commitments, lists);
@@ -107,19 +115,25 @@ final class GossipToKafka {
     var ids = new LinkedHashSet<>(lists);
     var signed = new HashMap<Hash32, SignedCommitment>();
     for (var each : commitments) {
-      if (each.preconfirmation().namesTxList()) ids.add(each.preconfirmation().rawTxListHash());
+      if (each.preconfirmation().namesTxList()) {
+        ids.add(each.preconfirmation().rawTxListHash());
+      }
       var id = KnownRecords.idOf(each.signed());
       ids.add(id);
       signed.put(id, each.signed());
     }
     var isDone = ids.isEmpty();
-    while (!isDone) isDone = retry(() -> appendBatch(ids, signed));
+    while (!isDone) {
+      isDone = retry(() -> appendBatch(ids, signed));
+    }
   }
 
   /** Appends a batch of the records that Kafka lacks, and says whether that was all. */
   private boolean appendBatch(Set<Hash32> ids, Map<Hash32, SignedCommitment> commitments)
       throws Exception {
-    if (known.unknown(ids).isEmpty()) return true;
+    if (known.unknown(ids).isEmpty()) {
+      return true;
+    }
     readToEnd.call();
     var batch = new LinkedHashMap<Hash32, OutgoingMessage>();
     var size = 0;
@@ -139,9 +153,13 @@ final class GossipToKafka {
               : OutgoingMessage.of(
                   Topic.PRECONF_COMMITMENT, new PreconfirmationRecord.Commitment(chain, bytes)));
       size += bytes.size();
-      if (size >= MAX_BATCH_BYTES) break;
+      if (size >= MAX_BATCH_BYTES) {
+        break;
+      }
     }
-    if (batch.isEmpty()) return true;
+    if (batch.isEmpty()) {
+      return true;
+    }
     writer.append(List.copyOf(batch.values())).get();
     known.add(batch.keySet());
     meters.counter("p2p_kafka_written").increment(batch.size());

@@ -11,28 +11,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import network.superblock.ethereum.ChainId;
 import network.superblock.gateway.GatewayNode;
 import network.superblock.gateway.postgres.KafkaRecordRepository;
 import network.superblock.gateway.postgres.ReaderPosition;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.preconfirmation.PreconfirmationSdk;
-import network.superblock.protocol.ChainId;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.PreconfirmationRecord;
-import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicProperties;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.ServiceStop;
-import network.superblock.runtime.lifecycle.ServiceTask;
-import network.superblock.runtime.lifecycle.Threads;
-import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.runtime.postgres.LogPosition;
-import network.superblock.runtime.postgres.TopicPositions;
-import network.superblock.runtime.settings.OnNetwork;
-import network.superblock.wire.Topic;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicProperties;
+import network.superblock.service.kafka.TopicReader;
+import network.superblock.service.lifecycle.Outage;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.lifecycle.ServiceTask;
+import network.superblock.service.lifecycle.Threads;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.postgres.TopicPositions;
+import network.superblock.service.settings.OnNetwork;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -129,15 +129,21 @@ final class KafkaBridge implements ServiceTask {
             .collect(Collectors.groupingBy(it -> ((PreconfirmationRecord) it.message()).chain()));
     for (var chain : new TreeMap<>(byChain).entrySet()) {
       var publisher = publishers.get(chain.getKey());
-      if (publisher != null) publisher.receive(chain.getValue());
-      else
+      if (publisher != null) {
+        publisher.receive(chain.getValue());
+      } else {
         meters
             .counter("p2p_kafka_read", "outcome", "other_chain")
             .increment(chain.getValue().size());
+      }
     }
-    for (var record : batch) position = position.after(record);
+    for (var record : batch) {
+      position = position.after(record);
+    }
     unsaved += batch.size();
-    if (unsaved < MAX_UNSAVED_RECORDS) return;
+    if (unsaved < MAX_UNSAVED_RECORDS) {
+      return;
+    }
     known.forEach(KnownRecords::save);
     Failpoints.reach("p2p-gateway.records-saved");
     stored.saver().accept(position);

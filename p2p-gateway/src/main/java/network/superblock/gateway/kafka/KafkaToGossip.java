@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Sender;
+import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkException;
 import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.message.PreconfirmationRecord;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.lifecycle.OutageLog;
-import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.wire.Sender;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,16 +69,24 @@ final class KafkaToGossip {
           case PreconfirmationRecord.Commitment(_, var bytes) -> {
             var signed = SignedCommitment.decode(ByteString.copyFrom(bytes.toArray()));
             ids.add(KnownRecords.idOf(signed));
-            if (isOurs) commitments.add(signed);
+            if (isOurs) {
+              commitments.add(signed);
+            }
           }
           case PreconfirmationRecord.TxList(_, var hash, var bytes) -> {
             var list = new RawTxList(hash, ByteString.copyFrom(bytes.toArray()));
-            if (!list.matches()) throw new MalformedSszException("the list has another hash");
+            if (!list.matches()) {
+              throw new MalformedSszException("the list has another hash");
+            }
             ids.add(hash);
-            if (isOurs) lists.put(hash, list);
+            if (isOurs) {
+              lists.put(hash, list);
+            }
           }
         }
-        if (!isOurs) count("noted", 1);
+        if (!isOurs) {
+          count("noted", 1);
+        }
       } catch (MalformedSszException e) {
         log.warn("skipped offset {} from {}: {}", record.offset(), record.sender(), e.getMessage());
         count("malformed", 1);
@@ -86,9 +94,12 @@ final class KafkaToGossip {
     }
     // Note them first, or a copy from a peer would be written to Kafka again.
     known.add(ids);
-    for (var signed : commitments)
+    for (var signed : commitments) {
       publish(signed, lists.remove(signed.preconfirmation().rawTxListHash()));
-    for (var list : lists.values()) count(outcomeOf("a list", sdk.publish(list)), 1);
+    }
+    for (var list : lists.values()) {
+      count(outcomeOf("a list", sdk.publish(list)), 1);
+    }
   }
 
   private void publish(SignedCommitment signed, @Nullable RawTxList list)
@@ -98,7 +109,9 @@ final class KafkaToGossip {
             .retryWhen(
                 Retry.fixedDelay(Long.MAX_VALUE, PAUSE).filter(e -> mayBecomeValid(signed, e)));
     var outcome = outcomeOf("block " + signed.preconfirmation().blockNumber(), attempts.toFuture());
-    if (outcome.equals("published")) outage.worked();
+    if (outcome.equals("published")) {
+      outage.worked();
+    }
     count(outcome, list == null ? 1 : 2);
   }
 

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.gateway.postgres.KafkaRecordRepository;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
-import network.superblock.protocol.hash.Keccak256;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 
 /** Remembers which commitments and lists of one chain are in Kafka. Its methods block. */
 final class KnownRecords {
@@ -49,7 +49,9 @@ final class KnownRecords {
 
   /** Remembers the ids in memory, until {@link #save} stores them. */
   synchronized void add(Collection<Hash32> ids) {
-    if (table.isPresent()) unsaved.addAll(uncached(ids));
+    if (table.isPresent()) {
+      unsaved.addAll(uncached(ids));
+    }
     var now = clock.instant();
     ids.forEach(id -> recent.putIfAbsent(id, now));
   }
@@ -60,7 +62,9 @@ final class KnownRecords {
     table.ifPresent(
         it -> new JsonRows(unsaved).ifAny(rows -> it.add(chain, rows, now)).blockLast());
     unsaved.clear();
-    if (now.isBefore(nextPruning)) return;
+    if (now.isBefore(nextPruning)) {
+      return;
+    }
     recent.values().removeIf(now.minus(retention)::isAfter);
     table.ifPresent(it -> it.prune(chain, now.minus(retention)).block());
     nextPruning = now.plus(Duration.ofHours(1));
@@ -69,9 +73,12 @@ final class KnownRecords {
   /** Returns the ids that are not known, in their order. */
   synchronized List<Hash32> unknown(Collection<Hash32> ids) {
     var unknown = new ArrayList<>(uncached(ids));
-    if (unknown.isEmpty() || table.isEmpty()) return unknown;
-    for (var row : table.get().among(chain, new JsonRows(ids)).toIterable())
+    if (unknown.isEmpty() || table.isEmpty()) {
+      return unknown;
+    }
+    for (var row : table.get().among(chain, new JsonRows(ids)).toIterable()) {
       unknown.remove(row.id());
+    }
     return unknown;
   }
 

@@ -1,9 +1,9 @@
 package network.superblock.gateway.postgres;
 
 import java.time.Instant;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;

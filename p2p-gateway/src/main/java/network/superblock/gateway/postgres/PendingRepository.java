@@ -1,14 +1,14 @@
 package network.superblock.gateway.postgres;
 
 import java.time.Instant;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.preconfirmation.storage.PendingCommitment.Missing;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.relational.core.mapping.Embedded;

@@ -11,6 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.gateway.postgres.PendingRepository.PendingRow;
 import network.superblock.gateway.postgres.TxListRepository.TxListRow;
 import network.superblock.libp2p.wire.LruMap;
@@ -29,10 +32,7 @@ import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.storage.ReorgChanges;
 import network.superblock.preconfirmation.storage.StorageSize;
 import network.superblock.preconfirmation.storage.TxListWrite;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +91,9 @@ public final class PostgresStorage implements PreconfirmationStorage {
   public synchronized CommitmentWrite storeCommitment(
       KnownCommitment known, Optional<RawTxList> list) {
     var newList = list.filter(it -> !hasList(it.hash()));
-    if (newList.isPresent() && !makeRoom(newList.get())) return new CommitmentWrite.NoRoom();
+    if (newList.isPresent() && !makeRoom(newList.get())) {
+      return new CommitmentWrite.NoRoom();
+    }
     var state = cache();
     var promised = known.preconfirmation();
     var row =
@@ -105,19 +107,24 @@ public final class PostgresStorage implements PreconfirmationStorage {
                 known.signed(),
                 promised.namesTxList() ? promised.rawTxListHash() : null,
                 newList.map(PostgresStorage::body).orElse(Bytes.EMPTY)));
-    if (!row.boundTo().preconfirmation().equals(promised))
+    if (!row.boundTo().preconfirmation().equals(promised)) {
       return new CommitmentWrite.Contradicts(row.boundTo());
+    }
     if (!row.added()) {
       // An earlier attempt may have committed after the cache was loaded.
       cache = null;
       newList.ifPresent(it -> storeTxList(it, Instant.EPOCH));
       return new CommitmentWrite.KeptBefore(newList.isPresent());
     }
-    if (row.raised()) state.head = PreconfHead.of(promised);
+    if (row.raised()) {
+      state.head = PreconfHead.of(promised);
+    }
     state.newest = Optional.of(known);
     state.mayLackLists |= row.lacksList();
     state.listBytes += newList.map(PostgresStorage::charge).orElse(0);
-    if (++state.count > limits.commitments()) deleteLowestBlock();
+    if (++state.count > limits.commitments()) {
+      deleteLowestBlock();
+    }
     return new CommitmentWrite.Kept(state.head, newList.isPresent());
   }
 
@@ -139,12 +146,14 @@ public final class PostgresStorage implements PreconfirmationStorage {
   @Override
   public List<KnownCommitment> commitments(UInt256 from, int most) {
     var head = head().blockNumber();
-    if (latestBelow(head.next()).filter(it -> it.blockNumber().equals(head)).isEmpty())
+    if (latestBelow(head.next()).filter(it -> it.blockNumber().equals(head)).isEmpty()) {
       return all(commitments.latestOfEach(chain, from, most));
+    }
     // Walking down from the head is slow, and only a fork needs it.
     var page = all(commitments.from(chain, from, most + 1));
-    if (page.stream().map(KnownCommitment::blockNumber).distinct().count() < page.size())
+    if (page.stream().map(KnownCommitment::blockNumber).distinct().count() < page.size()) {
       return all(commitments.ancestorsOfHead(chain, from, most));
+    }
     return page.stream().filter(it -> !it.blockNumber().isAfter(head)).limit(most).toList();
   }
 
@@ -171,8 +180,12 @@ public final class PostgresStorage implements PreconfirmationStorage {
 
   @Override
   public synchronized TxListWrite storeTxList(RawTxList list, Instant now) {
-    if (hasList(list.hash())) return TxListWrite.KEPT_BEFORE;
-    if (!makeRoom(list)) return TxListWrite.NO_ROOM;
+    if (hasList(list.hash())) {
+      return TxListWrite.KEPT_BEFORE;
+    }
+    if (!makeRoom(list)) {
+      return TxListWrite.NO_ROOM;
+    }
     cache().listBytes += charge(list);
     run(lists.insert(chain, list.hash(), body(list), now));
     return TxListWrite.KEPT;
@@ -181,17 +194,26 @@ public final class PostgresStorage implements PreconfirmationStorage {
   /** All empty blocks name the same list. */
   private boolean hasList(Hash32 hash) {
     var isStored = cache().storedList.equals(hash) || one(lists.hasBody(chain, hash));
-    if (isStored) cache().storedList = hash;
+    if (isStored) {
+      cache().storedList = hash;
+    }
     return isStored;
   }
 
   /** Evicts lists that no commitment names, but only if that frees enough room for this one. */
   private boolean makeRoom(RawTxList list) {
     var most = limits.txListBytes() - charge(list);
-    if (cache().listBytes <= most) return true;
-    if (cache().listBytes - one(lists.unnamed(chain)).charge() > most) return false;
-    while (cache().listBytes > most)
-      if (!deleteLists(lists.evictOldestUnnamed(chain))) return false;
+    if (cache().listBytes <= most) {
+      return true;
+    }
+    if (cache().listBytes - one(lists.unnamed(chain)).charge() > most) {
+      return false;
+    }
+    while (cache().listBytes > most) {
+      if (!deleteLists(lists.evictOldestUnnamed(chain))) {
+        return false;
+      }
+    }
     return true;
   }
 
@@ -212,7 +234,9 @@ public final class PostgresStorage implements PreconfirmationStorage {
 
   @Override
   public synchronized List<Hash32> missingTxLists(int most) {
-    if (!cache().mayLackLists) return List.of();
+    if (!cache().mayLackLists) {
+      return List.of();
+    }
     var missing = all(lists.missing(chain, most).map(TxListRow::hash));
     cache().mayLackLists = !missing.isEmpty();
     return missing;
@@ -245,7 +269,9 @@ public final class PostgresStorage implements PreconfirmationStorage {
   public synchronized void markSeen(MessageId id, Instant until) {
     seen.put(id.hash(), until);
     unsavedSeen.put(id.hash(), new CommitmentRepository.SeenRow(id.hash(), until));
-    if (unsavedSeen.size() < SEEN_PER_STATEMENT) return;
+    if (unsavedSeen.size() < SEEN_PER_STATEMENT) {
+      return;
+    }
     var rows = new JsonRows(List.copyOf(unsavedSeen.values()));
     unsavedSeen.clear();
     run(commitments.markSeen(chain, rows));
@@ -299,7 +325,9 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   private synchronized List<PendingCommitment> waiting(Supplier<Flux<PendingRow>> query) {
-    if (!cache().mayHavePending) return List.of();
+    if (!cache().mayHavePending) {
+      return List.of();
+    }
     return all(
         query
             .get()
@@ -313,7 +341,9 @@ public final class PostgresStorage implements PreconfirmationStorage {
 
   @Override
   public synchronized void prunePending(Optional<UInt256> upTo, Instant since) {
-    if (!cache().mayHavePending) return;
+    if (!cache().mayHavePending) {
+      return;
+    }
     run(pending.prune(chain, upTo.orElse(null), since));
     cache().mayHavePending = one(pending.size(chain)) > 0;
   }

@@ -2,10 +2,10 @@ package network.superblock.gateway.postgres;
 
 import com.google.protobuf.ByteString;
 import java.math.BigDecimal;
+import network.superblock.ethereum.Bytes;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
-import network.superblock.protocol.Bytes;
-import network.superblock.runtime.postgres.ProtocolConverters;
+import network.superblock.service.postgres.ProtocolConverters;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;

@@ -4,18 +4,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.postgres.LogPosition;
-import network.superblock.wire.Topic;
 
 /** Tracks each chain's last block that is final on L1. One thread at a time may use it. */
 final class FinalBlocks {
@@ -78,10 +78,14 @@ final class FinalBlocks {
   }
 
   private Optional<FinalityChange> decide() {
-    if (newest.isEmpty()) return Optional.empty();
+    if (newest.isEmpty()) {
+      return Optional.empty();
+    }
     var last = newest.get();
     var closed = waiting.get(last.number());
-    if (closed == null || !closed.superblock().equals(last.hash())) return Optional.empty();
+    if (closed == null || !closed.superblock().equals(last.hash())) {
+      return Optional.empty();
+    }
     // A superblock names only the chains that it advances, so merge the earlier ones too.
     var heads = new TreeMap<ChainId, BlockNumber>();
     waiting.headMap(last.number(), true).values().forEach(each -> heads.putAll(each.heads()));

@@ -8,23 +8,23 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.gateway.GatewayNode;
 import network.superblock.gateway.postgres.ReaderPosition;
 import network.superblock.gateway.settlement.FinalBlocks.FinalityChange;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkCommand;
 import network.superblock.preconfirmation.SdkException;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.ServiceTask;
-import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.runtime.postgres.TopicPositions;
-import network.superblock.runtime.settings.OnNetwork;
-import network.superblock.wire.Topic;
+import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicReader;
+import network.superblock.service.lifecycle.Outage;
+import network.superblock.service.lifecycle.ServiceTask;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.postgres.TopicPositions;
+import network.superblock.service.settings.OnNetwork;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Conditional;
@@ -84,34 +84,49 @@ final class SettlementFollower implements ServiceTask {
   }
 
   private synchronized void onSlots(List<SlotEntry> entries, ReaderPosition stored) {
-    for (var entry : entries) blocks.read(entry).ifPresent(decided -> tellAll(decided, stored));
+    for (var entry : entries) {
+      blocks.read(entry).ifPresent(decided -> tellAll(decided, stored));
+    }
   }
 
   private synchronized void onStatuses(List<ReceivedRecord> records, ReaderPosition stored) {
     for (var record : records) {
-      if (record.message() instanceof SuperblockStatus.Finalized superblock)
+      if (record.message() instanceof SuperblockStatus.Finalized superblock) {
         blocks.read(superblock, record.offset()).ifPresent(decided -> tellAll(decided, stored));
-      if (record.message() instanceof SuperblockStatus.Reorged)
-        for (var node : gateway.chains().values()) asOutage(() -> revalidate(node));
+      }
+      if (record.message() instanceof SuperblockStatus.Reorged) {
+        for (var node : gateway.chains().values()) {
+          asOutage(() -> revalidate(node));
+        }
+      }
     }
   }
 
   private void tellAll(FinalityChange decided, ReaderPosition stored) {
-    for (var node : gateway.chains().values()) tell(node, decided);
-    if (decided instanceof FinalityChange.Advanced advanced)
+    for (var node : gateway.chains().values()) {
+      tell(node, decided);
+    }
+    if (decided instanceof FinalityChange.Advanced advanced) {
       stored.saver().accept(advanced.place());
+    }
   }
 
   /** A call that fails may have done a part, so the reader repeats it. */
   static void tell(PreconfirmationSdk node, FinalityChange decided) {
     var head = decided.heads().get(node.config().chain());
-    if (head == null) return;
+    if (head == null) {
+      return;
+    }
     var settled = ConfirmedTip.at(head.value());
     var isRollback = decided instanceof FinalityChange.RolledBack;
     asOutage(() -> {
       var change = settled.blockNumber().compareTo(node.storage().confirmedNumber());
-      if (isRollback ? change < 0 : change > 0) node.updateHead(settled).join();
-      if (isRollback) revalidate(node);
+      if (isRollback ? change < 0 : change > 0) {
+        node.updateHead(settled).join();
+      }
+      if (isRollback) {
+        revalidate(node);
+      }
     });
   }
 

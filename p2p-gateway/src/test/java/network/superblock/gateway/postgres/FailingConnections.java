@@ -41,9 +41,15 @@ public final class FailingConnections implements ConnectionFactory {
   @Override
   public Publisher<? extends Connection> create() {
     return Mono.defer(() -> {
-      if (!armed) return Mono.from(real.create());
-      if (opened.incrementAndGet() != lost || fate == Fate.WELL) return Mono.from(real.create());
-      if (fate == Fate.NOT_DONE) return Mono.error(failure());
+      if (!armed) {
+        return Mono.from(real.create());
+      }
+      if (opened.incrementAndGet() != lost || fate == Fate.WELL) {
+        return Mono.from(real.create());
+      }
+      if (fate == Fate.NOT_DONE) {
+        return Mono.error(failure());
+      }
       return Mono.from(real.create()).map(FailingConnections::lostAtTheEnd);
     });
   }
@@ -56,8 +62,9 @@ public final class FailingConnections implements ConnectionFactory {
   private static Connection lostAtTheEnd(Connection connection) {
     InvocationHandler handler =
         (_, method, arguments) -> {
-          if (method.getName().equals("close"))
+          if (method.getName().equals("close")) {
             return Mono.from(connection.close()).then(Mono.error(failure()));
+          }
           try {
             return method.invoke(connection, arguments);
           } catch (InvocationTargetException e) {

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.function.Supplier;
+import network.superblock.ethereum.ChainId;
 import network.superblock.preconfirmation.History;
 import network.superblock.preconfirmation.History.After;
 import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.SdkException;
 import network.superblock.preconfirmation.storage.Faults.Fate;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
-import network.superblock.protocol.ChainId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.r2dbc.spi.ConnectionFactories;
 import java.time.Instant;
+import network.superblock.ethereum.ChainId;
 import network.superblock.preconfirmation.MessageId;
 import network.superblock.preconfirmation.Samples;
 import network.superblock.preconfirmation.SdkException;
@@ -21,7 +22,6 @@ import network.superblock.preconfirmation.storage.PendingCommitment;
 import network.superblock.preconfirmation.storage.PendingCommitment.Missing;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.storage.Section6StorageContract;
-import network.superblock.protocol.ChainId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -51,8 +51,9 @@ class PostgresStorageTest extends Section6StorageContract {
     before.storeTxList(txList(1), now);
     var message = MessageId.of("topic", ByteString.copyFromUtf8("payload"));
     before.markSeen(message, now.plusSeconds(120));
-    for (var i = 1; i < PostgresStorage.SEEN_PER_STATEMENT; i++)
+    for (var i = 1; i < PostgresStorage.SEEN_PER_STATEMENT; i++) {
       before.markSeen(MessageId.of("topic " + i, ByteString.EMPTY), now.plusSeconds(120));
+    }
     var orphan = known(chain(3).getLast());
     before.addPending(new PendingCommitment(orphan, Missing.PARENT, "peer", now));
     var after = open(chain);

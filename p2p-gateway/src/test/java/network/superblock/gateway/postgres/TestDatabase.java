@@ -6,9 +6,9 @@ import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import network.superblock.embedded.junit.SharedPostgres;
+import network.superblock.ethereum.ChainId;
 import network.superblock.preconfirmation.SdkConfig;
-import network.superblock.protocol.ChainId;
+import network.superblock.testkit.SharedPostgres;
 import org.flywaydb.core.Flyway;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.data.r2dbc.convert.MappingR2dbcConverter;
@@ -82,8 +82,9 @@ public final class TestDatabase implements AutoCloseable {
                 new MappingR2dbcConverter(mapping, conversions)));
     var beans = new StaticListableBeanFactory();
     for (var type :
-        List.of(CommitmentRepository.class, TxListRepository.class, PendingRepository.class))
+        List.of(CommitmentRepository.class, TxListRepository.class, PendingRepository.class)) {
       beans.addBean(type.getName(), factory.getRepository(type));
+    }
     return new PostgresStorage(beans, chain, caches);
   }
 }

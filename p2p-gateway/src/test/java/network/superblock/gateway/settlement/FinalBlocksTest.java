@@ -8,10 +8,14 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.gateway.settlement.FinalBlocks.FinalityChange;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
@@ -27,10 +31,6 @@ import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.postgres.LogPosition;
-import network.superblock.wire.Topic;
 import org.junit.jupiter.api.Test;
 
 class FinalBlocksTest {

@@ -11,6 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
 import network.superblock.gateway.settlement.FinalBlocks.FinalityChange;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.peer.Identity;
@@ -26,10 +29,7 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.validation.LinkRule;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -53,8 +53,9 @@ class SettlementFollowerTest {
 
       SettlementFollower.tell(node, rolledBack);
       var next = events.nextEvent(Duration.ZERO);
-      while (!next.equals(Optional.of(new SdkEvent.ReorgNoticed(UInt256.of(8)))))
+      while (!next.equals(Optional.of(new SdkEvent.ReorgNoticed(UInt256.of(8))))) {
         next = Optional.of(events.nextEvent(Duration.ZERO).orElseThrow());
+      }
     }
   }
 
@@ -87,8 +88,9 @@ class SettlementFollowerTest {
             PreconfirmationStorage.class.getClassLoader(),
             new Class<?>[] {PreconfirmationStorage.class},
             (_, method, arguments) -> {
-              if (method.getName().equals("rewind") && isAway.getAndSet(false))
+              if (method.getName().equals("rewind") && isAway.getAndSet(false)) {
                 throw new SdkException.Storage("away", null);
+              }
               return method.invoke(storage, arguments);
             });
   }

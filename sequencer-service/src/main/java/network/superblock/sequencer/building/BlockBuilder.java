@@ -4,21 +4,28 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import network.superblock.clients.execution.AccountProof;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.contracts.MailboxView;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.ethereum.BlockHeader;
-import network.superblock.protocol.ethereum.EthereumBlock;
-import network.superblock.protocol.ethereum.Receipt;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.BlockEvidence;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.rlp.MalformedRlpException;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.sequencer.BuiltBlock;
 import network.superblock.protocol.sequencer.ClientAnswer;
@@ -32,15 +39,8 @@ import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.ClientOrder.Pool;
 import network.superblock.protocol.sequencer.TopXt;
-import network.superblock.runtime.execution.AccountProof;
-import network.superblock.runtime.execution.BuildResult;
-import network.superblock.runtime.execution.ExecutionClient;
-import network.superblock.runtime.execution.Payload;
-import network.superblock.runtime.execution.PayloadStatus;
-import network.superblock.runtime.execution.rpc.Hex;
-import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.wire.transaction.TransactionSender;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,15 +133,23 @@ public final class BlockBuilder {
     // xTs get half of the gas, so they leave room for other users and never raise the base fee.
     if (order.pool() instanceof Pool.Empty
         && top.size() > 1
-        && payload.header().gasUsed() > payload.header().gasLimit() / 2)
+        && payload.header().gasUsed() > payload.header().gasLimit() / 2) {
       return full(top, "xTs may use half of a block's gas");
+    }
     var status = client.execute(payload);
-    if (status instanceof PayloadStatus.Syncing(var remedy)) return new Failed(remedy);
-    if (status instanceof PayloadStatus.Invalid(var reason))
+    if (status instanceof PayloadStatus.Syncing(var remedy)) {
+      return new Failed(remedy);
+    }
+    if (status instanceof PayloadStatus.Invalid(var reason)) {
       return new Failed("the client refuses the block that it has built: " + reason);
-    if (top.isEmpty()) return new Built(block(payload), List.of());
+    }
+    if (top.isEmpty()) {
+      return new Built(block(payload), List.of());
+    }
     var peers = new TreeSet<ChainId>();
-    for (var xt : top) peers.addAll(xt.leg().peers());
+    for (var xt : top) {
+      peers.addAll(xt.leg().peers());
+    }
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
     var encoded = client.receipts(payload);
     var receipts = encoded.stream().limit(topSize).map(BlockBuilder::receipt).toList();
@@ -151,8 +159,9 @@ public final class BlockBuilder {
           block,
           order.pool() instanceof Pool.Empty ? results.of(top, List.of(), receipts) : List.of());
     }
-    if (order.pool() instanceof Pool.Mempool)
+    if (order.pool() instanceof Pool.Mempool) {
       return new Failed("a committed xT fails in block " + payload.header().ref());
+    }
     // No vote uses this block, so it needs no proof. Only a trace tells why a leg failed.
     return new Built(
         block(payload, encoded, NO_PROOF), results.of(top, client.trace(payload), receipts));
@@ -186,12 +195,14 @@ public final class BlockBuilder {
 
   /** Names the xT whose transaction cannot be in the block. */
   private ClientAnswer refused(List<TopXt> top, BuildResult.Refused refused) {
-    if (refused.cause() == BuildResult.Cause.BLOCK_FULL && !top.isEmpty())
+    if (refused.cause() == BuildResult.Cause.BLOCK_FULL && !top.isEmpty()) {
       return full(top, refused.reason());
-    if (refused.sender().filter(coordinator.address()::equals).isPresent())
+    }
+    if (refused.sender().filter(coordinator.address()::equals).isPresent()) {
       return new Failed(
           "the client refuses the coordinator's transaction; does %s have funds? %s"
               .formatted(coordinator.address(), refused.reason()));
+    }
     var cause =
         refused.cause() == BuildResult.Cause.NONCE_TOO_HIGH
             ? VoteRefusal.Cause.NONCE_TOO_HIGH
@@ -201,7 +212,9 @@ public final class BlockBuilder {
             .filter(xt -> refused.sender().stream().allMatch(sender -> sends(xt, sender)))
             .map(TopXt::leg)
             .toList();
-    if (suspects.isEmpty()) return new Failed(refused.reason());
+    if (suspects.isEmpty()) {
+      return new Failed(refused.reason());
+    }
     var blamed =
         refused.sender().isPresent() ? suspects.stream().map(Leg::xt).toList() : List.<XtId>of();
     // Blame the last suspect's bundle: the client has already built a block with the earlier ones.
@@ -244,7 +257,9 @@ public final class BlockBuilder {
 
   private ClientAnswer read(BlockNumber number) {
     var adopted = client.payload(number);
-    if (adopted.isEmpty()) return new NoBlock();
+    if (adopted.isEmpty()) {
+      return new NoBlock();
+    }
     return new BlockRead(block(adopted.get()));
   }
 
@@ -262,15 +277,18 @@ public final class BlockBuilder {
     var known = lastParent;
     if (known != null
         && known.block().hash().equals(header.parentHash())
-        && adopted.block().transactions().isEmpty())
+        && adopted.block().transactions().isEmpty()) {
       lastParent = new Parent(header.ref(), known.nonce(), header.nextBaseFee());
+    }
     var _ = parent(header.ref());
   }
 
   /** Asks the client only once for each head. */
   private Parent parent(BlockRef block) {
     var known = lastParent;
-    if (known != null && known.block().equals(block)) return known;
+    if (known != null && known.block().equals(block)) {
+      return known;
+    }
     var header = client.block(block.number()).orElseGet(client::head);
     var nonce =
         client.read(

@@ -6,20 +6,20 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.libp2p.wire.LruMap;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.TopXt;
-import network.superblock.runtime.execution.PoolTransaction;
 import network.superblock.sequencer.SequencerProperties;
-import network.superblock.wire.signature.Signer;
-import network.superblock.wire.transaction.SignedTransaction;
-import network.superblock.wire.transaction.Transaction;
-import network.superblock.wire.transaction.Wei;
 import org.springframework.stereotype.Component;
 
 /**
@@ -78,7 +78,9 @@ public final class CoordinatorAccount {
       transactions.add(sign(next++, gasOf(xt.inbox()), baseFee, begin));
       transactions.addAll(xt.leg().transactions());
     }
-    if (!xts.isEmpty()) transactions.add(sign(next, GAS_OF_A_CALL, baseFee, MailboxContract.end()));
+    if (!xts.isEmpty()) {
+      transactions.add(sign(next, GAS_OF_A_CALL, baseFee, MailboxContract.end()));
+    }
     return transactions;
   }
 

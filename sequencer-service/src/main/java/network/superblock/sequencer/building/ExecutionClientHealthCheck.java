@@ -1,9 +1,9 @@
 package network.superblock.sequencer.building;
 
-import network.superblock.protocol.Address;
-import network.superblock.runtime.execution.ExecutionClient;
-import network.superblock.runtime.lifecycle.Dependency;
-import network.superblock.runtime.metrics.AccountMeters;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.ethereum.Address;
+import network.superblock.service.lifecycle.Dependency;
+import network.superblock.service.metrics.AccountMeters;
 import org.web3j.utils.Numeric;
 
 /** Checks the rollup's execution client, which the sequencer needs for every block. */

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import network.superblock.contracts.MailboxView;
 import network.superblock.contracts.Revert;
-import network.superblock.protocol.ethereum.CallFrame;
-import network.superblock.protocol.ethereum.Receipt;
+import network.superblock.ethereum.block.CallFrame;
+import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -15,7 +16,6 @@ import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.protocol.sequencer.TopXt;
-import network.superblock.wire.transaction.TransactionDecoder;
 
 /** Reads the results of a block's xTs from its call traces and receipts. */
 final class LegResultReader {
@@ -38,13 +38,18 @@ final class LegResultReader {
   }
 
   private SimulationResult of(TopXt xt, int begin, List<CallFrame> traces, List<Receipt> receipts) {
-    if (!receipts.get(begin).succeeded())
+    if (!receipts.get(begin).succeeded()) {
       return failed("the mailbox did not open: " + reason(traces.get(begin)));
+    }
     var end = begin + 1 + xt.leg().transactions().size();
     for (var i = begin + 1; i < end; i++) {
-      if (receipts.get(i).succeeded()) continue;
+      if (receipts.get(i).succeeded()) {
+        continue;
+      }
       var missing = mailbox.missingReadOf(traces.get(i));
-      if (missing.isEmpty()) return failed(reason(traces.get(i)));
+      if (missing.isEmpty()) {
+        return failed(reason(traces.get(i)));
+      }
       var written = writes(receipts.subList(begin, end));
       written.addAll(missing.get().writesBefore());
       return new MissingMessage(missing.get().header(), written);
@@ -62,8 +67,11 @@ final class LegResultReader {
   /** Returns the messages that the legs wrote. A failed leg has no logs. */
   private List<MailboxMessage> writes(List<Receipt> receipts) {
     var written = new ArrayList<MailboxMessage>();
-    for (var access : accessesOf(receipts))
-      if (access instanceof Written(var message)) written.add(message);
+    for (var access : accessesOf(receipts)) {
+      if (access instanceof Written(var message)) {
+        written.add(message);
+      }
+    }
     return written;
   }
 

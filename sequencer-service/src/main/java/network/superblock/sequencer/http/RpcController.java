@@ -2,11 +2,11 @@ package network.superblock.sequencer.http;
 
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
-import network.superblock.runtime.http.HttpProperties;
-import network.superblock.runtime.jsonrpc.JsonRpcServer;
-import network.superblock.runtime.jsonrpc.JsonRpcSockets;
-import network.superblock.runtime.security.RateLimits;
 import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.http.HttpProperties;
+import network.superblock.service.jsonrpc.JsonRpcServer;
+import network.superblock.service.jsonrpc.JsonRpcSockets;
+import network.superblock.service.security.RateLimits;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.http.MediaType;

@@ -6,16 +6,16 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.hash.Keccak256;
-import network.superblock.runtime.execution.ExecutionClient;
-import network.superblock.runtime.execution.rpc.Hex;
-import network.superblock.runtime.jsonrpc.JsonRpcClient;
-import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.simulation.SimulateLegRequest;
-import network.superblock.runtime.simulation.SimulationJson;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.sequencer.SequencerProperties;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulationJson;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
@@ -71,22 +71,28 @@ final class RpcMethods {
   }
 
   private Mono<JsonNode> forward(String method, ArrayNode given) {
-    if (!PUBLIC.matcher(method).matches() && !extraMethods.contains(method))
+    if (!PUBLIC.matcher(method).matches() && !extraMethods.contains(method)) {
       throw JsonRpcException.methodNotFound(method);
+    }
     // A filter would keep the number that the tag has now, and never report anything.
     if (method.equals("eth_newFilter")
-        && SETTLED_TAGS.contains(given.at("/0/toBlock").asString("")))
+        && SETTLED_TAGS.contains(given.at("/0/toBlock").asString(""))) {
       throw JsonRpcException.invalidParams("a filter cannot end at this tag; use eth_getLogs");
+    }
     // The client knows nothing of L1, so replace the tags. No other value looks like a tag.
     var text = Mono.just(given.toString());
-    for (var tag : SETTLED_TAGS) text = text.flatMap(json -> resolve(tag, json));
+    for (var tag : SETTLED_TAGS) {
+      text = text.flatMap(json -> resolve(tag, json));
+    }
     return text.map(JsonMapper.shared()::readTree)
         .flatMap(resolved -> blocking(() -> client.read(method, resolved.values().toArray())));
   }
 
   private Mono<String> resolve(String tag, String json) {
     var quoted = Pattern.compile("(?i)(?<=\")" + tag + "(?=\")").matcher(json);
-    if (!quoted.find()) return Mono.just(json);
+    if (!quoted.find()) {
+      return Mono.just(json);
+    }
     return publisher
         .settledHead(tag)
         // A rollup that was cut off for long may have another block at that height.
@@ -108,17 +114,24 @@ final class RpcMethods {
 
   /** viem takes its nonce from this method, and the client would not count the legs of xTs. */
   private Mono<?> fillNonce(JsonNode given) {
-    if (!(given instanceof ObjectNode call) || call.hasNonNull("nonce") || !call.hasNonNull("from"))
+    if (!(given instanceof ObjectNode call)
+        || call.hasNonNull("nonce")
+        || !call.hasNonNull("from")) {
       return Mono.empty();
+    }
     return pendingNonce(NODES.arrayNode().add(call.get("from")).add("pending"))
         .map(nonce -> call.set("nonce", nonce));
   }
 
   private JsonNode firstFree(Address account, long first, List<Long> legs) {
     var taken = new HashSet<>(legs);
-    if (!legs.isEmpty()) taken.addAll(client.mempoolNonces(account));
+    if (!legs.isEmpty()) {
+      taken.addAll(client.mempoolNonces(account));
+    }
     var nonce = first;
-    while (taken.contains(nonce)) nonce++;
+    while (taken.contains(nonce)) {
+      nonce++;
+    }
     return NODES.stringNode(Hex.of(nonce));
   }
 
@@ -129,8 +142,9 @@ final class RpcMethods {
 
   private static Bytes bytes(ArrayNode given) {
     var value = given.path(0);
-    if (!value.isString() || !value.stringValue().startsWith("0x"))
+    if (!value.isString() || !value.stringValue().startsWith("0x")) {
       throw JsonRpcException.invalidParams("invalid argument 0: expected a 0x-prefixed hex string");
+    }
     return parsed(() -> Bytes.fromHex(value.stringValue()));
   }
 

@@ -1,10 +1,10 @@
 package network.superblock.sequencer.http;
 
 import io.swagger.v3.oas.annotations.Operation;
-import network.superblock.runtime.http.EventStreams;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.sequencer.status.SequencerReport;
 import network.superblock.sequencer.status.SequencerStreamEvent;
+import network.superblock.service.http.EventStreams;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.web.bind.annotation.GetMapping;

@@ -7,8 +7,8 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -20,10 +20,10 @@ import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.TopXt;
-import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.simulation.SimulateLegRequest;
-import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.building.BlockBuilder;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulationJson;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
@@ -65,8 +65,9 @@ final class SimulateLegRpcMethod {
    * @throws JsonRpcException if too many simulations are running
    */
   JsonNode answer(SimulateLegRequest question) {
-    if (!free.tryAcquire())
+    if (!free.tryAcquire()) {
       throw JsonRpcException.limitExceeded("too many simulations are running");
+    }
     try {
       return SimulationJson.write(result(question));
     } finally {

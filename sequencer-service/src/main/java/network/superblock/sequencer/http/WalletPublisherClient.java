@@ -2,11 +2,11 @@ package network.superblock.sequencer.http;
 
 import java.time.Duration;
 import java.util.List;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.message.BlockRef;
-import network.superblock.runtime.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.sequencer.SequencerProperties;
+import network.superblock.service.jsonrpc.JsonRpcException;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.client.ClientResponse;
@@ -28,7 +28,9 @@ final class WalletPublisherClient {
 
   WalletPublisherClient(WebClient.Builder http, SequencerProperties settings, ChainId chain) {
     var key = settings.publisherApiKey();
-    if (key != null) http.defaultHeaders(headers -> headers.setBearerAuth(key));
+    if (key != null) {
+      http.defaultHeaders(headers -> headers.setBearerAuth(key));
+    }
     this.http = http.baseUrl(settings.publisher().toString()).build();
     this.chain = chain;
   }
@@ -36,11 +38,14 @@ final class WalletPublisherClient {
   /** Submits an xT, given as JSON or as the bytes of an XTRequest, and gives its id. */
   Mono<JsonNode> submit(Object xt) {
     // JSON-RPC writes numbers in hex, the REST API does not.
-    if (xt instanceof JsonNode json)
-      for (var leg : json.path("transactions"))
+    if (xt instanceof JsonNode json) {
+      for (var leg : json.path("transactions")) {
         if (leg instanceof ObjectNode fields
-            && leg.path("chainId").toString().matches("\"0x\\p{XDigit}{1,15}\""))
+            && leg.path("chainId").toString().matches("\"0x\\p{XDigit}{1,15}\"")) {
           fields.put("chainId", Long.decode(leg.get("chainId").stringValue()));
+        }
+      }
+    }
     return http.post()
         .uri("/api/v1/xts")
         .header(

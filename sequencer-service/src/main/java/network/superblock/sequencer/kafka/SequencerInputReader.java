@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
@@ -19,21 +23,17 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.OwnTopic;
 import network.superblock.protocol.sequencer.SequencerInput;
-import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.inbox.InboxStoppedException;
-import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.kafka.SharedSlotLogPosition;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Outage;
-import network.superblock.runtime.lifecycle.Threads;
 import network.superblock.sequencer.BlockPreconfirmer;
-import network.superblock.wire.Topic;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.inbox.InboxStoppedException;
+import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.SharedSlotLogPosition;
+import network.superblock.service.kafka.SlotReceiver;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicReader;
+import network.superblock.service.lifecycle.BackOff;
+import network.superblock.service.lifecycle.Outage;
+import network.superblock.service.lifecycle.Threads;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,7 +135,9 @@ public final class SequencerInputReader implements AutoCloseable {
         if (entry.record() instanceof SlotRecord.Opens opens) {
           acceptedUpTo = opens.opening().acceptedUpTo(chain).orElse(Instant.EPOCH);
           historyStart = opens.opening().acceptedUpTo(chain).orElse(entry.timestamp());
-          if (place.leader().isPresent()) shared.keep(place, entry.after().next());
+          if (place.leader().isPresent()) {
+            shared.keep(place, entry.after().next());
+          }
         }
         inbox.put(new SequencerInput.SlotRecordRead(entry.record()));
         place = entry.after();
@@ -152,9 +154,13 @@ public final class SequencerInputReader implements AutoCloseable {
       var isOld =
           received.message() instanceof BlockVerdict.Accepted block
               && block.head().timestamp().isBefore(oldest);
-      if (!isOld) preconfirmer.read(received.message());
+      if (!isOld) {
+        preconfirmer.read(received.message());
+      }
       var input = inputOf(received);
-      if (input.isPresent()) inbox.put(input.get());
+      if (input.isPresent()) {
+        inbox.put(input.get());
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.CandidateBlock;
@@ -16,14 +17,13 @@ import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.OwnTopic;
-import network.superblock.runtime.failpoint.Failpoints;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.BackOff;
-import network.superblock.runtime.lifecycle.Failures;
-import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.wire.Topic;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.BackOff;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +55,9 @@ public final class SequencerWriter implements AutoCloseable {
 
   /** Writes the messages of one step of the sequencer as one batch. */
   public void flush() {
-    if (pending.isEmpty()) return;
+    if (pending.isEmpty()) {
+      return;
+    }
     var batch = List.copyOf(pending);
     pending.clear();
     thread.execute(() -> {
@@ -79,19 +81,25 @@ public final class SequencerWriter implements AutoCloseable {
             "sending a " + kind,
             () -> {
               var begun = begin(batch);
-              if (!begun.isCompletedExceptionally() || isHopeless(begun.exceptionNow()))
+              if (!begun.isCompletedExceptionally() || isHopeless(begun.exceptionNow())) {
                 return begun;
+              }
               throw new UnavailableException("the producer refuses it", begun.exceptionNow());
             });
     if (written.isCompletedExceptionally() && batch.size() > 1) {
       // One oversized message must not make the others fail.
-      for (var message : batch) write(List.of(message));
+      for (var message : batch) {
+        write(List.of(message));
+      }
       return;
     }
     var _ =
         written.whenComplete((_, failure) -> {
-          if (failure == null) Failpoints.reach("sequencer.sent", messages);
-          else log.error("a {} is lost: {}", kind, Failures.describe(failure));
+          if (failure == null) {
+            Failpoints.reach("sequencer.sent", messages);
+          } else {
+            log.error("a {} is lost: {}", kind, Failures.describe(failure));
+          }
         });
   }
 

@@ -6,15 +6,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.zip.DeflaterOutputStream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Hash32;
-import network.superblock.protocol.ethereum.BlockHeader;
-import network.superblock.protocol.ethereum.EthereumBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.rlp.MalformedRlpException;
 
 /** The parts of a block that go into its preconfirmation. */
 record BlockToPreconfirm(L2Block block, BlockHeader header, RawTxList txList) {

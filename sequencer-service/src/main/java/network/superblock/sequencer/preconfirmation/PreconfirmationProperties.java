@@ -1,7 +1,7 @@
 package network.superblock.sequencer.preconfirmation;
 
+import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.signature.SigningDomain;
-import network.superblock.protocol.Address;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;

@@ -9,17 +9,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.Signer;
 import network.superblock.libp2p.wire.LruMap;
+import network.superblock.messages.Topic;
 import network.superblock.preconfirmation.signature.CommitmentSignatures;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockFault;
@@ -28,12 +30,10 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.runtime.lifecycle.Failures;
 import network.superblock.sequencer.BlockPreconfirmer;
-import network.superblock.wire.Topic;
-import network.superblock.wire.signature.Signer;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,7 +104,9 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       default -> {}
     }
     // Until the reader has caught up, an old preconfirmation may still be unread.
-    if (isCaughtUp) accepted.keySet().removeIf(this::preconfirm);
+    if (isCaughtUp) {
+      accepted.keySet().removeIf(this::preconfirm);
+    }
   }
 
   @Override
@@ -114,7 +116,9 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
 
   private boolean preconfirm(Hash32 hash) {
     var block = blocks.remove(hash);
-    if (block != null) preconfirm(block);
+    if (block != null) {
+      preconfirm(block);
+    }
     return block != null;
   }
 
@@ -131,7 +135,9 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
 
   private void preconfirm(L2Block block) {
     // A second preconfirmation of the same number could be slashed.
-    if (made.containsKey(UInt256.of(block.number().value()))) return;
+    if (made.containsKey(UInt256.of(block.number().value()))) {
+      return;
+    }
     var preconfirmed = BlockToPreconfirm.of(block);
     if (preconfirmed.txList().txList().size() > RawTxList.MAX_TXLIST) {
       log.warn("block {} is not preconfirmed: its list is too large", block.number());
@@ -143,14 +149,18 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
         new PreconfCommitment(preconfirmed.preconfirmation(parent, windowEnd), slasher);
     var signed = signatures.sign(commitment, signer);
     made.put(signed.preconfirmation().blockNumber(), signed.preconfirmation().hash());
-    if (mayHaveLost.getAndSet(false)) lastWrites.forEach(Runnable::run);
+    if (mayHaveLost.getAndSet(false)) {
+      lastWrites.forEach(Runnable::run);
+    }
     var number = block.number();
     var list = preconfirmed.txList();
     // All empty blocks have the same list, so it is written once in a slot.
     var isRepeated = block.slot().equals(listSlots.put(list.hash(), block.slot()));
     send(number, Optional.of(list).filter(_ -> !isRepeated), signed);
     lastWrites.add(() -> send(number, Optional.of(list), signed));
-    if (lastWrites.size() > SENT_AGAIN) lastWrites.removeFirst();
+    if (lastWrites.size() > SENT_AGAIN) {
+      lastWrites.removeFirst();
+    }
   }
 
   /** Writes blocks in order, each list before its commitment, since readers need the list. */
@@ -172,11 +182,12 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
                 _ -> writer.append(OutgoingMessage.of(Topic.PRECONF_COMMITMENT, commitment)),
                 thread)
             .handle((_, failure) -> {
-              if (failure != null && !mayHaveLost.getAndSet(true))
+              if (failure != null && !mayHaveLost.getAndSet(true)) {
                 log.warn(
                     "will send the preconfirmation of block {} again: {}",
                     number,
                     Failures.describe(failure));
+              }
               return null;
             });
   }

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -22,10 +22,10 @@ import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerStatus;
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.http.RecentEvents;
-import network.superblock.runtime.http.StreamEvent;
 import network.superblock.sequencer.status.SequencerReport.AlarmReport;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.http.RecentEvents;
+import network.superblock.service.http.StreamEvent;
 import org.springframework.stereotype.Component;
 
 /** Holds the sequencer's status and events. The loop's thread writes, and any thread reads. */
@@ -59,8 +59,9 @@ public final class SequencerMonitor {
             .publishPercentileHistogram()
             .serviceLevelObjectives(Duration.ofMillis(250))
             .register(meters);
-    for (var kind : SequencerAlert.class.getPermittedSubclasses())
+    for (var kind : SequencerAlert.class.getPermittedSubclasses()) {
       meters.counter("superblock.sequencer.alarms", "kind", kind.getSimpleName());
+    }
     gauge("superblock.sequencer.outstanding", s -> s.outstanding().size());
     gauge("superblock.sequencer.kept.back", SequencerStatus::keptBack);
     gauge("superblock.sequencer.in.step", s -> s.outOfStep().isEmpty() ? 1 : 0);
@@ -108,7 +109,9 @@ public final class SequencerMonitor {
     meters.counter("superblock.sequencer.alarms", "kind", kind).increment();
     synchronized (alarms) {
       alarms.addFirst(new AlarmReport(now, kind, alarm.toString()));
-      if (alarms.size() > ALARMS_KEPT) alarms.removeLast();
+      if (alarms.size() > ALARMS_KEPT) {
+        alarms.removeLast();
+      }
     }
     tell("alarm", List.of(), alarm.toString(), now);
   }

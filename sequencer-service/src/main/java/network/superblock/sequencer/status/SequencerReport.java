@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.sequencer.SequencerState;
 import network.superblock.protocol.sequencer.SequencerStatus;
 

@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.superblock.protocol.Bytes;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.BlockClock;
-import network.superblock.runtime.execution.BuildResult;
-import network.superblock.runtime.simulation.SimulateLegRequest;
-import network.superblock.runtime.simulation.SimulationJson;
 import network.superblock.sequencer.TestRollup;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulationJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

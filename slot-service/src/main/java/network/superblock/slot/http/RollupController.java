@@ -2,13 +2,13 @@ package network.superblock.slot.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
+import network.superblock.clients.l1.RegistryReader;
 import network.superblock.contracts.RegisteredRollup;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.slot.status.RecentSlotReports;
 import network.superblock.slot.status.SlotReport;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;

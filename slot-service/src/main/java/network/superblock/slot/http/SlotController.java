@@ -7,11 +7,11 @@ import java.util.Optional;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
-import network.superblock.runtime.http.Cursor;
-import network.superblock.runtime.http.EventStreams;
-import network.superblock.runtime.http.Page;
-import network.superblock.runtime.http.PageRequest;
-import network.superblock.runtime.http.ProblemType;
+import network.superblock.service.http.Cursor;
+import network.superblock.service.http.EventStreams;
+import network.superblock.service.http.Page;
+import network.superblock.service.http.PageRequest;
+import network.superblock.service.http.ProblemType;
 import network.superblock.slot.status.RecentSlotReports;
 import network.superblock.slot.status.SlotReport;
 import network.superblock.slot.status.SlotStreamEvent;
@@ -74,7 +74,9 @@ class SlotController {
   @GetMapping("/{slot}")
   @Operation(summary = "One of the last slots")
   SlotReport slot(@PathVariable long slot) {
-    if (slot < 0) throw ProblemType.INVALID_PARAMETER.exception("slot must not be negative");
+    if (slot < 0) {
+      throw ProblemType.INVALID_PARAMETER.exception("slot must not be negative");
+    }
     return reports
         .report(new Slot(slot))
         .orElseThrow(() ->

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.slot.PublisherInput;
-import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.kafka.ReadFrom;
-import network.superblock.runtime.kafka.ReceivedRecord;
-import network.superblock.runtime.kafka.Receiver;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.lifecycle.BackOff;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.Receiver;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicReader;
+import network.superblock.service.lifecycle.BackOff;
 import network.superblock.slot.SlotInput;
-import network.superblock.wire.Topic;
 
 /**
  * Reads the input topics while this replica leads, and the leader's heartbeats while it does not.
@@ -55,7 +55,9 @@ public final class KafkaPublisherInputs implements AutoCloseable {
   }
 
   private synchronized void switchTo(String what, Callable<TopicReader> opening) {
-    if (isClosed) return;
+    if (isClosed) {
+      return;
+    }
     reading.ifPresent(Thread::interrupt);
     reading = Optional.of(Thread.ofPlatform().daemon().name(what).start(() -> read(what, opening)));
   }
@@ -70,8 +72,9 @@ public final class KafkaPublisherInputs implements AutoCloseable {
   }
 
   private void hear(List<ReceivedRecord> heartbeats) throws InterruptedException {
-    for (var heartbeat : heartbeats)
+    for (var heartbeat : heartbeats) {
       inbox.put(new SlotInput.OtherInput(new PublisherInput.HeartbeatRead(heartbeat.term())));
+    }
   }
 
   private final class ToInbox implements Receiver {
@@ -84,7 +87,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
 
     @Override
     public void receive(List<ReceivedRecord> records) throws InterruptedException {
-      for (var received : records)
+      for (var received : records) {
         inbox.put(
             new SlotInput.OtherInput(
                 new PublisherInput.InputRead(
@@ -92,6 +95,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
                     received.topic().topicName() + "-" + received.partition(),
                     received.offset(),
                     received.message())));
+      }
     }
 
     @Override

@@ -3,19 +3,19 @@ package network.superblock.slot.kafka;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.slot.PublisherInput;
-import network.superblock.runtime.inbox.Inbox;
-import network.superblock.runtime.kafka.SharedSlotLogPosition;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.kafka.SlotReceiver;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicReader;
-import network.superblock.runtime.lifecycle.ServiceTask;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.kafka.SharedSlotLogPosition;
+import network.superblock.service.kafka.SlotReceiver;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicReader;
+import network.superblock.service.lifecycle.ServiceTask;
 import network.superblock.slot.SlotInput;
-import network.superblock.wire.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +64,9 @@ public final class SlotLogReader implements ServiceTask {
 
   /** Says whether reading starts at offset 0, even if the record there will be refused. */
   private boolean isWhole(SlotLogPosition from) {
-    if (!from.equals(SlotLogPosition.BEGINNING)) return false;
+    if (!from.equals(SlotLogPosition.BEGINNING)) {
+      return false;
+    }
     var oldest = clients.starts(Set.of(Topic.SLOT)).next().values();
     return oldest.stream().allMatch(offset -> offset == 0);
   }
@@ -89,7 +91,9 @@ public final class SlotLogReader implements ServiceTask {
     }
 
     private void begin() throws InterruptedException {
-      if (tellsOfWhole) inbox.put(new SlotInput.OtherInput(new PublisherInput.LogIsWhole()));
+      if (tellsOfWhole) {
+        inbox.put(new SlotInput.OtherInput(new PublisherInput.LogIsWhole()));
+      }
       tellsOfWhole = false;
     }
 
@@ -100,7 +104,9 @@ public final class SlotLogReader implements ServiceTask {
         inbox.put(new SlotInput.EntryRead(entry));
         var restart = recent.read(entry);
         read = entry.after().next();
-        if (caughtUp) restart.ifPresent(place -> shared.keep(place, read));
+        if (caughtUp) {
+          restart.ifPresent(place -> shared.keep(place, read));
+        }
       }
     }
 

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.runtime.kafka.OutgoingMessage;
-import network.superblock.runtime.kafka.TopicClients;
-import network.superblock.runtime.kafka.TopicWriter;
-import network.superblock.wire.Topic;
+import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicWriter;
 
 /**
  * Appends to {@code sbcp.slot}. After a failure nothing of what was appended gets into the topic
@@ -60,7 +60,9 @@ public final class SlotLogWriter implements AutoCloseable {
     return appended
         .thenAccept(places -> requireAfter(known, places.getFirst().offset()))
         .whenComplete((_, failure) -> {
-          if (failure != null) closeLog();
+          if (failure != null) {
+            closeLog();
+          }
         });
   }
 
@@ -93,14 +95,17 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   private static void requireAfter(long known, long offset) {
-    if (offset < known)
+    if (offset < known) {
       throw new IllegalStateException(
           "sbcp.slot has lost records: it was read up to %d, and a new record has offset %d"
               .formatted(known, offset));
+    }
   }
 
   private synchronized TopicWriter writer() {
-    if (open.isEmpty()) open = Optional.of(clients.logWriter("slot-log", deliveryTimeout));
+    if (open.isEmpty()) {
+      open = Optional.of(clients.logWriter("slot-log", deliveryTimeout));
+    }
     return open.orElseThrow();
   }
 

@@ -3,9 +3,9 @@ package network.superblock.slot.kafka;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.runtime.kafka.SlotEntry;
-import network.superblock.runtime.kafka.SlotLogPosition;
 
 /** Remembers where the last slots start in the log: a replica may begin in front of any of them. */
 final class SlotStartOffsets {
@@ -27,9 +27,13 @@ final class SlotStartOffsets {
   Optional<SlotLogPosition> read(SlotEntry entry) {
     var before = end;
     end = entry.after();
-    if (!(entry.record() instanceof SlotRecord.Opens)) return Optional.empty();
+    if (!(entry.record() instanceof SlotRecord.Opens)) {
+      return Optional.empty();
+    }
     starts.add(before);
-    if (starts.size() > kept) starts.remove();
+    if (starts.size() > kept) {
+      starts.remove();
+    }
     return Optional.of(starts.element());
   }
 }

@@ -2,13 +2,13 @@ package network.superblock.slot.l1;
 
 import java.util.Optional;
 import java.util.TreeMap;
-import network.superblock.protocol.ChainId;
+import network.superblock.clients.l1.RegistryReader;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.slot.ActiveRollupSource;
 import network.superblock.protocol.slot.ActiveRollups;
-import network.superblock.runtime.l1.RegistryReader;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 

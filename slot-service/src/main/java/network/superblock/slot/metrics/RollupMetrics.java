@@ -14,7 +14,8 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.Ledger;
@@ -31,7 +32,6 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.slot.SlotState;
-import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
 import org.springframework.stereotype.Component;
 
@@ -71,9 +71,12 @@ final class RollupMetrics implements SlotObserver {
 
   @Override
   public void received(ProtocolMessage message) {
-    if (message instanceof Vote vote) voted(vote, clock.instant());
-    if (message instanceof VoteWithdrawn withdrawn)
+    if (message instanceof Vote vote) {
+      voted(vote, clock.instant());
+    }
+    if (message instanceof VoteWithdrawn withdrawn) {
       meters.counter("superblock.scp.withdrawn", "chain", withdrawn.from().toString()).increment();
+    }
   }
 
   @Override
@@ -130,15 +133,20 @@ final class RollupMetrics implements SlotObserver {
         .counter("superblock.scp.votes", "chain", vote.from().toString(), "ballot", ballot)
         .increment();
     var voting = votings.get(vote.instance());
-    if (voting == null) return;
-    if (voting.last.isEmpty())
+    if (voting == null) {
+      return;
+    }
+    if (voting.last.isEmpty()) {
       timer("superblock.scp.first.vote").record(between(voting.started, now));
+    }
     votings.put(vote.instance(), new Voting(voting.started, Optional.of(now)));
   }
 
   private void decided(InstanceId instance) {
     var voting = votings.remove(instance);
-    if (voting == null) return;
+    if (voting == null) {
+      return;
+    }
     voting.last.ifPresent(
         last -> timer("superblock.scp.last.vote").record(between(voting.started, last)));
   }

@@ -5,11 +5,11 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.Optional;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.slot.SlotState;
-import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.stereotype.Component;
@@ -37,14 +37,17 @@ public final class SlotHealth implements SlotObserver {
 
   @Override
   public synchronized void read(SlotEntry entry, SlotState state) {
-    if (entry.record() instanceof Opens opens) last = Optional.of(opens.opening());
+    if (entry.record() instanceof Opens opens) {
+      last = Optional.of(opens.opening());
+    }
   }
 
   /** Is down once two slots in a row have not started. */
   public Health slots() {
     var now = clock.instant();
-    if (now.isBefore(schedule.genesis()))
+    if (now.isBefore(schedule.genesis())) {
       return Health.unknown().withDetail("reason", "the first slot starts later").build();
+    }
     var due = schedule.openAt(now);
     var started = last().map(SlotOpening::slot);
     var details = new LinkedHashMap<String, Object>();
@@ -52,8 +55,9 @@ public final class SlotHealth implements SlotObserver {
     started.ifPresent(slot -> details.put("started", slot.value()));
     // A replica that has read no slot yet counts from its own start.
     var since = started.orElseGet(() -> schedule.openAt(began)).value();
-    if (due.value() - since <= TOLERATED)
+    if (due.value() - since <= TOLERATED) {
       return (started.isPresent() ? Health.up() : Health.unknown()).withDetails(details).build();
+    }
     details.put(
         "reason", "no slot has started since slot " + since + ": look at the leader, Kafka and L1");
     return Health.down().withDetails(details).build();
@@ -62,7 +66,9 @@ public final class SlotHealth implements SlotObserver {
   /** Is down while a rollup has had no accepted block in the last slots. */
   public Health rollups() {
     var opening = last();
-    if (opening.isEmpty() || opening.get().heads().isEmpty()) return Health.unknown().build();
+    if (opening.isEmpty() || opening.get().heads().isEmpty()) {
+      return Health.unknown().build();
+    }
     var details = new LinkedHashMap<String, Object>();
     var silent = false;
     for (var chain : opening.get().heads().keySet()) {

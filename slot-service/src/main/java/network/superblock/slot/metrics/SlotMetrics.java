@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.leadership.LeadershipState;
@@ -25,7 +26,6 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.slot.SlotState;
-import network.superblock.runtime.kafka.SlotEntry;
 import network.superblock.slot.SlotObserver;
 import org.springframework.stereotype.Component;
 
@@ -63,7 +63,9 @@ final class SlotMetrics implements SlotObserver {
   @Override
   public void read(SlotEntry read, SlotState state) {
     stand(read);
-    if (caughtUp) count(read);
+    if (caughtUp) {
+      count(read);
+    }
     running.set(started.size());
     enter(state.getClass().getSimpleName(), read);
   }
@@ -76,9 +78,12 @@ final class SlotMetrics implements SlotObserver {
       superblock.set(opens.opening().ledger().number().value());
       started.clear();
     }
-    if (read.record() instanceof StartSc start) started.put(start.instance(), read.timestamp());
-    if (read.record() instanceof SlotClosed(_, Outcome.Built built, _))
+    if (read.record() instanceof StartSc start) {
+      started.put(start.instance(), read.timestamp());
+    }
+    if (read.record() instanceof SlotClosed(_, Outcome.Built built, _)) {
       superblock.set(built.number().value());
+    }
   }
 
   private void count(SlotEntry read) {
@@ -92,12 +97,15 @@ final class SlotMetrics implements SlotObserver {
   }
 
   private void enter(String state, SlotEntry read) {
-    if (phase.filter(now -> now.state.equals(state)).isPresent()) return;
-    if (caughtUp)
+    if (phase.filter(now -> now.state.equals(state)).isPresent()) {
+      return;
+    }
+    if (caughtUp) {
       phase.ifPresent(left ->
           meters
               .timer("superblock.slot.state", "state", left.state)
               .record(since(left.since, read)));
+    }
     phase = Optional.of(new TimedState(state, read.timestamp()));
   }
 
@@ -119,8 +127,9 @@ final class SlotMetrics implements SlotObserver {
     meters.counter("superblock.scp.decisions", "outcome", outcome).increment();
     meters.summary("superblock.scp.bundle.size", "outcome", outcome).record(decided.xts().size());
     var startedAt = started.remove(decided.instance());
-    if (startedAt != null)
+    if (startedAt != null) {
       meters.timer("superblock.scp.duration", "outcome", outcome).record(since(startedAt, read));
+    }
   }
 
   private void closed(SlotClosed closed, SlotEntry read) {

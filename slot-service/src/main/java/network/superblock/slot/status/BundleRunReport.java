@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedSet;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Decision;
@@ -54,7 +54,9 @@ public record BundleRunReport(
   }
 
   static String decisionOf(SlotRecord.Decided end) {
-    if (end.putsOff()) return "PUT_OFF";
+    if (end.putsOff()) {
+      return "PUT_OFF";
+    }
     return end.decision().isCommit() ? "COMMITTED" : "ABORTED";
   }
 }

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
@@ -22,10 +23,9 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.slot.SlotState;
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.http.RecentEvents;
-import network.superblock.runtime.http.StreamEvent;
-import network.superblock.runtime.kafka.SlotEntry;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.http.RecentEvents;
+import network.superblock.service.http.StreamEvent;
 import network.superblock.slot.SlotObserver;
 import org.springframework.stereotype.Component;
 
@@ -108,7 +108,9 @@ public final class RecentSlotReports implements SlotObserver {
 
   @Override
   public void read(SlotEntry entry, SlotState state) {
-    if (enter(entry, state)) news.tell();
+    if (enter(entry, state)) {
+      news.tell();
+    }
   }
 
   private synchronized boolean enter(SlotEntry entry, SlotState state) {
@@ -122,7 +124,9 @@ public final class RecentSlotReports implements SlotObserver {
       }
       case SlotRecord.Opens opens -> {
         sheets.put(opens.slot(), new SlotReportBuilder(opens.opening(), at));
-        while (sheets.size() > SLOTS_KEPT) sheets.pollFirstEntry();
+        while (sheets.size() > SLOTS_KEPT) {
+          sheets.pollFirstEntry();
+        }
       }
       case StartSc start ->
           sheet(start.slot())
@@ -143,8 +147,9 @@ public final class RecentSlotReports implements SlotObserver {
       case VoteReleased _, AdoptCandidate _ -> {}
     }
     var slot = ((SlotRecord.InSlot) entry.record()).slot();
-    if (state instanceof SlotState.InSlot open)
+    if (state instanceof SlotState.InSlot open) {
       sheet(open.run().slot()).ifPresent(s -> s.state = nameOf(open));
+    }
     var shown = sheet(slot).map(s -> s.state).orElse("CLOSED");
     // Ids of a stream start at 1, offsets at 0.
     events.add(

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
@@ -20,7 +21,6 @@ import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
-import network.superblock.runtime.kafka.SlotEntry;
 
 /**
  * One record of the log as an event. It omits the bodies of xTs, which are not public before the

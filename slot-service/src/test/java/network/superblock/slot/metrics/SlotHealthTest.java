@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.runtime.clock.ManualClock;
+import network.superblock.service.clock.ManualClock;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Status;
 

@@ -3,9 +3,9 @@ package network.superblock.superblock.check;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -59,20 +59,25 @@ public final class PrePublishCheck {
 
   private static Optional<String> fault(
       SettledState before, Outcome.Built built, Superblock superblock, SettledState after) {
-    if (!built.number().equals(before.number().next()))
+    if (!built.number().equals(before.number().next())) {
       return Optional.of("it is number %s after %s".formatted(built.number(), before.number()));
-    if (!built.parentHash().equals(before.hash()))
+    }
+    if (!built.parentHash().equals(before.hash())) {
       return Optional.of("its parent is not %s".formatted(before.hash()));
-    if (!superblock.hash().equals(built.hash()))
+    }
+    if (!superblock.hash().equals(built.hash())) {
       return Optional.of("its hash is %s, not %s".formatted(superblock.hash(), built.hash()));
-    for (var chain : built.heads().entrySet())
+    }
+    for (var chain : built.heads().entrySet()) {
       for (var peer : after.heads().entrySet()) {
         var there = peer.getValue().mailbox().towards(chain.getKey());
-        if (!chain.getValue().mailbox().towards(peer.getKey()).mirrors(there))
+        if (!chain.getValue().mailbox().towards(peer.getKey()).mirrors(there)) {
           return Optional.of(
               "the mailboxes of chains %s and %s do not agree"
                   .formatted(chain.getKey(), peer.getKey()));
+        }
       }
+    }
     return Optional.empty();
   }
 }

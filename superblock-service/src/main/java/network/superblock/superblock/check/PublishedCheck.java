@@ -2,7 +2,7 @@ package network.superblock.superblock.check;
 
 import java.util.Optional;
 import network.superblock.contracts.SettlementContract.StoredFields;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;
@@ -24,16 +24,21 @@ public final class PublishedCheck {
   public static Optional<String> fault(
       StoredSuperblock kept, Optional<Hash32> parent, Optional<StoredFields> onL1) {
     var header = kept.header();
-    if (kept.blocks().isEmpty()) return Optional.of("its blocks are gone");
+    if (kept.blocks().isEmpty()) {
+      return Optional.of("its blocks are gone");
+    }
     var made =
         new Superblock(
             header.number(), header.slot(), header.parentHash(), kept.blocks(), kept.includedXts());
-    if (!made.hash().equals(kept.hash()) || !made.header().equals(header))
+    if (!made.hash().equals(kept.hash()) || !made.header().equals(header)) {
       return Optional.of("its blocks and xTs make %s, not %s".formatted(made.hash(), kept.hash()));
-    if (kept.closed().filter(closed -> !isOutcome(closed, kept.hash(), made)).isPresent())
+    }
+    if (kept.closed().filter(closed -> !isOutcome(closed, kept.hash(), made)).isPresent()) {
       return Optional.of("slot %s did not close with it".formatted(header.slot()));
-    if (!parent.equals(Optional.of(header.parentHash())))
+    }
+    if (!parent.equals(Optional.of(header.parentHash()))) {
       return Optional.of("its parent is not the superblock before it");
+    }
     return onL1.filter(stored ->
             !stored.equals(new StoredFields(kept.hash(), header.blocksRoot(), header.slot())))
         .map(stored ->

@@ -1,7 +1,7 @@
 package network.superblock.superblock.check;
 
 import java.time.Instant;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.SuperblockHeader;
 

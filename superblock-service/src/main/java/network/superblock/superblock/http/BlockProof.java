@@ -1,8 +1,8 @@
 package network.superblock.superblock.http;
 
 import java.util.List;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.superblock.SuperblockState;
 

@@ -1,8 +1,8 @@
 package network.superblock.superblock.http;
 
 import io.swagger.v3.oas.annotations.Operation;
-import network.superblock.protocol.Address;
-import network.superblock.runtime.l1.L1Properties;
+import network.superblock.clients.l1.L1Properties;
+import network.superblock.ethereum.Address;
 import network.superblock.superblock.PublishingStatus;
 import network.superblock.superblock.PublishingStatus.Away;
 import network.superblock.superblock.PublishingStatus.Behind;

@@ -2,22 +2,22 @@ package network.superblock.superblock.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.clients.l1.L1Properties;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.superblock.BlocksTree;
-import network.superblock.runtime.http.Cursor;
-import network.superblock.runtime.http.EventStreams;
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.http.Page;
-import network.superblock.runtime.http.PageRequest;
-import network.superblock.runtime.http.ProblemException;
-import network.superblock.runtime.http.ProblemType;
-import network.superblock.runtime.http.StreamEvent;
-import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.postgres.PrunedEvents;
+import network.superblock.service.http.Cursor;
+import network.superblock.service.http.EventStreams;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.http.Page;
+import network.superblock.service.http.PageRequest;
+import network.superblock.service.http.ProblemException;
+import network.superblock.service.http.ProblemType;
+import network.superblock.service.http.StreamEvent;
+import network.superblock.service.postgres.PrunedEvents;
 import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.http.SuperblockReport.Details;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
@@ -104,8 +104,9 @@ class SuperblockController {
   Flux<ServerSentEvent<SuperblockEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId,
       @RequestParam(required = false) @Nullable String from) {
-    if (from != null && !from.equals("now"))
+    if (from != null && !from.equals("now")) {
       throw ProblemType.INVALID_PARAMETER.exception("from must be now; omit it to get all events");
+    }
     var history =
         PrunedEvents.guard(
             queries.lastPrunedEventId(),
@@ -121,8 +122,9 @@ class SuperblockController {
   }
 
   private static ChainId chain(long chainId) {
-    if (chainId <= 0)
+    if (chainId <= 0) {
       throw ProblemType.INVALID_PARAMETER.exception("chainId must be positive: " + chainId);
+    }
     return new ChainId(chainId);
   }
 
@@ -138,9 +140,10 @@ class SuperblockController {
   private BlockProof proof(Details superblock, List<RollupBlock> all, ChainId chain) {
     var blocks = RollupBlock.byChain(all);
     var ref = blocks.get(chain);
-    if (ref == null)
+    if (ref == null) {
       throw ProblemType.NOT_FOUND.exception(
           "Superblock %s holds no block of chain %s".formatted(superblock.number(), chain));
+    }
     var block = new RollupBlock(chain, ref.number(), ref.hash());
     return new BlockProof(
         superblock.number(),
@@ -153,7 +156,9 @@ class SuperblockController {
   }
 
   private Mono<Details> find(String id) {
-    if (id.equals("latest")) return queries.latest();
+    if (id.equals("latest")) {
+      return queries.latest();
+    }
     try {
       return id.startsWith("0x")
           ? queries.byHash(Hash32.fromHex(id))

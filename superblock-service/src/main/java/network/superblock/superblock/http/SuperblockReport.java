@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.superblock.SuperblockState;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Embedded;
@@ -56,7 +56,9 @@ public record SuperblockReport(
 
     public static SortedMap<ChainId, BlockRef> byChain(List<RollupBlock> blocks) {
       var refs = new TreeMap<ChainId, BlockRef>();
-      for (var block : blocks) refs.put(block.chainId, new BlockRef(block.number, block.hash));
+      for (var block : blocks) {
+        refs.put(block.chainId, new BlockRef(block.number, block.hash));
+      }
       return refs;
     }
   }

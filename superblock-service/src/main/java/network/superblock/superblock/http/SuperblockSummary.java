@@ -2,7 +2,7 @@ package network.superblock.superblock.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.superblock.SuperblockState;

@@ -1,7 +1,7 @@
 package network.superblock.superblock.l1;
 
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 
 /**
  * An L1 transaction ready to send.

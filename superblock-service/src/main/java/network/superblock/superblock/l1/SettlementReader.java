@@ -8,18 +8,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import network.superblock.clients.l1.L1Client;
+import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.contracts.SettlementLog;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.runtime.l1.L1Client;
-import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.publishing.GasMarket;
 import network.superblock.superblock.publishing.L1Event;
 import network.superblock.superblock.publishing.L1Inclusion;
@@ -123,7 +123,9 @@ public final class SettlementReader {
             .call(web3 -> web3.ethGetBlockByNumber(LATEST, false))
             .doOnNext(block -> {
               var head = ref(block).number();
-              if (head < seen) throw L1Client.behind("eth_getBlockByNumber", head, seen);
+              if (head < seen) {
+                throw L1Client.behind("eth_getBlockByNumber", head, seen);
+              }
             })
             .retryWhen(L1Client.ANOTHER_NODE));
   }
@@ -178,15 +180,20 @@ public final class SettlementReader {
     for (var event : said) {
       var block = event.where().block();
       // Only final events lead to permanent changes.
-      if (block.number() > finalized.number()) continue;
+      if (block.number() > finalized.number()) {
+        continue;
+      }
       var other = blocks.put(block.number(), block.hash());
-      if (other != null && !other.equals(block.hash()))
+      if (other != null && !other.equals(block.hash())) {
         throw new UnavailableException("L1's node shows two blocks " + block.number());
+      }
     }
     blocks.forEach((number, hash) -> {
       if (!ref(block(DefaultBlockParameter.valueOf(BigInteger.valueOf(number))))
           .hash()
-          .equals(hash)) throw new UnavailableException("L1 left block " + number + " " + hash);
+          .equals(hash)) {
+        throw new UnavailableException("L1 left block " + number + " " + hash);
+      }
     });
   }
 }

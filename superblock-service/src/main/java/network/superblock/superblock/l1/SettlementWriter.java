@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import network.superblock.clients.l1.L1Client;
+import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.Revert;
 import network.superblock.contracts.SettlementContract;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.l1.L1Client;
-import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.PublishingProperties;
 import network.superblock.superblock.publishing.GasFee;
 import network.superblock.superblock.publishing.Nonce;
-import network.superblock.wire.signature.Signer;
-import network.superblock.wire.transaction.SignedTransaction;
-import network.superblock.wire.transaction.Wei;
 import org.springframework.stereotype.Component;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.request.Transaction;
@@ -75,7 +75,7 @@ public final class SettlementWriter {
   public L1Transaction sign(
       List<SuperblockHeader> headers, Nonce nonce, GasFee fee, long gasLimit) {
     var body =
-        network.superblock.wire.transaction.Transaction.call(
+        network.superblock.ethereum.transaction.Transaction.call(
             nonce.value(),
             gasLimit,
             Wei.of(fee.max()),

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.protocol.message.SlotRecord.Outcome;
-import network.superblock.runtime.metrics.AccountMeters;
+import network.superblock.service.metrics.AccountMeters;
 import network.superblock.superblock.PublishingStatus;
 import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.superblock.l1.L1Receipt;
@@ -137,8 +137,12 @@ public final class SuperblockMetrics {
     halted.set(now instanceof PublishingStatus.Halted ? 1 : 0);
     stuck.set(
         now instanceof PublishingStatus.Stuck || now instanceof PublishingStatus.Away ? 1 : 0);
-    if (now instanceof PublishingStatus.Halted stop) lastValid.set(stop.lastValid().value());
-    if (now instanceof PublishingStatus.Working going) lastValid.set(going.published().value());
+    if (now instanceof PublishingStatus.Halted stop) {
+      lastValid.set(stop.lastValid().value());
+    }
+    if (now instanceof PublishingStatus.Working going) {
+      lastValid.set(going.published().value());
+    }
   }
 
   private void superblock(String outcome) {

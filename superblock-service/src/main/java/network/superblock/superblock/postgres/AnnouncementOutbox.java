@@ -78,11 +78,14 @@ public final class AnnouncementOutbox {
   private static SuperblockStatus status(EventType type, SuperblockEvent event) {
     var number = requireNonNull(event.number());
     var hash = requireNonNull(event.hash());
-    if (type == EventType.REORGED) return new SuperblockStatus.Reorged(number, hash);
+    if (type == EventType.REORGED) {
+      return new SuperblockStatus.Reorged(number, hash);
+    }
     var slot = requireNonNull(event.slot());
     var transaction = requireNonNull(event.l1Transaction());
-    if (type == EventType.PUBLISHED)
+    if (type == EventType.PUBLISHED) {
       return new SuperblockStatus.Published(number, hash, slot, transaction);
+    }
     var block =
         new L1BlockRef(requireNonNull(event.l1BlockNumber()), requireNonNull(event.l1BlockHash()));
     return type == EventType.INCLUDED

@@ -72,7 +72,9 @@ public final class AuditStore {
         .valid(number)
         .flatMap(row -> {
           var differs = !Optional.ofNullable(row.fault()).equals(fault);
-          if (!differs && !row.unverified()) return Mono.just(false);
+          if (!differs && !row.unverified()) {
+            return Mono.just(false);
+          }
           return fence
               .write(superblocks.markVerified(row.slot(), fault.orElse(null), clock.instant()))
               .thenReturn(differs);

@@ -6,14 +6,14 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.superblock.EventType;
 import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.check.SlotCheckResult;
@@ -76,8 +76,9 @@ public final class ClosedSlotStore {
 
   /** Stores a slot's end and the place from which to resume. Storing it again changes nothing. */
   public Mono<SlotResult> keep(SlotCheckResult slot, SlotLogPosition resume) {
-    if (!(slot instanceof SlotCheckResult.Built built))
+    if (!(slot instanceof SlotCheckResult.Built built)) {
       return fence.savePlace(resume).thenReturn(new SlotResult.Skipped());
+    }
     return fence.write(
         superblocks
             .last()
@@ -98,13 +99,16 @@ public final class ClosedSlotStore {
   }
 
   private Mono<String> fault(SlotCheckResult.Built slot) {
-    if (slot instanceof SlotCheckResult.Unsound unsound) return Mono.just(unsound.reason());
+    if (slot instanceof SlotCheckResult.Unsound unsound) {
+      return Mono.just(unsound.reason());
+    }
     var parent = new SuperblockNumber(slot.superblock().number().value() - 1);
     var hash = slot.superblock().parentHash();
-    if (parent.equals(genesis.number()))
+    if (parent.equals(genesis.number())) {
       return hash.equals(genesis.hash())
           ? Mono.empty()
           : Mono.just("its parent is not this network's genesis");
+    }
     return superblocks
         .valid(parent)
         .filter(row -> row.hash().equals(hash.bytes()))

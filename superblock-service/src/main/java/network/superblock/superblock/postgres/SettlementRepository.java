@@ -1,10 +1,10 @@
 package network.superblock.superblock.postgres;
 
 import java.time.Instant;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.superblock.http.SuperblockEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;

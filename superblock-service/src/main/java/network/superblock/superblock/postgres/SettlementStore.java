@@ -5,10 +5,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.superblock.SuperblockFault;
 import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.l1.L1Transaction;
@@ -127,7 +127,9 @@ public final class SettlementStore {
 
   /** Finds the hash of the valid superblock with this number. */
   public Mono<Optional<Hash32>> hashOf(SuperblockNumber number) {
-    if (number.equals(genesis.number())) return Mono.just(Optional.of(genesis.hash()));
+    if (number.equals(genesis.number())) {
+      return Mono.just(Optional.of(genesis.hash()));
+    }
     return superblocks.valid(number).map(row -> row.ref().hash()).singleOptional();
   }
 

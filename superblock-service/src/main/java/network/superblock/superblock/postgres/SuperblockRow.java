@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
@@ -13,7 +13,7 @@ import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.runtime.postgres.ProtocolConverters;
+import network.superblock.service.postgres.ProtocolConverters;
 import network.superblock.superblock.DamagedSuperblockException;
 import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.publishing.L1Inclusion;
@@ -81,8 +81,12 @@ record SuperblockRow(
   }
 
   private SuperblockProgress progress() {
-    if (status == SuperblockState.QUEUED) return new SuperblockProgress.Queued();
-    if (status == SuperblockState.SENT) return new SuperblockProgress.Sent();
+    if (status == SuperblockState.QUEUED) {
+      return new SuperblockProgress.Queued();
+    }
+    if (status == SuperblockState.SENT) {
+      return new SuperblockProgress.Sent();
+    }
     var block =
         new L1BlockRef(requireNonNull(l1BlockNumber), new Hash32(requireNonNull(l1BlockHash)));
     return new SuperblockProgress.Included(

@@ -3,10 +3,10 @@ package network.superblock.superblock.postgres;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.message.InputOffsets;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.postgres.LogPosition;
-import network.superblock.runtime.postgres.TopicPositions;
+import network.superblock.service.postgres.TopicPositions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;

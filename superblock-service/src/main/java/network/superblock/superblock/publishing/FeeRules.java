@@ -14,17 +14,21 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
   private static final int LEAST_BUMP = 10;
 
   public FeeRules {
-    if (maxPriorityFee <= 0 || maxFee < maxPriorityFee)
+    if (maxPriorityFee <= 0 || maxFee < maxPriorityFee) {
       throw new IllegalArgumentException("the fee caps must be positive, the priority fee's lower");
-    if (bumpPercent < LEAST_BUMP || bumpPercent > 1_000)
+    }
+    if (bumpPercent < LEAST_BUMP || bumpPercent > 1_000) {
       throw new IllegalArgumentException("a bump lies between 10 and 1000 percent: " + bumpPercent);
+    }
   }
 
   /**
    * Makes the first offer, with room for the base fee to double; empty while L1 is above the cap.
    */
   Optional<GasFee> first(GasMarket market) {
-    if (market.baseFee() >= maxFee) return Optional.empty();
+    if (market.baseFee() >= maxFee) {
+      return Optional.empty();
+    }
     var priority = Math.min(market.priorityFee(), maxPriorityFee);
     var wanted = Math.addExact(Math.multiplyExact(market.baseFee(), 2), priority);
     var max = Math.min(wanted, maxFee);

@@ -9,7 +9,8 @@ package network.superblock.superblock.publishing;
 public record GasFee(long max, long priority) {
 
   public GasFee {
-    if (priority < 0 || max < priority)
+    if (priority < 0 || max < priority) {
       throw new IllegalArgumentException("not a gas fee: max " + max + ", priority " + priority);
+    }
   }
 }

@@ -9,7 +9,8 @@ package network.superblock.superblock.publishing;
 public record GasMarket(long baseFee, long priorityFee) {
 
   public GasMarket {
-    if (baseFee < 0 || priorityFee < 0)
+    if (baseFee < 0 || priorityFee < 0) {
       throw new IllegalArgumentException("a fee is not negative: " + baseFee + ", " + priorityFee);
+    }
   }
 }

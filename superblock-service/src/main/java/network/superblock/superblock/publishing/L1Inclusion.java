@@ -1,6 +1,6 @@
 package network.superblock.superblock.publishing;
 
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.L1BlockRef;
 
 /** The L1 transaction and block that hold a superblock. */

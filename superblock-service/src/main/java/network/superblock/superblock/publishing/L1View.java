@@ -33,7 +33,7 @@ public record L1View(
   public boolean lacksEventsAfter(StoredSettlement standing) {
     var number = standing.base().number();
     var counted = standing.rollBacks();
-    for (var event : events)
+    for (var event : events) {
       switch (event.log()) {
         case SettlementLog.Published log -> number = log.header().number();
         case SettlementLog.RolledBack log -> {
@@ -42,6 +42,7 @@ public record L1View(
         }
         case SettlementLog.PublisherChanged _ -> {}
       }
+    }
     return counted < rollBacks || number.compareTo(head.number()) < 0;
   }
 }

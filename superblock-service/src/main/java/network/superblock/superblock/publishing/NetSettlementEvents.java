@@ -29,10 +29,13 @@ record NetSettlementEvents(
             published.put(log.header().number(), new PublishedEvent(log, event.where()));
         case SettlementLog.RolledBack log -> {
           var isNew = log.ordinal() > appliedRollBacks;
-          if (isNew && !event.isIn(view.finalized().number()))
+          if (isNew && !event.isIn(view.finalized().number())) {
             return new NetSettlementEvents(published, rollBacks);
+          }
           published.tailMap(log.lastValid().next()).clear();
-          if (isNew) rollBacks.add(rolledBack(log, event));
+          if (isNew) {
+            rollBacks.add(rolledBack(log, event));
+          }
         }
         case SettlementLog.PublisherChanged _ -> {}
       }

@@ -4,7 +4,9 @@ package network.superblock.superblock.publishing;
 public record Nonce(long value) implements Comparable<Nonce> {
 
   public Nonce {
-    if (value < 0) throw new IllegalArgumentException("nonce must not be negative: " + value);
+    if (value < 0) {
+      throw new IllegalArgumentException("nonce must not be negative: " + value);
+    }
   }
 
   @Override

@@ -28,24 +28,32 @@ public final class PublishingPlanner {
    */
   public Optional<PublishingAction> next(
       StoredSettlement standing, L1View view, Optional<PublishAttempt> before) {
-    if (standing.isHeld() || view.rollBacks() != standing.rollBacks()) return Optional.empty();
+    if (standing.isHeld() || view.rollBacks() != standing.rollBacks()) {
+      return Optional.empty();
+    }
     var missing = standing.candidates().tailMap(view.head().number().next()).values();
-    if (missing.isEmpty()) return Optional.empty();
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
     var batch =
         missing.stream().limit(rules.maxBatch()).map(UnfinalizedSuperblock::header).toList();
-    if (before.isEmpty())
+    if (before.isEmpty()) {
       return Optional.of(offer(batch, 1, rules.fees().first(view.market()), view));
+    }
 
     var attempt = before.get();
     var raised = rules.fees().replacing(attempt.fee(), view.market());
     var replacement = offer(batch, attempt.ordinal() + 1, raised, view);
-    if (missing.stream().map(UnfinalizedSuperblock::hash).noneMatch(attempt.superblock()::equals))
+    if (missing.stream().map(UnfinalizedSuperblock::hash).noneMatch(attempt.superblock()::equals)) {
       return Optional.of(replacement);
+    }
     var pooled = attempt.delivery() == Delivery.POOLED;
     if (isOverdue(attempt, view) || (!pooled && isOvertaken(attempt, view))) {
 
       // If the fee cannot be raised any more, at least send the transaction again.
-      if (pooled || replacement instanceof Publish) return Optional.of(replacement);
+      if (pooled || replacement instanceof Publish) {
+        return Optional.of(replacement);
+      }
     }
     return pooled ? Optional.empty() : Optional.of(new Resend(attempt));
   }

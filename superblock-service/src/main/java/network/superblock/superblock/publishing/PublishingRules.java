@@ -10,9 +10,11 @@ package network.superblock.superblock.publishing;
 public record PublishingRules(int maxBatch, int replaceAfter, FeeRules fees) {
 
   public PublishingRules {
-    if (maxBatch < 1 || maxBatch > 64)
+    if (maxBatch < 1 || maxBatch > 64) {
       throw new IllegalArgumentException("1 to 64 superblocks in a transaction, not " + maxBatch);
-    if (replaceAfter < 1)
+    }
+    if (replaceAfter < 1) {
       throw new IllegalArgumentException("replace after at least 1 block, not " + replaceAfter);
+    }
   }
 }

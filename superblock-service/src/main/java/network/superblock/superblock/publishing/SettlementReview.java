@@ -24,35 +24,44 @@ public final class SettlementReview {
 
   /** Finds the changes that bring the stored state up to date with L1. */
   public static ReviewResult of(StoredSettlement standing, L1View view) {
-    if (view.rollBacks() < standing.rollBacks())
+    if (view.rollBacks() < standing.rollBacks()) {
       return new Disagreed(
           standing.base().number(),
           "L1 counts %d rollbacks, of which %d were final"
               .formatted(view.rollBacks(), standing.rollBacks()));
+    }
     var chain = NetSettlementEvents.of(view, standing.rollBacks());
     // Final rollbacks change everything else, so the next review starts from their result.
-    if (!chain.finalRollBacks().isEmpty()) return new Agreed(List.copyOf(chain.finalRollBacks()));
+    if (!chain.finalRollBacks().isEmpty()) {
+      return new Agreed(List.copyOf(chain.finalRollBacks()));
+    }
 
     var disagreement = disagreement(standing, view, chain.published());
-    if (disagreement.isPresent()) return disagreement.get();
+    if (disagreement.isPresent()) {
+      return disagreement.get();
+    }
     var changes = new ArrayList<>(gateChanges(standing, view.rollBacks()));
-    for (var candidate : standing.candidates().values())
+    for (var candidate : standing.candidates().values()) {
       changes.addAll(
           progress(
               candidate,
               Optional.ofNullable(chain.published().get(candidate.number())),
               view.finalized().number()));
+    }
     return close(standing, view, changes);
   }
 
   private static ReviewResult close(
       StoredSettlement standing, L1View view, List<L1Change> changes) {
     // The events of superblocks that are still unknown here must be read again.
-    if (view.head().number().compareTo(standing.highest()) > 0)
+    if (view.head().number().compareTo(standing.highest()) > 0) {
       return new Ahead(changes, standing.highest().next());
+    }
     // The view has no events after its newest block.
     var followed = Math.min(view.finalized().number(), view.latest().number());
-    if (followed > standing.followed()) changes.add(new Followed(followed));
+    if (followed > standing.followed()) {
+      changes.add(new Followed(followed));
+    }
     return new Agreed(changes);
   }
 
@@ -85,8 +94,9 @@ public final class SettlementReview {
       case Queued _, Sent _ ->
           entry.ifPresent(e -> changes.add(new Included(number, hash, e.where())));
       case SuperblockProgress.Included(var before) -> {
-        if (entry.isEmpty()) changes.add(new Reorged(number, hash));
-        else if (!entry.get().where().equals(before)) {
+        if (entry.isEmpty()) {
+          changes.add(new Reorged(number, hash));
+        } else if (!entry.get().where().equals(before)) {
           changes.add(new Reorged(number, hash));
           changes.add(new Included(number, hash, entry.get().where()));
         }
@@ -106,14 +116,16 @@ public final class SettlementReview {
       var header = entry.log().header();
       var candidate = standing.candidates().get(header.number());
       var known = standing.hashOf(header.number());
-      if (known.filter(hash -> !hash.equals(entry.log().hash())).isPresent())
+      if (known.filter(hash -> !hash.equals(entry.log().hash())).isPresent()) {
         return Optional.of(
             new Disagreed(
                 header.number(),
                 "L1 holds %s where %s belongs".formatted(entry.log().hash(), known.get())));
-      if (candidate != null && !candidate.header().equals(header))
+      }
+      if (candidate != null && !candidate.header().equals(header)) {
         return Optional.of(
             new Disagreed(header.number(), "L1 holds another header under the same hash"));
+      }
     }
     // During an unsettled rollback the contract's head differs from ours, which is no fault.
     return view.rollBacks() > standing.rollBacks() ? Optional.empty() : wrongHead(standing, view);
@@ -121,12 +133,13 @@ public final class SettlementReview {
 
   private static Optional<Disagreed> wrongHead(StoredSettlement standing, L1View view) {
     var head = view.head();
-    if (head.number().compareTo(standing.base().number()) < 0)
+    if (head.number().compareTo(standing.base().number()) < 0) {
       return Optional.of(
           new Disagreed(
               head.number().next(),
               "L1 has lost superblocks up to %s that were final"
                   .formatted(standing.base().number())));
+    }
     return standing
         .hashOf(head.number())
         .filter(hash -> !hash.equals(head.hash()))

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
@@ -29,9 +29,10 @@ public record StoredSettlement(
     candidates = Collections.unmodifiableSortedMap(new TreeMap<>(candidates));
     var expected = base.number().next();
     for (var number : candidates.keySet()) {
-      if (!number.equals(expected))
+      if (!number.equals(expected)) {
         throw new IllegalArgumentException(
             "superblock " + expected + " is missing before " + number);
+      }
       expected = expected.next();
     }
   }

@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import network.superblock.embedded.junit.ManualPublisher;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.SettlementEvent;
@@ -24,6 +23,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.ManualPublisher;
 
 /** What an honest leader writes to the slot topic: two rollups, and one xT a slot over both. */
 public final class SlotScript {

@@ -6,22 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import network.superblock.clients.l1.L1Client;
+import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.SettlementLog;
-import network.superblock.embedded.junit.LaggingBalancer;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.runtime.l1.L1Client;
-import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.PublishingProperties;
 import network.superblock.superblock.publishing.GasFee;
 import network.superblock.superblock.publishing.L1View;
 import network.superblock.superblock.publishing.Nonce;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.testkit.LaggingBalancer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -133,7 +133,9 @@ class SettlementOnL1Test {
   void believesNothingOfAChainThatL1HasLeftMeanwhile(int depth) {
     send(header(1), 0);
     l1.mine(1);
-    if (depth > 1) l1.mine(2);
+    if (depth > 1) {
+      l1.mine(2);
+    }
     var moving = reader(l1.movingClient(depth), l1.settlement());
 
     assertThatThrownBy(() -> moving.look(0, 0))

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.l1.L1Client;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.RegistryContract;
@@ -14,16 +16,14 @@ import network.superblock.contracts.SettlementContract;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.abi.AbiWord;
-import network.superblock.protocol.hash.Keccak256;
-import network.superblock.runtime.jsonrpc.CallGuardFactory;
-import network.superblock.runtime.l1.L1Client;
-import network.superblock.wire.signature.SigningKey;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okio.Buffer;
@@ -72,10 +72,11 @@ public final class TestL1 implements AutoCloseable {
         new TestL1(
             EthereumNode.start(
                 NodeOptions.l1(CHAIN.value(), Duration.ofSeconds(1)).mining(mining)));
-    for (var creation : L1Deployment.creations(AUTHORITY, publisher(), GENESIS))
+    for (var creation : L1Deployment.creations(AUTHORITY, publisher(), GENESIS)) {
       l1.call(
           "eth_sendTransaction",
           Map.of("from", AUTHORITY.toString(), "data", creation.toString(), "gas", "0x989680"));
+    }
     l1.mine(1);
     return l1;
   }
@@ -108,7 +109,9 @@ public final class TestL1 implements AutoCloseable {
         chain -> {
           var asked = new Buffer();
           Objects.requireNonNull(chain.request().body()).writeTo(asked);
-          if (asked.readUtf8().contains("eth_getLogs") && left.getAndSet(false)) reorg(depth);
+          if (asked.readUtf8().contains("eth_getLogs") && left.getAndSet(false)) {
+            reorg(depth);
+          }
           return chain.proceed(chain.request());
         };
     var http = new OkHttpClient.Builder().addInterceptor(moving).build();
@@ -201,8 +204,9 @@ public final class TestL1 implements AutoCloseable {
   public Object call(String method, Object... parameters) {
     try {
       var answer = new Request<>(method, List.of(parameters), service, AnyResponse.class).send();
-      if (answer.hasError())
+      if (answer.hasError()) {
         throw new AssertionError(method + ": " + answer.getError().getMessage());
+      }
       return answer.getResult();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.TreeMap;
-import network.superblock.embedded.junit.SharedPostgres;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
-import network.superblock.runtime.kafka.SlotLogPosition;
-import network.superblock.runtime.postgres.DeposedException;
-import network.superblock.runtime.postgres.TestRepositories;
+import network.superblock.service.postgres.DeposedException;
+import network.superblock.service.postgres.TestRepositories;
 import network.superblock.superblock.check.SlotCheckResult;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
@@ -23,6 +22,7 @@ import network.superblock.superblock.publishing.L1Change;
 import network.superblock.superblock.publishing.L1Change.RolledBack;
 import network.superblock.superblock.publishing.StoredSettlement;
 import network.superblock.superblock.publishing.SuperblockProgress;
+import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.Test;
 
 /** Keeping closed slots in a real Postgres. */
@@ -157,7 +157,9 @@ class ClosedSlotStoreTest {
   void tellsOfASecondRollBackOnlyWhatWasBuiltSinceTheFirst() {
     database.keep(script.build());
     var first = script.settled();
-    for (var more = 0; more < 3; more++) database.keep(script.build());
+    for (var more = 0; more < 3; more++) {
+      database.keep(script.build());
+    }
     apply(new RolledBack(1, number(1), first.hash(), new L1BlockRef(9, AbiWord.of(9))));
     script.read((RollBackFinalized) database.announced().getLast());
     script.pass();

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import network.superblock.protocol.abi.AbiWord;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.superblock.publishing.PublishAttempt.Delivery;
 import network.superblock.superblock.publishing.PublishingAction.Publish;
 import network.superblock.superblock.publishing.PublishingAction.Resend;

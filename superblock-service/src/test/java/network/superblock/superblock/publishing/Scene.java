@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import network.superblock.contracts.SettlementLog;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
@@ -52,7 +52,9 @@ final class Scene {
 
   Scene finalUpTo(long number) {
     base = new SuperblockRef(number(number), hash(number));
-    if (candidates.isEmpty()) head = base;
+    if (candidates.isEmpty()) {
+      head = base;
+    }
     return this;
   }
 

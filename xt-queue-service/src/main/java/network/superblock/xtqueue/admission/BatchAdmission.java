@@ -8,14 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.QueueOrder;
 import network.superblock.protocol.queue.QueueRules;
-import network.superblock.wire.MessageCodec;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.xt.StatusName;
@@ -66,27 +66,36 @@ public final class BatchAdmission {
     this.waiting = waiting;
     this.known = new HashMap<>(known);
     loads.forEach(load -> this.loads.put(load.signer(), load));
-    for (var each : ranks)
+    for (var each : ranks) {
       earlierRanks.put(
           new XtValidation.LegNonce(each.chain(), each.signer(), each.nonce()), each.rank());
+    }
   }
 
   public AdmissionResult admit(Passed request) {
     var status = known.get(request.id());
-    if (status != null) return new AdmissionResult.AlreadyKnown(request.id(), status);
-    if (paused)
+    if (status != null) {
+      return new AdmissionResult.AlreadyKnown(request.id(), status);
+    }
+    if (paused) {
       return new Refused(AdmissionRefusal.ADMISSION_PAUSED, "An operator has paused the admission");
-    if (request.objection().isPresent()) return request.objection().get();
-    if (waiting + entered.size() >= rules.maxQueued())
+    }
+    if (request.objection().isPresent()) {
+      return request.objection().get();
+    }
+    if (waiting + entered.size() >= rules.maxQueued()) {
       return new Refused(
           AdmissionRefusal.QUEUE_FULL,
           "The queue holds " + rules.maxQueued() + " xTs; try again later");
+    }
     var signers = request.signers().stream().map(each -> requireNonNull(loads.get(each))).toList();
-    for (var load : signers)
-      if (load.waiting() >= rules.maxPerSigner())
+    for (var load : signers) {
+      if (load.waiting() >= rules.maxPerSigner()) {
         return new Refused(
             AdmissionRefusal.SIGNER_LIMIT,
             "%d xTs signed by %s wait already".formatted(rules.maxPerSigner(), load.signer()));
+      }
+    }
     enter(request, signers);
     return new AdmissionResult.Queued(request.id());
   }
@@ -97,8 +106,9 @@ public final class BatchAdmission {
 
   private void enter(Passed request, List<SignerLoad> signers) {
     known.put(request.id(), StatusName.QUEUED);
-    for (var load : signers)
+    for (var load : signers) {
       loads.put(load.signer(), new SignerLoad(load.signer(), load.waiting() + 1, load.aborts()));
+    }
     var aborts = signers.stream().mapToInt(SignerLoad::aborts).max().orElse(0);
     entered.add(
         new NewXt(
@@ -115,13 +125,15 @@ public final class BatchAdmission {
   /** A higher tip must not move an xT ahead of its wallet's earlier nonce. */
   private long rank(Passed request, int aborts) {
     var rank = QueueOrder.rank(request.receivedAt(), request.lowestTip(), aborts, rules);
-    for (var nonce : request.nonces())
+    for (var nonce : request.nonces()) {
       rank = Math.max(rank, earlierRanks.getOrDefault(nonce, Long.MIN_VALUE) + 1);
-    for (var each : request.nonces())
+    }
+    for (var each : request.nonces()) {
       earlierRanks.merge(
           new XtValidation.LegNonce(each.chain(), each.signer(), each.nonce() + 1),
           rank,
           Math::min);
+    }
     return rank;
   }
 }

@@ -2,8 +2,8 @@ package network.superblock.xtqueue.admission;
 
 import java.time.Duration;
 import java.util.List;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +37,8 @@ public record XtSubmission(List<SubmittedLeg> transactions, @Nullable Duration e
 
   // JSON may leave out anything, or say null.
   private static void require(@Nullable Object value, String field) {
-    if (value == null) throw new IllegalArgumentException(field + " is missing or null");
+    if (value == null) {
+      throw new IllegalArgumentException(field + " is missing or null");
+    }
   }
 }

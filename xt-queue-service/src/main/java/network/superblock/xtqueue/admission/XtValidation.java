@@ -4,8 +4,8 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 

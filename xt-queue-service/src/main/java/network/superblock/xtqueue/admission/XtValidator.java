@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
+import network.superblock.ethereum.transaction.TransactionDecoding.Malformed;
+import network.superblock.ethereum.transaction.TransactionDecoding.WrongChain;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.RequestLimits;
-import network.superblock.wire.transaction.TransactionDecoder;
-import network.superblock.wire.transaction.TransactionDecoding.Decoded;
-import network.superblock.wire.transaction.TransactionDecoding.Malformed;
-import network.superblock.wire.transaction.TransactionDecoding.WrongChain;
 import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
@@ -55,13 +55,16 @@ public final class XtValidator {
     // Offers carry milliseconds.
     var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     var shape = misshapen(submission);
-    if (shape.isPresent()) return shape.get();
+    if (shape.isPresent()) {
+      return shape.get();
+    }
     var expiresIn = requireNonNullElse(submission.expiresIn(), rules.defaultExpiry());
-    if (!expiresIn.isPositive() || expiresIn.compareTo(rules.maxExpiry()) > 0)
+    if (!expiresIn.isPositive() || expiresIn.compareTo(rules.maxExpiry()) > 0) {
       return new Refused(
           AdmissionRefusal.BAD_EXPIRY,
           "expiresIn must be positive and at most %s, not %s"
               .formatted(rules.maxExpiry(), expiresIn));
+    }
 
     return readLegs(submission, now, now.plus(expiresIn));
   }
@@ -72,7 +75,7 @@ public final class XtValidator {
     var tips = new TreeSet<BigInteger>();
     for (var leg : submission.transactions()) {
       var decoder = new TransactionDecoder(leg.chainId());
-      for (var i = 0; i < leg.rawTransactions().size(); i++)
+      for (var i = 0; i < leg.rawTransactions().size(); i++) {
         switch (decoder.decode(leg.rawTransactions().get(i))) {
           case Decoded(var signed) -> {
             nonces.add(new XtValidation.LegNonce(leg.chainId(), signed.sender(), signed.nonce()));
@@ -88,6 +91,7 @@ public final class XtValidator {
                 AdmissionRefusal.MALFORMED_TRANSACTION, place(leg, i) + ": " + message);
           }
         }
+      }
     }
     var xt = new XtRequest(submission.transactions().stream().map(XtValidator::toRequest).toList());
     return new XtValidation.Passed(
@@ -97,22 +101,26 @@ public final class XtValidator {
   /** Checks the number and the sizes of the legs. */
   public static Optional<Refused> misshapen(XtSubmission submission) {
     var legs = submission.transactions();
-    if (legs.size() < 2)
+    if (legs.size() < 2) {
       return refuse(
           AdmissionRefusal.SINGLE_CHAIN, "An xT spans at least two chains, not " + legs.size());
-    if (legs.size() > RequestLimits.MAX_CHAINS)
+    }
+    if (legs.size() > RequestLimits.MAX_CHAINS) {
       return refuse(
           AdmissionRefusal.TOO_MANY_CHAINS,
           "It names %d chains; the limit is %d".formatted(legs.size(), RequestLimits.MAX_CHAINS));
+    }
     var chains = new TreeSet<ChainId>();
     var bytes = 0L;
     for (var leg : legs) {
-      if (!chains.add(leg.chainId()))
+      if (!chains.add(leg.chainId())) {
         return refuse(
             AdmissionRefusal.CHAIN_NAMED_TWICE, "Chain " + leg.chainId() + " is named twice");
-      if (leg.rawTransactions().isEmpty())
+      }
+      if (leg.rawTransactions().isEmpty()) {
         return refuse(AdmissionRefusal.EMPTY_LEG, "Chain " + leg.chainId() + " has no transaction");
-      if (leg.rawTransactions().size() > RequestLimits.MAX_TRANSACTIONS_PER_CHAIN)
+      }
+      if (leg.rawTransactions().size() > RequestLimits.MAX_TRANSACTIONS_PER_CHAIN) {
         return refuse(
             AdmissionRefusal.TOO_MANY_TRANSACTIONS,
             "Chain %s has %d transactions; the limit is %d"
@@ -120,21 +128,26 @@ public final class XtValidator {
                     leg.chainId(),
                     leg.rawTransactions().size(),
                     RequestLimits.MAX_TRANSACTIONS_PER_CHAIN));
-      for (var transaction : leg.rawTransactions()) bytes += transaction.size();
+      }
+      for (var transaction : leg.rawTransactions()) {
+        bytes += transaction.size();
+      }
     }
-    if (bytes > RequestLimits.MAX_BYTES)
+    if (bytes > RequestLimits.MAX_BYTES) {
       return refuse(
           AdmissionRefusal.TOO_LARGE,
           "The transactions have %d bytes; the limit is %d"
               .formatted(bytes, RequestLimits.MAX_BYTES));
+    }
     return Optional.empty();
   }
 
   private Optional<Refused> objection(SortedSet<ChainId> chains) {
-    if (rollups.traffic() == RollupStatusAndHaltSwitch.Traffic.HALTED)
+    if (rollups.traffic() == RollupStatusAndHaltSwitch.Traffic.HALTED) {
       return refuse(
           AdmissionRefusal.ADMISSION_PAUSED, "An operator has halted all cross-chain transactions");
-    for (var chain : chains)
+    }
+    for (var chain : chains) {
       switch (rollups.registrationOf(chain)) {
         case ACTIVE -> {}
         case INACTIVE -> {
@@ -144,6 +157,7 @@ public final class XtValidator {
           return refuse(AdmissionRefusal.UNKNOWN_CHAIN, "Chain " + chain + " is not registered");
         }
       }
+    }
     return Optional.empty();
   }
 

@@ -1,12 +1,12 @@
 package network.superblock.xtqueue.fold;
 
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.BlockRef;
 
 /** An accepted block of a rollup holds the xT of an instance. */
 public record Inclusion(

@@ -1,7 +1,7 @@
 package network.superblock.xtqueue.fold;
 
 import java.util.SortedSet;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 
 /** The last slot of the log and its rollups. Before the first slot there are no rollups. */

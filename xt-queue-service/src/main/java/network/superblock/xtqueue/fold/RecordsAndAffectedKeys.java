@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
@@ -60,8 +60,9 @@ public final class RecordsAndAffectedKeys {
         var opening = opens.opening();
         openedSlot =
             Optional.of(new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet())));
-        if (opens instanceof RollBackAndStartSlot)
+        if (opens instanceof RollBackAndStartSlot) {
           lastValid = Math.min(lastValid, opening.ledger().number().value());
+        }
       }
       case SuperblockStatus status -> {
         superblocks.add(status.hash());

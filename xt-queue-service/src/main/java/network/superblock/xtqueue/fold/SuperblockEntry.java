@@ -1,6 +1,6 @@
 package network.superblock.xtqueue.fold;
 
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SuperblockStatus;
 import org.jspecify.annotations.Nullable;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
@@ -70,7 +70,9 @@ public final class XtEventApplier {
   }
 
   public XtEventApplier on(RecordsAndAffectedKeys batch) {
-    for (var record : batch.records) on(record.message(), record.at());
+    for (var record : batch.records) {
+      on(record.message(), record.at());
+    }
     return this;
   }
 
@@ -98,7 +100,9 @@ public final class XtEventApplier {
 
   /** Applies an event to every loaded xT. */
   public XtEventApplier applyToAll(XtEvent event, Instant at) {
-    for (var id : loaded.keySet()) apply(id, event, at);
+    for (var id : loaded.keySet()) {
+      apply(id, event, at);
+    }
     return this;
   }
 
@@ -106,8 +110,9 @@ public final class XtEventApplier {
     var byXt = transitions.stream().collect(groupingBy(each -> each.xt().id()));
     var changes = new ArrayList<XtChange>();
     loaded.forEach((id, before) -> {
-      if (byXt.containsKey(id) || !entry(id).offeredIn().equals(before.offeredIn()))
+      if (byXt.containsKey(id) || !entry(id).offeredIn().equals(before.offeredIn())) {
         changes.add(new XtChange(before, entry(id), byXt.getOrDefault(id, List.of())));
+      }
     });
     return changes;
   }
@@ -131,25 +136,32 @@ public final class XtEventApplier {
 
   /** An offer names its slot, so a new slot ends the earlier offers. */
   private void open(Slot slot, Instant at) {
-    for (var id : loaded.keySet())
+    for (var id : loaded.keySet()) {
       if (!entry(id).offeredIn().orElse(slot).equals(slot)) {
         entries.put(id, entry(id).notOffered());
         apply(id, new XtEvent.SlotStarted(), at);
       }
+    }
   }
 
   private void start(XtId id, InstanceId instance, Instant at) {
-    if (!entries.containsKey(id)) return;
+    if (!entries.containsKey(id)) {
+      return;
+    }
     apply(id, new XtEvent.StartedAs(instance), at);
     xtsOf(instance).add(id);
     // Verdicts come from another topic, so they may have been read before the start.
-    for (var inclusion : inclusionsOf(instance)) include(id, inclusion, at);
+    for (var inclusion : inclusionsOf(instance)) {
+      include(id, inclusion, at);
+    }
   }
 
   /** The publisher runs an xT that was put off again by itself, so its offer keeps standing. */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {
-      if (!decided.putsOff()) entries.computeIfPresent(id, (_, entry) -> entry.notOffered());
+      if (!decided.putsOff()) {
+        entries.computeIfPresent(id, (_, entry) -> entry.notOffered());
+      }
       apply(id, XtEvent.of(decided), at);
     }
   }
@@ -163,21 +175,28 @@ public final class XtEventApplier {
               block.chain(),
               block.head().number(),
               block.hash());
-      if (!inclusionsOf(instance).add(inclusion)) continue;
+      if (!inclusionsOf(instance).add(inclusion)) {
+        continue;
+      }
       newInclusions.add(inclusion);
-      for (var id : xtsOf(instance)) include(id, inclusion, at);
+      for (var id : xtsOf(instance)) {
+        include(id, inclusion, at);
+      }
     }
   }
 
   private void include(XtId id, Inclusion in, Instant at) {
-    if (entry(id).instance().equals(Optional.of(in.instance())))
+    if (entry(id).instance().equals(Optional.of(in.instance()))) {
       apply(id, new XtEvent.IncludedIn(in.instance(), in.chain(), in.block()), at);
+    }
   }
 
   private void settle(Outcome.Built built, Instant at) {
-    for (var bundle : built.xts().entrySet())
-      for (var id : bundle.getValue().ids())
+    for (var bundle : built.xts().entrySet()) {
+      for (var id : bundle.getValue().ids()) {
         apply(id, new XtEvent.SettledBy(bundle.getKey(), built.number()), at);
+      }
+    }
     var known = superblocks.get(built.hash());
     update(
         new SuperblockEntry(
@@ -186,15 +205,19 @@ public final class XtEventApplier {
   }
 
   private void rollBack(SuperblockNumber lastValid, Instant at) {
-    for (var each : List.copyOf(superblocks.values()))
-      if (each.number().compareTo(lastValid) > 0)
+    for (var each : List.copyOf(superblocks.values())) {
+      if (each.number().compareTo(lastValid) > 0) {
         put(new SuperblockEntry(each.hash(), each.number(), false, each.onL1()));
+      }
+    }
     applyToAll(new XtEvent.RolledBackTo(lastValid), at);
   }
 
   private void update(SuperblockEntry superblock, Instant at) {
     put(superblock);
-    if (!superblock.built() || superblock.onL1() == null) return;
+    if (!superblock.built() || superblock.onL1() == null) {
+      return;
+    }
     var event =
         switch (superblock.onL1()) {
           case SuperblockStatus.Published s -> new PublishedOnL1(s.number(), s.l1Transaction());
@@ -207,13 +230,18 @@ public final class XtEventApplier {
 
   private void apply(XtId id, XtEvent event, Instant at) {
     var before = entries.get(id);
-    if (before == null) return;
+    if (before == null) {
+      return;
+    }
     var status = lifecycle.on(before.status(), event, before.terms(), at);
-    if (status.equals(before.status())) return;
+    if (status.equals(before.status())) {
+      return;
+    }
     entries.put(id, before.with(status));
     // Another block counts as a transition only if it changes the xT's status.
-    if (!(event instanceof XtEvent.IncludedIn) || status.getClass() != before.status().getClass())
+    if (!(event instanceof XtEvent.IncludedIn) || status.getClass() != before.status().getClass()) {
       transitions.add(new XtTransition(entry(id), event, at));
+    }
   }
 
   private void put(SuperblockEntry superblock) {

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import network.superblock.protocol.queue.AdmissionRefusal;
-import network.superblock.runtime.http.ProblemType;
+import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.simulation.SimulationException;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springframework.http.MediaType;
@@ -29,27 +29,42 @@ class OpenApiProblemResponses implements OpenApiCustomizer {
 
   @Override
   public void customise(OpenAPI api) {
-    for (var path : api.getPaths().entrySet())
-      for (var operation : path.getValue().readOperationsMap().entrySet())
+    for (var path : api.getPaths().entrySet()) {
+      for (var operation : path.getValue().readOperationsMap().entrySet()) {
         document(operation.getValue(), of(path.getKey(), operation.getKey()));
+      }
+    }
   }
 
   private static List<ProblemType> of(String path, HttpMethod method) {
     var problems = new ArrayList<>(List.of(ProblemType.UNAVAILABLE));
-    if (path.contains("{") || method == HttpMethod.GET) problems.add(ProblemType.INVALID_PARAMETER);
-    if (path.contains("{")) problems.add(ProblemType.NOT_FOUND);
-    if (path.endsWith("/xts/events")) problems.add(ProblemType.EVENTS_GONE);
-    if (method == HttpMethod.DELETE) problems.add(XtController.NOT_QUEUED);
+    if (path.contains("{") || method == HttpMethod.GET) {
+      problems.add(ProblemType.INVALID_PARAMETER);
+    }
+    if (path.contains("{")) {
+      problems.add(ProblemType.NOT_FOUND);
+    }
+    if (path.endsWith("/xts/events")) {
+      problems.add(ProblemType.EVENTS_GONE);
+    }
+    if (method == HttpMethod.DELETE) {
+      problems.add(XtController.NOT_QUEUED);
+    }
     if (method == HttpMethod.POST && path.contains("/xts")) {
       problems.addAll(
           List.of(
               ProblemType.MALFORMED_BODY,
               ProblemType.BODY_TOO_LARGE,
               ProblemType.UNSUPPORTED_MEDIA_TYPE));
-      for (var refusal : AdmissionRefusal.values()) problems.add(RefusalProblems.of(refusal));
+      for (var refusal : AdmissionRefusal.values()) {
+        problems.add(RefusalProblems.of(refusal));
+      }
     }
-    if (path.endsWith("/simulate"))
-      for (var kind : SimulationException.Kind.values()) problems.add(RefusalProblems.of(kind));
+    if (path.endsWith("/simulate")) {
+      for (var kind : SimulationException.Kind.values()) {
+        problems.add(RefusalProblems.of(kind));
+      }
+    }
     return problems;
   }
 

@@ -3,12 +3,12 @@ package network.superblock.xtqueue.http;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.math.BigInteger;
 import java.util.Optional;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.runtime.http.ProblemType;
-import network.superblock.wire.MessageCodec;
-import network.superblock.wire.XtDecoding;
-import network.superblock.wire.v1.RollupV1;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.MessageCodec;
+import network.superblock.messages.XtDecoding;
+import network.superblock.messages.v1.RollupV1;
+import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.admission.XtValidator;
 
@@ -25,13 +25,14 @@ final class ProtobufSubmissionReader {
   /**
    * Reads the body.
    *
-   * @throws network.superblock.runtime.http.ProblemException if it is no XTRequest in its one
+   * @throws network.superblock.service.http.ProblemException if it is no XTRequest in its one
    *     canonical form
    */
   static XtSubmission read(byte[] body) {
-    if (body.length > MAX_BODY)
+    if (body.length > MAX_BODY) {
       throw ProblemType.BODY_TOO_LARGE.exception(
           "The body has " + body.length + " bytes; the limit is " + MAX_BODY);
+    }
     return switch (MessageCodec.decodeXtRequest(Bytes.of(body))) {
       case XtDecoding.Decoded decoded -> XtSubmission.of(decoded.request());
       case XtDecoding.Malformed malformed ->

@@ -2,7 +2,7 @@ package network.superblock.xtqueue.http;
 
 import java.util.Locale;
 import network.superblock.protocol.queue.AdmissionRefusal;
-import network.superblock.runtime.http.ProblemType;
+import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.simulation.SimulationException;
 import org.springframework.http.HttpStatus;
 

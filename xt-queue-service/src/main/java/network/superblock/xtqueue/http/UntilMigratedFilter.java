@@ -1,8 +1,8 @@
 package network.superblock.xtqueue.http;
 
 import java.util.List;
-import network.superblock.runtime.http.ProblemType;
-import network.superblock.runtime.lifecycle.DependencyMonitor;
+import network.superblock.service.http.ProblemType;
+import network.superblock.service.lifecycle.DependencyMonitor;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;

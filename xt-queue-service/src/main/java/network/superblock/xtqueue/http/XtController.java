@@ -6,13 +6,13 @@ import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Function;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.runtime.http.Page;
-import network.superblock.runtime.http.PageRequest;
-import network.superblock.runtime.http.ProblemException;
-import network.superblock.runtime.http.ProblemType;
+import network.superblock.service.http.Page;
+import network.superblock.service.http.PageRequest;
+import network.superblock.service.http.ProblemException;
+import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtSubmission;
@@ -92,8 +92,9 @@ class XtController {
         .withdraw(id, clock.instant())
         .switchIfEmpty(Mono.error(() -> unknown(id)))
         .map(status -> {
-          if (status != StatusName.WITHDRAWN && status != StatusName.WITHDRAWING)
+          if (status != StatusName.WITHDRAWN && status != StatusName.WITHDRAWING) {
             throw NOT_QUEUED.exception("It is " + status + " by now");
+          }
           return new StatusResponse(id, status);
         });
   }
@@ -156,7 +157,9 @@ class XtController {
 
   static XtId parse(String xtId) {
     try {
-      if (xtId.startsWith("0x")) return XtId.fromHex(xtId);
+      if (xtId.startsWith("0x")) {
+        return XtId.fromHex(xtId);
+      }
     } catch (IllegalArgumentException _) {
       // The problem below covers this case.
     }

@@ -1,10 +1,10 @@
 package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
-import network.superblock.runtime.http.EventHistory;
-import network.superblock.runtime.http.EventStreams;
-import network.superblock.runtime.http.NewEventSignal;
-import network.superblock.runtime.postgres.PrunedEvents;
+import network.superblock.service.http.EventHistory;
+import network.superblock.service.http.EventStreams;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.postgres.PrunedEvents;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.xt.XtReport.EventReport;

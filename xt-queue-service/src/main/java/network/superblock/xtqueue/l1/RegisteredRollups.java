@@ -4,9 +4,9 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.InstantSource;
 import java.util.Optional;
-import network.superblock.protocol.ChainId;
+import network.superblock.clients.l1.RegistryReader;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.runtime.l1.RegistryReader;
 import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
 import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Registration;
 import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Traffic;
@@ -38,7 +38,9 @@ final class RegisteredRollups implements RollupStatusAndHaltSwitch, SequencerEnd
   @Override
   public Registration registrationOf(ChainId chain) {
     var view = registry.finalized();
-    if (view.rollup(chain).isEmpty()) return Registration.UNKNOWN;
+    if (view.rollup(chain).isEmpty()) {
+      return Registration.UNKNOWN;
+    }
     var slot = schedule.slotAt(clock.instant());
     return view.activeIn(slot).containsKey(chain) ? Registration.ACTIVE : Registration.INACTIVE;
   }

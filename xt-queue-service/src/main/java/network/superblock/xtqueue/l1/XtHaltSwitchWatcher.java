@@ -1,11 +1,11 @@
 package network.superblock.xtqueue.l1;
 
 import java.time.Duration;
+import network.superblock.clients.l1.L1Client;
+import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.l1.L1Client;
-import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.lifecycle.Failures;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.service.lifecycle.Failures;
 import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Traffic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,15 +60,20 @@ final class XtHaltSwitchWatcher implements AutoCloseable {
 
   /** After the first answer, the monitor of L1 reports outages. */
   private void report(Throwable failure) {
-    if (traffic == Traffic.NOT_READ_YET && !hasWarned)
+    if (traffic == Traffic.NOT_READ_YET && !hasWarned) {
       log.warn(
           "no xT starts until the registry's halt switch is read: {}", Failures.describe(failure));
+    }
     hasWarned = true;
   }
 
   private void set(boolean halted) {
-    if (halted && traffic != Traffic.HALTED) log.warn("the registry's owner has halted all xTs");
-    if (!halted && traffic == Traffic.HALTED) log.info("the registry's owner has lifted the halt");
+    if (halted && traffic != Traffic.HALTED) {
+      log.warn("the registry's owner has halted all xTs");
+    }
+    if (!halted && traffic == Traffic.HALTED) {
+      log.info("the registry's owner has lifted the halt");
+    }
     traffic = halted ? Traffic.HALTED : Traffic.OPEN;
   }
 

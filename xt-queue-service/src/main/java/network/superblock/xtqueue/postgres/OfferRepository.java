@@ -4,7 +4,7 @@ import java.time.Instant;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;

@@ -4,7 +4,7 @@ import java.time.Instant;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.BatchAdmission.SignerLoad;
 import network.superblock.xtqueue.fold.Inclusion;

@@ -9,17 +9,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.queue.XtEvent;
 import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.protocol.queue.XtStatus;
-import network.superblock.runtime.postgres.JsonRows;
-import network.superblock.runtime.postgres.LogPosition;
-import network.superblock.runtime.postgres.TopicPositions;
-import network.superblock.runtime.postgres.TopicPositions.Lease;
+import network.superblock.service.postgres.JsonRows;
+import network.superblock.service.postgres.TopicPositions;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
@@ -170,7 +170,9 @@ public final class QueueStore {
             new JsonRows(batch.inBlocks).ifAny(rows::inInstances),
             Flux.fromIterable(batch.onL1).concatMap(rows::inSuperblock));
     var superblocks = new JsonRows(batch.superblocks).ifAny(rows::superblocks);
-    if (batch.openedSlot().isPresent()) xts = xts.concatWith(rows.offered());
+    if (batch.openedSlot().isPresent()) {
+      xts = xts.concatWith(rows.offered());
+    }
     if (batch.lastValid() < Long.MAX_VALUE) {
       xts = xts.concatWith(rows.afterSuperblock(batch.lastValid()));
       superblocks = superblocks.concatWith(rows.builtAfter(batch.lastValid()));
@@ -245,9 +247,11 @@ public final class QueueStore {
       var xt = change.after();
       var facts = XtStatusColumns.of(xt.status());
       // A start and its decision may come in one batch, and the row must still count that start.
-      for (var each : change.transitions())
-        if (each.xt().status() instanceof XtStatus.Started start)
+      for (var each : change.transitions()) {
+        if (each.xt().status() instanceof XtStatus.Started start) {
           facts = XtStatusColumns.of(xt.status()).withRunOf(start);
+        }
+      }
       var last = change.transitions().reversed().stream().findFirst();
       var reason = last.flatMap(XtTransition::reason);
       return new XtUpdate(

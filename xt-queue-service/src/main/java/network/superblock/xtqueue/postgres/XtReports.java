@@ -4,14 +4,14 @@ import static java.util.stream.Collectors.groupingBy;
 
 import java.util.List;
 import java.util.Map;
-import network.superblock.protocol.Address;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
-import network.superblock.runtime.http.Cursor;
-import network.superblock.runtime.http.Page;
-import network.superblock.runtime.http.PageRequest;
-import network.superblock.runtime.postgres.JsonRows;
+import network.superblock.service.http.Cursor;
+import network.superblock.service.http.Page;
+import network.superblock.service.http.PageRequest;
+import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
@@ -57,9 +57,13 @@ public final class XtReports {
     var before = request.after().map(Cursor::asLong).orElse(Long.MAX_VALUE);
     var name = status == null ? null : status.name();
     Flux<ReportRow> rows;
-    if (signer != null) rows = reports.pageOfSigner(signer, chain, name, before, request.fetch());
-    else if (chain != null) rows = reports.pageOfChain(chain, name, before, request.fetch());
-    else rows = reports.page(name, before, request.fetch());
+    if (signer != null) {
+      rows = reports.pageOfSigner(signer, chain, name, before, request.fetch());
+    } else if (chain != null) {
+      rows = reports.pageOfChain(chain, name, before, request.fetch());
+    } else {
+      rows = reports.page(name, before, request.fetch());
+    }
     return rows.collectList()
         .zipWhen(
             this::inclusions,

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.messages.MessageCodec;
+import network.superblock.messages.XtDecoding;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.XtLifecycle;
-import network.superblock.wire.MessageCodec;
-import network.superblock.wire.XtDecoding;
 import network.superblock.xtqueue.fold.Inclusion;
 import network.superblock.xtqueue.xt.AbortOrRequeueReason;
 import network.superblock.xtqueue.xt.XtEntry;
@@ -41,8 +41,9 @@ record XtRow(
 
   XtEntry entry(Map<InstanceId, List<Inclusion>> inclusions) {
     var blocks = new TreeMap<ChainId, BlockRef>();
-    for (var each : facts.instance().map(inclusions::get).orElse(List.of()))
+    for (var each : facts.instance().map(inclusions::get).orElse(List.of())) {
       blocks.put(each.chain(), each.block());
+    }
     var status = facts.toStatus(AbortOrRequeueReason.fromJson(reason), blocks);
     return new XtEntry(
         seq,

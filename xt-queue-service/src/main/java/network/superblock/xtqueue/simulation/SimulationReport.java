@@ -2,7 +2,7 @@ package network.superblock.xtqueue.simulation;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;

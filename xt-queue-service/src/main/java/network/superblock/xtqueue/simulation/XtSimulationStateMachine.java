@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -36,35 +36,43 @@ final class XtSimulationStateMachine {
   private final SortedMap<ChainId, ParticipantState> participants = new TreeMap<>();
 
   XtSimulationStateMachine(XtRequest xt) {
-    for (var chain : xt.chains())
+    for (var chain : xt.chains()) {
       participants.put(chain, ScpParticipant.start(Leg.of(NEVER, chain, xt)));
+    }
   }
 
   /** The legs to execute next, each behind the messages that its exchange delivers. */
   SortedMap<ChainId, Executing> questions() {
     var questions = new TreeMap<ChainId, Executing>();
-    if (participants.values().stream().noneMatch(Refused.class::isInstance))
+    if (participants.values().stream().noneMatch(Refused.class::isInstance)) {
       participants.forEach((chain, state) -> {
-        if (state instanceof Executing executing) questions.put(chain, executing);
+        if (state instanceof Executing executing) {
+          questions.put(chain, executing);
+        }
       });
+    }
     return Collections.unmodifiableSortedMap(questions);
   }
 
   /** Goes on with the answers to all questions of the round. */
   void answered(SortedMap<ChainId, SimulationResult> answers) {
-    if (!answers.keySet().equals(questions().keySet()))
+    if (!answers.keySet().equals(questions().keySet())) {
       throw new IllegalArgumentException("answers to other questions: " + answers.keySet());
+    }
     answers.forEach(this::executed);
   }
 
   private void executed(ChainId chain, SimulationResult result) {
-    if (!(participants.get(chain) instanceof ParticipantState.Running leg)) return;
+    if (!(participants.get(chain) instanceof ParticipantState.Running leg)) {
+      return;
+    }
     var step = ScpParticipant.executed(leg, result);
     participants.put(chain, step.state());
     for (var sent : step.effects()) {
       var to = sent.message().header().destination();
-      if (participants.get(to) instanceof ParticipantState.Running peer)
+      if (participants.get(to) instanceof ParticipantState.Running peer) {
         participants.put(to, ScpParticipant.receive(peer, sent.message()));
+      }
     }
   }
 
@@ -74,15 +82,21 @@ final class XtSimulationStateMachine {
    * @throws IllegalStateException while there are questions
    */
   Optional<AbortReason> objection() {
-    if (!questions().isEmpty()) throw new IllegalStateException("it is not over");
-    for (var each : refusals().entrySet())
+    if (!questions().isEmpty()) {
+      throw new IllegalStateException("it is not over");
+    }
+    for (var each : refusals().entrySet()) {
       return Optional.of(new AbortReason.VotedDown(each.getKey(), each.getValue()));
-    for (var one : participants.entrySet())
-      for (var other : participants.tailMap(one.getKey()).entrySet())
+    }
+    for (var one : participants.entrySet()) {
+      for (var other : participants.tailMap(one.getKey()).entrySet()) {
         if (!one.getKey().equals(other.getKey())
             && !digest(one.getValue(), other.getKey())
-                .mirrors(digest(other.getValue(), one.getKey())))
+                .mirrors(digest(other.getValue(), one.getKey()))) {
           return Optional.of(new AbortReason.MailboxMismatch(one.getKey(), other.getKey()));
+        }
+      }
+    }
     return Optional.empty();
   }
 

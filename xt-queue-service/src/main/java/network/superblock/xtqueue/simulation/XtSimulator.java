@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import network.superblock.protocol.ChainId;
+import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.clients.jsonrpc.MalformedResponseException;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.runtime.jsonrpc.CallGuardFactory;
-import network.superblock.runtime.jsonrpc.JsonRpcClient;
-import network.superblock.runtime.jsonrpc.JsonRpcException;
-import network.superblock.runtime.jsonrpc.MalformedResponseException;
-import network.superblock.runtime.lifecycle.UnavailableException;
-import network.superblock.runtime.simulation.SimulateLegRequest;
-import network.superblock.runtime.simulation.SimulationJson;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulationJson;
 import network.superblock.xtqueue.SequencerEndpoints;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import org.springframework.stereotype.Component;
@@ -66,11 +66,14 @@ public final class XtSimulator {
 
   private Mono<SimulationReport> play(XtRequest xt, XtSimulationStateMachine run, int round) {
     var questions = run.questions();
-    if (questions.isEmpty()) return Mono.just(SimulationReport.of(xt, run));
+    if (questions.isEmpty()) {
+      return Mono.just(SimulationReport.of(xt, run));
+    }
     if (round > MAX_ROUNDS
         || questions.values().stream()
-            .anyMatch(leg -> leg.exchange().delivered().size() > SimulateLegRequest.MAX_MESSAGES))
+            .anyMatch(leg -> leg.exchange().delivered().size() > SimulateLegRequest.MAX_MESSAGES)) {
       return fail(Kind.TOO_DEEP, "The xT exchanges more messages than a simulation allows");
+    }
     return Flux.fromIterable(questions.entrySet())
         // Errors are raised in chain order, so the result does not depend on who answers first.
         .flatMapSequential(leg -> ask(leg.getKey(), leg.getValue()).materialize())
@@ -103,7 +106,9 @@ public final class XtSimulator {
   /** A sequencer that has moved gets a new client, whose guard knows no earlier failures. */
   private JsonRpcClient client(ChainId chain, URI endpoint) {
     var known = clients.get(chain);
-    if (known != null && known.endpoint().equals(endpoint)) return known.rpc();
+    if (known != null && known.endpoint().equals(endpoint)) {
+      return known.rpc();
+    }
     var guard = guards.create("sequencer-" + chain + "@" + endpoint);
     var rpc = new JsonRpcClient(endpoint, CALL_TIMEOUT, MAX_ANSWER, guard);
     clients.put(chain, new Client(endpoint, rpc));

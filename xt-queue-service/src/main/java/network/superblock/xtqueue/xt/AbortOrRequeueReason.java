@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;
-import network.superblock.protocol.ChainId;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.runtime.http.ProtocolJson;
+import network.superblock.service.http.ProtocolJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -95,7 +95,9 @@ public record AbortOrRequeueReason(
   }
 
   private VoteRefusal toRefusal() {
-    if (cause == null) throw new IllegalStateException("a vote against an xT has a cause");
+    if (cause == null) {
+      throw new IllegalStateException("a vote against an xT has a cause");
+    }
     return new VoteRefusal(cause, detail == null ? "" : detail);
   }
 

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
 import java.util.SortedMap;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.protocol.queue.XtStatus.XtBlocks;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +102,9 @@ public record XtStatusColumns(
   }
 
   private <T> T known(@Nullable T fact) {
-    if (fact == null) throw new IllegalStateException("a fact of " + status + " is missing");
+    if (fact == null) {
+      throw new IllegalStateException("a fact of " + status + " is missing");
+    }
     return fact;
   }
 

@@ -11,21 +11,32 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
 
   /** Names the new status, or the way in which the xT returned to an earlier one. */
   public String name() {
-    if (event instanceof XtEvent.PutOff) return "PUT_OFF";
-    if (xt.status() instanceof XtStatus.Queued) return "REQUEUED";
-    if (event instanceof XtEvent.ReorgedOut) return "REORGED";
-    if (event instanceof XtEvent.RolledBackTo) return "ROLLED_BACK";
+    if (event instanceof XtEvent.PutOff) {
+      return "PUT_OFF";
+    }
+    if (xt.status() instanceof XtStatus.Queued) {
+      return "REQUEUED";
+    }
+    if (event instanceof XtEvent.ReorgedOut) {
+      return "REORGED";
+    }
+    if (event instanceof XtEvent.RolledBackTo) {
+      return "ROLLED_BACK";
+    }
     return XtStatusColumns.of(xt.status()).status().name();
   }
 
   public Optional<AbortOrRequeueReason> reason() {
-    if (event instanceof XtEvent.PutOff(_, var abort))
+    if (event instanceof XtEvent.PutOff(_, var abort)) {
       return Optional.of(
           AbortOrRequeueReason.of(abort.reason()).inBundle(abort.blamed().contains(xt.id())));
-    if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason, _)))
+    }
+    if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason, _))) {
       return Optional.of(AbortOrRequeueReason.of(reason));
-    if (event instanceof XtEvent.RolledBackTo)
+    }
+    if (event instanceof XtEvent.RolledBackTo) {
       return Optional.of(AbortOrRequeueReason.rolledBack());
+    }
     return Optional.empty();
   }
 }

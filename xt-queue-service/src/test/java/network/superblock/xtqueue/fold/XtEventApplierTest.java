@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.Bytes;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.abi.AbiWord;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.BlockRef;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.Bundle;
@@ -128,8 +128,9 @@ class XtEventApplierTest {
   /** All orders in which two topics can be read. */
   private static Stream<List<ProtocolMessage>> interleaved(
       List<ProtocolMessage> one, List<ProtocolMessage> other) {
-    if (one.isEmpty() || other.isEmpty())
+    if (one.isEmpty() || other.isEmpty()) {
       return Stream.of(Stream.concat(one.stream(), other.stream()).toList());
+    }
     return Stream.concat(
         interleaved(one.subList(1, one.size()), other).map(rest -> after(one.getFirst(), rest)),
         interleaved(one, other.subList(1, other.size()))

@@ -11,22 +11,22 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.l1.L1Client;
+import network.superblock.clients.l1.L1Properties;
+import network.superblock.clients.l1.RegistryReader;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.embedded.junit.LaggingBalancer;
-import network.superblock.embedded.junit.TestL1;
-import network.superblock.protocol.BlockNumber;
-import network.superblock.protocol.ChainId;
-import network.superblock.protocol.Hash32;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.protocol.message.BlockRef;
-import network.superblock.runtime.clock.ManualClock;
-import network.superblock.runtime.jsonrpc.CallGuardFactory;
-import network.superblock.runtime.l1.L1Client;
-import network.superblock.runtime.l1.L1Properties;
-import network.superblock.runtime.l1.RegistryReader;
-import network.superblock.runtime.lifecycle.UnavailableException;
+import network.superblock.service.clock.ManualClock;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.testkit.LaggingBalancer;
+import network.superblock.testkit.TestL1;
 import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
 import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Registration;
 import network.superblock.xtqueue.SequencerEndpoints;
@@ -134,8 +134,9 @@ class RegistryTest {
 
   @Test
   void whateverElseIsRegisteredIsNoAddress() {
-    for (var text : List.of("", "not an address", "http:", "http:///rpc", "file:///etc/passwd"))
+    for (var text : List.of("", "not an address", "http:", "http:///rpc", "file:///etc/passwd")) {
       assertThat(RegisteredRollups.httpAddress(text)).as(text).isEmpty();
+    }
   }
 
   @Test

@@ -1,0 +1,79 @@
+package network.superblock.contracts;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.superblock.SuperblockHeader;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Bool;
+import org.web3j.abi.datatypes.DynamicArray;
+import org.web3j.abi.datatypes.DynamicBytes;
+import org.web3j.abi.datatypes.DynamicStruct;
+import org.web3j.abi.datatypes.StaticStruct;
+import org.web3j.abi.datatypes.Type;
+import org.web3j.abi.datatypes.Utf8String;
+import org.web3j.abi.datatypes.generated.Bytes32;
+import org.web3j.abi.datatypes.generated.Uint256;
+import org.web3j.crypto.ContractUtils;
+
+/** Encodes the protocol's values with web3j, whose signatures have raw types. */
+@SuppressWarnings({"rawtypes", "unchecked"})
+final class Abi {
+
+  static final int SELECTOR_SIZE = 4;
+
+  private Abi() {}
+
+  static Bytes encode(Object... values) {
+    return Bytes.fromHex(FunctionEncoder.encodeConstructor(typed(values)));
+  }
+
+  static Bytes selector(String signature) {
+    return hash(signature).bytes().slice(0, SELECTOR_SIZE);
+  }
+
+  static Hash32 hash(String signature) {
+    return Keccak256.hash(Bytes.of(signature.getBytes(US_ASCII)));
+  }
+
+  /** Returns the address of the contract that an account creates with a nonce. */
+  static Address created(Address creator, long nonce) {
+    return Address.fromHex(
+        ContractUtils.generateContractAddress(creator.toString(), BigInteger.valueOf(nonce)));
+  }
+
+  private static List<Type> typed(Object... values) {
+    return Stream.of(values).map(Abi::typeOf).toList();
+  }
+
+  /** All static values fill one word, so the width that the function declares does not matter. */
+  private static Type typeOf(Object value) {
+    return switch (value) {
+      case Hash32 word -> new Bytes32(word.toArray());
+      case Address address -> typeOf(AbiWord.of(address));
+      case ChainId chain -> new Uint256(chain.value());
+      case PublisherRole role -> new Uint256(role.number());
+      case Long number -> new Uint256(number);
+      case BigInteger number -> new Uint256(number);
+      case Boolean flag -> new Bool(flag);
+      case String text -> new Utf8String(text);
+      case Bytes bytes -> new DynamicBytes(bytes.toArray());
+      case List<?> list -> new DynamicArray(Type.class, typed(list.toArray()));
+      case MailboxMessage(var h, var data) ->
+          new DynamicStruct(
+              typed(h.source(), h.sender(), h.receiver(), h.session(), h.label(), data));
+      case SuperblockHeader(var number, var slot, var parent, var blocks, var xts) ->
+          new StaticStruct(typed(number.value(), slot.value(), parent, blocks, xts));
+      default -> throw new IllegalArgumentException("no ABI type for " + value.getClass());
+    };
+  }
+}

@@ -1,0 +1,91 @@
+package network.superblock.contracts;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.ContractLog;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The compiled contracts. All signatures come from their ABIs. */
+@SuppressWarnings("ImmutableEnumChecker") // Nothing changes after the constructor.
+enum ContractArtifact {
+  MAILBOX("Mailbox"),
+  PING_PONG("PingPong"),
+  NUMBERED_PING("NumberedPing"),
+  BRIDGE("Bridge"),
+  TOKEN("DemoToken"),
+  RELAY("Relay"),
+  REGISTRY("RollupRegistry"),
+  SETTLEMENT("SuperblockSettlement");
+
+  private final JsonNode json;
+  private final Map<String, Bytes> selectors = new HashMap<>();
+  private final Map<Hash32, String> events = new HashMap<>();
+  private final Map<Bytes, JsonNode> errors = new HashMap<>();
+
+  ContractArtifact(String contract) {
+    var resource = ContractArtifact.class.getResourceAsStream("/contracts/" + contract + ".json");
+    this.json = JsonMapper.shared().readTree(resource);
+    for (var entry : json.required("abi")) {
+      var name = entry.path("name").asString("");
+      var signature = name + types(entry.path("inputs"));
+      switch (entry.required("type").stringValue()) {
+        case "function" -> selectors.put(name, Abi.selector(signature));
+        case "event" -> events.put(Abi.hash(signature), name);
+        case "error" -> errors.put(Abi.selector(signature), entry);
+        default -> {}
+      }
+    }
+  }
+
+  /** Returns the data of the transaction that deploys the contract. */
+  Bytes creation(Object... arguments) {
+    return Bytes.fromHex(json.required("bytecode").stringValue()).concat(Abi.encode(arguments));
+  }
+
+  Bytes selector(String function) {
+    return requireNonNull(selectors.get(function), function);
+  }
+
+  Bytes call(String function, Object... arguments) {
+    return selector(function).concat(Abi.encode(arguments));
+  }
+
+  <R> ContractCall<R> query(Function<AbiValues, R> result, String function, Object... arguments) {
+    return new ContractCall<>(
+        call(function, arguments), returned -> result.apply(new AbiValues(returned)));
+  }
+
+  /** Returns the event's name, or an empty text if the contract has no such event. */
+  String eventName(ContractLog log) {
+    return log.topics().isEmpty() ? "" : events.getOrDefault(log.topics().getFirst(), "");
+  }
+
+  /** Finds an error's ABI entry in any of the contracts. */
+  static Optional<JsonNode> error(Bytes selector) {
+    return Stream.of(values())
+        .flatMap(each -> Stream.ofNullable(each.errors.get(selector)))
+        .findFirst();
+  }
+
+  JsonNode storageLayout() {
+    return json.required("storageLayout");
+  }
+
+  private static String types(JsonNode parameters) {
+    var types = new StringJoiner(",", "(", ")");
+    for (var each : parameters) {
+      types.add(
+          each.required("type").stringValue().replace("tuple", types(each.path("components"))));
+    }
+    return types.toString();
+  }
+}

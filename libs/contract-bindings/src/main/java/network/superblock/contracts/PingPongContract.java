@@ -1,0 +1,33 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.ContractArtifact.PING_PONG;
+
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+
+/** Calls of the demo PingPong: a true cycle, each side needs the other's message. */
+public final class PingPongContract {
+
+  private PingPongContract() {}
+
+  public static Bytes creation(Address mailbox) {
+    return PING_PONG.creation(mailbox);
+  }
+
+  /** Creates a NumberedPing, which takes the same {@link #ping} call. */
+  public static Bytes numberedCreation(Address mailbox) {
+    return ContractArtifact.NUMBERED_PING.creation(mailbox);
+  }
+
+  /** Writes PING to the peer, then reads its PONG. */
+  public static ContractCall<Bytes> ping(ChainId chain, Address peer, Hash32 session, Bytes data) {
+    return PING_PONG.query(AbiValues::bytes, "ping", chain, peer, session, data);
+  }
+
+  /** Reads the peer's PING, then writes PONG. */
+  public static ContractCall<Bytes> pong(ChainId chain, Address peer, Hash32 session, Bytes data) {
+    return PING_PONG.query(AbiValues::bytes, "pong", chain, peer, session, data);
+  }
+}

@@ -1,0 +1,40 @@
+package network.superblock.contracts;
+
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.Slot;
+
+/**
+ * A rollup as L1 knows it. See docs/protocol.md, "Joining and leaving".
+ *
+ * @param anchor the block after which the network follows the rollup; its mailbox is empty there
+ * @param sequencer the address of the sequencer's signing key
+ * @param coordinator may deliver messages to the rollup's mailbox
+ * @param endpoint where the sequencer answers, as it was registered
+ * @param startingSlot the first slot that the rollup takes part in
+ * @param active false once it was deactivated; its entry stays for its past superblocks
+ */
+public record RegisteredRollup(
+    ChainId chain,
+    BlockRef anchor,
+    Address sequencer,
+    Address coordinator,
+    Address mailbox,
+    String endpoint,
+    Slot startingSlot,
+    boolean active) {
+
+  static RegisteredRollup of(AbiValues values) {
+    return new RegisteredRollup(
+        values.chainId(),
+        new BlockRef(new BlockNumber(values.number()), values.word()),
+        values.address(),
+        values.address(),
+        values.address(),
+        values.text(),
+        values.slot(),
+        values.flag());
+  }
+}

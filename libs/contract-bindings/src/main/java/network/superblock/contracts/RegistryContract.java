@@ -1,0 +1,96 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.ContractArtifact.REGISTRY;
+
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+
+/**
+ * Calls of the rollup registry on L1. See docs/protocol.md, "L1". Read it at a finalized block.
+ *
+ * <p>A method that returns {@link Bytes} gives the input of a transaction of the owner.
+ */
+public final class RegistryContract {
+
+  private RegistryContract() {}
+
+  public static Bytes creation(Address owner) {
+    return REGISTRY.creation(owner);
+  }
+
+  /**
+   * Adds a rollup, or brings a deactivated one back, with a new anchor.
+   *
+   * @param rollup its {@code active} is not sent: it becomes active
+   */
+  public static Bytes register(RegisteredRollup rollup) {
+    return REGISTRY.call(
+        "register",
+        rollup.chain(),
+        rollup.anchor().number().value(),
+        rollup.anchor().hash(),
+        rollup.sequencer(),
+        rollup.coordinator(),
+        rollup.mailbox(),
+        rollup.endpoint(),
+        rollup.startingSlot().value());
+  }
+
+  /**
+   * Changes an active rollup's keys, mailbox and endpoint.
+   *
+   * @param rollup its anchor, starting slot and {@code active} are not sent: they stay
+   */
+  public static Bytes update(RegisteredRollup rollup) {
+    return REGISTRY.call(
+        "update",
+        rollup.chain(),
+        rollup.sequencer(),
+        rollup.coordinator(),
+        rollup.mailbox(),
+        rollup.endpoint());
+  }
+
+  public static Bytes deactivate(ChainId chain) {
+    return REGISTRY.call("deactivate", chain);
+  }
+
+  /**
+   * Demands a verifying client for a rollup, which need not be registered yet, or lifts the demand.
+   */
+  public static Bytes requireVerification(ChainId chain, boolean required) {
+    return REGISTRY.call("requireVerification", chain, required);
+  }
+
+  /** Halts cross-chain transactions, or lets them go on. */
+  public static Bytes haltXts(boolean halted) {
+    return REGISTRY.call("haltXts", halted);
+  }
+
+  /**
+   * Says whether xTs are halted. Read this at the latest block: a halt must not wait for finality.
+   */
+  public static ContractCall<Boolean> xtsHalted() {
+    return REGISTRY.query(AbiValues::flag, "xtsHalted");
+  }
+
+  public static Bytes addPublisherKey(PublisherKey key) {
+    return REGISTRY.call("addPublisherKey", key.role(), key.key());
+  }
+
+  public static Bytes removePublisherKey(PublisherKey key) {
+    return REGISTRY.call("removePublisherKey", key.role(), key.key());
+  }
+
+  /** Every rollup ever registered, in order of registration, the inactive ones too. */
+  public static ContractCall<List<RegisteredRollup>> rollups() {
+    return REGISTRY.query(v -> v.list(each -> RegisteredRollup.of(each.nested())), "rollups");
+  }
+
+  /** Every key that may sign now, by role. */
+  public static ContractCall<List<PublisherKey>> publisherKeys() {
+    return REGISTRY.query(v -> v.list(PublisherKey::of), "publisherKeys");
+  }
+}

@@ -1,0 +1,135 @@
+package network.superblock.contracts;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import tools.jackson.databind.JsonNode;
+
+/** The reason for a revert, decoded from the return data. */
+public sealed interface Revert {
+
+  String text();
+
+  /** The mailbox has no message with this header. */
+  record MessageNotFound(MailboxHeader header) implements Revert {
+    @Override
+    public String text() {
+      return "no message from chain %s, sender %s, to chain %s, receiver %s, session %s, label %s"
+          .formatted(
+              header.source(),
+              header.sender(),
+              header.destination(),
+              header.receiver(),
+              header.session(),
+              readable(header.label()));
+    }
+
+    /** Shows a label as text where it can. */
+    private static String readable(Bytes label) {
+      var word = new String(label.toArray(), US_ASCII);
+      return word.matches("\\p{Graph}+") ? word : label.toString();
+    }
+  }
+
+  /** A custom error of one of the project's contracts, for example {@code NotPublisher}. */
+  record Custom(String name, List<Argument> arguments) implements Revert {
+    public Custom {
+      arguments = List.copyOf(arguments);
+    }
+
+    @Override
+    public String text() {
+      return name + arguments.stream().map(Argument::toString).toList();
+    }
+  }
+
+  /** A custom error's argument: numbers in decimal, bytes and addresses in 0x-hex. */
+  record Argument(String name, String value) {
+    @Override
+    public String toString() {
+      return name + "=" + value;
+    }
+  }
+
+  /** {@code require(condition, "reason")}. */
+  record Reason(String text) implements Revert {
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
+  /** A failure of the code itself: 0x11 is an overflow, 0x12 a division by zero, and so on. */
+  record Panic(BigInteger code) implements Revert {
+    @Override
+    public String text() {
+      return "panic 0x" + code.toString(16);
+    }
+  }
+
+  /** A revert without data, out of gas, or an error of a contract that is not the project's. */
+  record Unknown(Bytes data) implements Revert {
+    @Override
+    public String text() {
+      return data.isEmpty() ? "reverted without a reason" : "reverted with " + data;
+    }
+  }
+
+  /** Reads the return data of a call that reverted. Never throws: anyone can write such data. */
+  static Revert of(Bytes data) {
+    if (data.size() < Abi.SELECTOR_SIZE) {
+      return new Unknown(data);
+    }
+    var selector = data.slice(0, Abi.SELECTOR_SIZE);
+    var arguments = data.slice(Abi.SELECTOR_SIZE, data.size());
+    var values = new AbiValues(arguments);
+    try {
+      if (selector.equals(Abi.selector("Error(string)"))) {
+        return new Reason(values.text());
+      }
+      if (selector.equals(Abi.selector("Panic(uint256)"))) {
+        return new Panic(values.integer());
+      }
+      var error = ContractArtifact.error(selector);
+      if (error.isEmpty()) {
+        return new Unknown(data);
+      }
+      var custom = custom(error.get(), values);
+      return custom.name().equals("MessageNotFound") ? notFound(arguments, custom) : custom;
+    } catch (AbiMismatchException _) {
+      return new Unknown(data);
+    }
+  }
+
+  /** With an impossible chain id it stays an ordinary error, because no message could help. */
+  private static Revert notFound(Bytes arguments, Custom otherwise) {
+    var v = new AbiValues(arguments);
+    try {
+      return new MessageNotFound(
+          new MailboxHeader(
+              v.chainId(), v.chainId(), v.address(), v.address(), v.word(), v.bytes()));
+    } catch (AbiMismatchException _) {
+      return otherwise;
+    }
+  }
+
+  private static Custom custom(JsonNode error, AbiValues values) {
+    var arguments = new ArrayList<Argument>();
+    for (var input : error.required("inputs")) {
+      var value =
+          switch (input.required("type").stringValue()) {
+            case "address" -> values.address();
+            case "bytes" -> values.bytes();
+            case "bytes32" -> values.word();
+            case "string" -> values.text();
+            default -> values.integer();
+          };
+      arguments.add(new Argument(input.required("name").stringValue(), value.toString()));
+    }
+    return new Custom(error.required("name").stringValue(), arguments);
+  }
+}

@@ -1,0 +1,99 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.ContractArtifact.SETTLEMENT;
+
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.superblock.SuperblockHeader;
+
+/**
+ * Calls of the settlement contract on L1. See docs/protocol.md, "Superblocks" and "L1".
+ *
+ * <p>A method that returns {@link Bytes} gives the input of a transaction that has no result.
+ */
+public final class SettlementContract {
+
+  /** A superblock as the contract knows it; number 0 is genesis, in slot 0. */
+  public record Head(SuperblockNumber number, Hash32 hash, Slot slot) {}
+
+  /** The contract stores these fields of each superblock. */
+  public record StoredFields(Hash32 hash, Hash32 blocksRoot, Slot slot) {}
+
+  private SettlementContract() {}
+
+  /**
+   * Creates the contract with genesis as its head.
+   *
+   * @param publisher may publish
+   * @param authority may roll back and replace the publisher
+   * @param genesisHash the hash of superblock 0, not zero
+   */
+  public static Bytes creation(Address publisher, Address authority, Hash32 genesisHash) {
+    return SETTLEMENT.creation(publisher, authority, genesisHash);
+  }
+
+  /** Appends a superblock. Only the publisher may. */
+  public static Bytes publish(SuperblockHeader header) {
+    return SETTLEMENT.call("publish", header);
+  }
+
+  /** Appends superblocks in order, all or none. A single one takes the cheaper call. */
+  public static Bytes publish(List<SuperblockHeader> headers) {
+    if (headers.size() == 1) {
+      return publish(headers.getFirst());
+    }
+
+    return SETTLEMENT.call("publishAll", headers);
+  }
+
+  /** Makes {@code lastValid} the head again. Only the settlement authority may. */
+  public static Bytes rollBack(SuperblockNumber lastValid) {
+    return SETTLEMENT.call("rollBack", lastValid.value());
+  }
+
+  /** The highest superblock that is not rolled back. */
+  public static ContractCall<Head> head() {
+    return SETTLEMENT.query(v -> new Head(v.superblockNumber(), v.word(), v.slot()), "head");
+  }
+
+  /** A superblock that is not rolled back; the call reverts for any other. */
+  public static ContractCall<StoredFields> superblock(SuperblockNumber number) {
+    return SETTLEMENT.query(
+        v -> new StoredFields(v.word(), v.word(), v.slot()), "superblock", number.value());
+  }
+
+  public static ContractCall<Long> rollBackCount() {
+    return SETTLEMENT.query(AbiValues::number, "rollBackCount");
+  }
+
+  public static ContractCall<Address> publisher() {
+    return SETTLEMENT.query(AbiValues::address, "publisher");
+  }
+
+  public static ContractCall<Address> settlementAuthority() {
+    return SETTLEMENT.query(AbiValues::address, "settlementAuthority");
+  }
+
+  /**
+   * Whether the superblock holds the block; false too when it is unknown or rolled back.
+   *
+   * @param proof siblings from the leaf to the root
+   */
+  public static ContractCall<Boolean> verifyL2Block(
+      SuperblockNumber number, ChainId chain, BlockRef block, List<Hash32> proof) {
+    return SETTLEMENT.query(
+        AbiValues::flag,
+        "verifyL2Block",
+        number.value(),
+        chain,
+        block.number().value(),
+        block.hash(),
+        proof);
+  }
+}

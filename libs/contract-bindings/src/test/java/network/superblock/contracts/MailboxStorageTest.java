@@ -1,0 +1,86 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.TestValues.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.trie.ProofResult;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.Test;
+
+/** Proofs address the mailbox's storage by slot, so its layout is a promise. */
+class MailboxStorageTest {
+
+  private static final ChainId PEER = new ChainId(88888);
+  private static final Hash32 SESSION = AbiWord.of(42);
+
+  @Test
+  void provesTheRoots() {
+    try (var chain = TestChain.start(77777)) {
+      var app = chain.newAccount();
+      var mailbox = chain.deploy(app, MailboxContract.creation(app));
+      var sent = message(new MailboxHeader(chain.id(), PEER, app, app, SESSION, text("PING")));
+      var received = message(new MailboxHeader(PEER, chain.id(), app, app, SESSION, text("PONG")));
+      var xt = new XtId(Hash32.ZERO);
+      var begin = MailboxContract.begin(chain.nextBlock(), xt, List.of(received));
+      chain.block(
+          Stream.of(
+                  begin,
+                  TestCalls.write(sent),
+                  TestCalls.read(received.header()).input(),
+                  MailboxContract.end())
+              .map(input -> new TestChain.Sending(app, mailbox, input))
+              .toList());
+
+      assertThat(MailboxLayout.provenSlots(List.of(PEER)))
+          .extracting(slot -> chain.prove(mailbox, slot))
+          .containsExactlyInAnyOrder(
+              new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, sent)),
+              new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, received)));
+      assertThat(chain.prove(mailbox, MailboxLayout.outboxRoot(PEER)))
+          .isEqualTo(new ProofResult.Present<>(MailboxFold.fold(Hash32.ZERO, sent)));
+      assertThat(chain.prove(mailbox, MailboxLayout.inboxRoot(chain.id())))
+          .isEqualTo(new ProofResult.Absent<>());
+    }
+  }
+
+  @Test
+  void keepsTheOrderOfItsStorage() {
+    assertThat(layoutOf(ContractArtifact.MAILBOX))
+        .containsExactly(
+            tuple("coordinator", 0, 0),
+            tuple("_openBlock", 0, 20),
+            tuple("_delivered", 0, 26),
+            tuple("_foldedCount", 0, 29),
+            tuple("inboxRoot", 1, 0),
+            tuple("outboxRoot", 2, 0),
+            tuple("_inbox", 3, 0),
+            tuple("_folded", 4, 0));
+  }
+
+  private static List<Tuple> layoutOf(ContractArtifact mailbox) {
+    return mailbox
+        .storageLayout()
+        .valueStream()
+        .map(variable ->
+            tuple(
+                variable.required("label").stringValue(),
+                variable.required("slot").intValue(),
+                variable.required("offset").intValue()))
+        .toList();
+  }
+
+  private static MailboxMessage message(MailboxHeader header) {
+    return new MailboxMessage(header, text("Hello"));
+  }
+}

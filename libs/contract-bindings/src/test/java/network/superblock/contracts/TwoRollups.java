@@ -1,0 +1,116 @@
+package network.superblock.contracts;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.contracts.MailboxView.MissingRead;
+import network.superblock.contracts.TestChain.Outcome;
+import network.superblock.contracts.TestChain.Sending;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxAccess.Written;
+import network.superblock.protocol.mailbox.MailboxMessage;
+
+/**
+ * Two rollups with the same contracts, and what their sequencers do: each builds a block of the xT,
+ * again with every message that its leg missed.
+ */
+final class TwoRollups {
+
+  /** One chain's part of a cross-chain transaction. */
+  record Leg(TestChain chain, Address from, Address to, Bytes input) {}
+
+  private static final int MANY_ROUNDS = 50;
+
+  private final Address coordinator;
+  private final RollupDeployment contracts;
+  private int xts;
+
+  TwoRollups(TestChain a, TestChain b, List<Address> holdersOnA, BigInteger amount) {
+    var deployer = account(a, b);
+    coordinator = account(a, b);
+    contracts = RollupDeployment.by(deployer);
+    contracts.creations(coordinator, holdersOnA, amount).forEach(code -> a.deploy(deployer, code));
+    contracts
+        .creations(coordinator, List.of(), BigInteger.ZERO)
+        .forEach(code -> b.deploy(deployer, code));
+  }
+
+  /** A new account, with the same address on both chains. */
+  static Address account(TestChain a, TestChain b) {
+    return b.funded(a.newAccount());
+  }
+
+  RollupDeployment contracts() {
+    return contracts;
+  }
+
+  /** Both legs, each in a block of its chain. */
+  void execute(Leg one, Leg other) {
+    var xt = new XtId(AbiWord.of(++xts));
+    var inboxOfOne = new ArrayList<MailboxMessage>();
+    var inboxOfOther = new ArrayList<MailboxMessage>();
+    var oneRan = false;
+    var otherRan = false;
+    for (var round = 0; round < MANY_ROUNDS; round++) {
+      if (!oneRan) {
+        oneRan = run(xt, one, inboxOfOne, inboxOfOther);
+      }
+      if (!otherRan) {
+        otherRan = run(xt, other, inboxOfOther, inboxOfOne);
+      }
+      if (oneRan && otherRan) {
+        return;
+      }
+    }
+    throw new AssertionError("the legs wait for each other for ever");
+  }
+
+  /** What becomes of an xT's legs on one chain if it gets these messages; the block stays. */
+  List<Outcome> mine(List<MailboxMessage> messages, Leg... legs) {
+    return block(new XtId(AbiWord.of(++xts)), messages, legs);
+  }
+
+  /** Whether the leg ran through; if it did not, its block is taken back. */
+  private boolean run(
+      XtId xt, Leg leg, List<MailboxMessage> inbox, Collection<MailboxMessage> peersInbox) {
+    var chain = leg.chain();
+    var mailbox = new MailboxView(chain.id(), contracts.mailbox());
+    var before = chain.snapshot();
+    var outcome = block(xt, inbox, leg).getFirst();
+    Stream<MailboxMessage> writes;
+    if (outcome.trace().failed()) {
+      chain.revertTo(before);
+      writes =
+          mailbox
+              .missingReadOf(outcome.trace())
+              .map(MissingRead::writesBefore)
+              .orElseThrow(() -> new AssertionError(outcome.refusal()))
+              .stream();
+    } else {
+      writes =
+          mailbox.accessesOf(outcome.logs()).stream()
+              .flatMap(access ->
+                  access instanceof Written(var message) ? Stream.of(message) : Stream.empty());
+    }
+    writes.filter(message -> !peersInbox.contains(message)).forEach(peersInbox::add);
+    return !outcome.trace().failed();
+  }
+
+  private List<Outcome> block(XtId xt, List<MailboxMessage> messages, Leg... legs) {
+    var chain = legs[0].chain();
+    var mailbox = contracts.mailbox();
+    var block = new ArrayList<Sending>();
+    var begin = MailboxContract.begin(chain.nextBlock(), xt, messages);
+    block.add(new Sending(coordinator, mailbox, begin));
+    for (var leg : legs) {
+      block.add(new Sending(leg.from(), leg.to(), leg.input()));
+    }
+    block.add(new Sending(coordinator, mailbox, MailboxContract.end()));
+    return chain.block(block).subList(1, 1 + legs.length);
+  }
+}

@@ -1,0 +1,35 @@
+package network.superblock.clients.execution;
+
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+
+/** The result of building a block. */
+public sealed interface BuildResult {
+
+  /** The block is built. The client has neither executed it again nor adopted it. */
+  record Built(Payload payload) implements BuildResult {}
+
+  /** The block's parent is not the client's head. */
+  record OtherHead() implements BuildResult {}
+
+  /**
+   * The client refused a transaction and built no block. A build without that sender's transactions
+   * may succeed.
+   *
+   * @param sender whose transaction it is, where the client says so
+   * @param reason in the client's words
+   */
+  record Refused(Cause cause, Optional<Address> sender, String reason) implements BuildResult {}
+
+  /** Why a transaction cannot be in a block. */
+  enum Cause {
+    /** The sender cannot pay for it. If that is the coordinator, an operator must fund it. */
+    UNFUNDED,
+    /** The block has no gas left for it, which says nothing of the transaction itself. */
+    BLOCK_FULL,
+    /** An earlier transaction of its sender is missing. */
+    NONCE_TOO_HIGH,
+    /** Anything else, such as a nonce that is used. */
+    INVALID
+  }
+}

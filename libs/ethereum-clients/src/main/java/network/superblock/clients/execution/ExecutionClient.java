@@ -1,0 +1,90 @@
+package network.superblock.clients.execution;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.CallFrame;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A rollup's execution client: it builds and executes blocks, and it alone judges what is valid. A
+ * sequencer builds with one; a verifying client executes what others have built. See
+ * docs/protocol.md, "Execution clients".
+ *
+ * <p>Nothing but {@link #adopt} moves the head. No block is taken back: going back is adopting
+ * another one.
+ *
+ * <p>Every method blocks until the client has answered. It throws an {@link
+ * network.superblock.service.lifecycle.UnavailableException} when no answer comes in time, a {@link
+ * WrongClientException} when a person must change a setting first, and a {@link
+ * network.superblock.service.jsonrpc.JsonRpcException} for an error that no client should give.
+ */
+public interface ExecutionClient {
+
+  /** Returns the newest adopted block, and checks the client's chain and our credentials. */
+  BlockHeader head();
+
+  /** The adopted block of this height; empty above the head. */
+  Optional<BlockHeader> block(BlockNumber number);
+
+  /**
+   * The adopted block of this height with its transactions; empty above the head. Its execution
+   * layer requests are not known any more.
+   */
+  Optional<Payload> payload(BlockNumber number);
+
+  /** Builds a block of exactly these transactions, in this order. */
+  BuildResult build(BlockAttributes attributes, List<Bytes> transactions);
+
+  /**
+   * Builds a block of {@code top}, followed by the mempool transactions that {@code admitted}
+   * accepts. A transaction of the mempool that is not valid behind the top is left out.
+   *
+   * @param admitted is not asked about transactions of the top: they are never in the block twice
+   */
+  BuildResult build(
+      BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted);
+
+  PayloadStatus execute(Payload payload);
+
+  /**
+   * The receipts of a block that this client has found valid, adopted or not, as the header's root
+   * has them (EIP-2718).
+   */
+  List<Bytes> receipts(Payload executed);
+
+  /** Proves an account and some storage slots in the state of an executed block (EIP-1186). */
+  AccountProof prove(Payload executed, Address account, List<Hash32> slots);
+
+  /** Traces the calls of each transaction of an executed block. */
+  List<CallFrame> trace(Payload executed);
+
+  /** Reverts the last built or executed block, if the client keeps such blocks on its chain. */
+  default void endTrial() {}
+
+  /**
+   * Executes a block and makes it the head. It may be a child of the head, a sibling, or an older
+   * block. Transactions of the blocks that it replaces are in the mempool again.
+   */
+  PayloadStatus adopt(Payload payload);
+
+  /** Calls a read-only method for a user. The answer reflects only adopted blocks. */
+  JsonNode read(String method, Object... parameters);
+
+  /** Lists the nonces of a sender's transactions in the mempool, also those behind a gap. */
+  List<Long> mempoolNonces(Address sender);
+
+  /**
+   * Puts a signed transaction into the mempool.
+   *
+   * @throws network.superblock.service.jsonrpc.JsonRpcException with the client's reason if it
+   *     refuses
+   */
+  void submit(Bytes transaction);
+}

@@ -1,0 +1,71 @@
+package network.superblock.clients.execution;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+
+/**
+ * The part of a block that comes from the mempool, behind the top. A transaction that is left out
+ * takes the later ones of its sender with it: their nonces would leave a gap.
+ */
+public record PoolPart(List<PoolTransaction> transactions) {
+
+  /** EIP-4844. A rollup's blocks hold none: nobody keeps the blobs. */
+  private static final byte BLOB_TYPE = 3;
+
+  public PoolPart {
+    transactions = List.copyOf(transactions);
+  }
+
+  /**
+   * Selects the transactions that may follow {@code top}.
+   *
+   * @param mempool in the order of the client, each sender's by nonce
+   */
+  public static PoolPart of(
+      List<Bytes> mempool, List<Bytes> top, Predicate<PoolTransaction> admitted) {
+    var atTop = Set.copyOf(top);
+    var leftOut = new HashSet<Address>();
+    var transactions = new ArrayList<PoolTransaction>();
+    for (var raw : mempool) {
+      if (atTop.contains(raw)) {
+        continue;
+      }
+      var transaction = new PoolTransaction(raw);
+      if (!leftOut.isEmpty() && leftOut.contains(transaction.sender())) {
+        continue;
+      }
+      if (raw.get(0) != BLOB_TYPE && admitted.test(transaction)) {
+        transactions.add(transaction);
+      } else {
+        leftOut.add(transaction.sender());
+      }
+    }
+    return new PoolPart(transactions);
+  }
+
+  public List<Bytes> raw() {
+    return transactions.stream().map(PoolTransaction::raw).toList();
+  }
+
+  /** Removes the transactions of one sender. */
+  public PoolPart without(Address sender) {
+    return new PoolPart(
+        transactions.stream().filter(each -> !each.sender().equals(sender)).toList());
+  }
+
+  /** Keeps the transactions before the sender's first one. */
+  public PoolPart before(Address sender) {
+    return new PoolPart(
+        transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList());
+  }
+
+  /** Removes the last {@code count} transactions. */
+  public PoolPart withoutLast(int count) {
+    return new PoolPart(transactions.subList(0, Math.max(0, transactions.size() - count)));
+  }
+}

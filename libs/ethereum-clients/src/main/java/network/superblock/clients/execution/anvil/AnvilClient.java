@@ -1,0 +1,418 @@
+package network.superblock.clients.execution.anvil;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.AccountProof;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.BuildResult.Built;
+import network.superblock.clients.execution.BuildResult.Cause;
+import network.superblock.clients.execution.BuildResult.OtherHead;
+import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.PayloadStatus.Invalid;
+import network.superblock.clients.execution.PayloadStatus.Syncing;
+import network.superblock.clients.execution.PayloadStatus.Valid;
+import network.superblock.clients.execution.PoolPart;
+import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.clients.jsonrpc.JsonRpcClient.Call;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.CallFrame;
+import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+
+/**
+ * An anvil that mines on demand only ({@code --no-mining}), in the order of arrival ({@code --order
+ * fifo}), and takes transactions whose sender cannot pay yet ({@code
+ * --disable-pool-balance-checks}).
+ */
+public final class AnvilClient implements ExecutionClient {
+
+  private static final Invalid OTHER_TRANSACTIONS =
+      new Invalid("the block's header names other transactions");
+
+  private final EthereumRpc rpc;
+  private final TransactionDecoder decoder;
+  private final AnvilMempool mempool;
+  private final AnvilFilters filters;
+  private final AnvilReads reads;
+
+  /** Set while the anvil's newest block may be one that is not adopted. */
+  private Optional<TrialBlock> trial = Optional.empty();
+
+  /**
+   * A block that anvil has mined only to execute it. It is rolled back unless it is adopted.
+   *
+   * @param parent the adopted head
+   * @param block empty until the anvil has said what it mined
+   */
+  private record TrialBlock(BlockHeader parent, Optional<Payload> block) {}
+
+  /** Anvil needs these values before it mines a block. It chooses the randomness itself. */
+  private record Environment(
+      Instant timestamp, Address feeRecipient, long gasLimit, BigInteger baseFee) {
+
+    static Environment of(BlockHeader header) {
+      return new Environment(
+          header.timestamp(), header.feeRecipient(), header.gasLimit(), header.baseFee());
+    }
+  }
+
+  public AnvilClient(JsonRpcClient rpc, ChainId chain) {
+    this.rpc = new EthereumRpc(rpc, chain, "is it an anvil?");
+    this.decoder = new TransactionDecoder(chain);
+    this.mempool = new AnvilMempool(decoder);
+    this.filters = new AnvilFilters(this.rpc);
+    this.reads = new AnvilReads(this.rpc);
+  }
+
+  /** Returns the adopted head, after rolling back any trial block. */
+  @Override
+  public synchronized BlockHeader head() {
+    var newest = rpc.head();
+    if (trial.isEmpty()) {
+      return newest;
+    }
+    var parent = trial.get().parent();
+    // A restarted anvil has already lost the trial block.
+    var isOnTrial = newest.parentHash().equals(parent.hash());
+    if (isOnTrial) {
+      rpc.callOnce("anvil_rollback", 1);
+    }
+    // A leg that anvil left out is still in its mempool, where users could read it.
+    rpc.call("anvil_dropAllTransactions");
+    trial = Optional.empty();
+    refill();
+    return isOnTrial ? parent : newest;
+  }
+
+  /** A sequencer that was killed must not find an undecided xT on the chain. */
+  @Override
+  public synchronized void endTrial() {
+    if (trial.isPresent()) {
+      head();
+    }
+  }
+
+  @Override
+  public synchronized Optional<BlockHeader> block(BlockNumber number) {
+    endTrial();
+    return rpc.header(number);
+  }
+
+  @Override
+  public synchronized Optional<Payload> payload(BlockNumber number) {
+    return block(number).map(rpc::payload);
+  }
+
+  @Override
+  public synchronized JsonNode read(String method, Object... parameters) {
+    endTrial();
+    ArrayNode given = JsonMapper.shared().valueToTree(parameters);
+    return filters.answer(method, given).orElseGet(() -> reads.answer(method, given));
+  }
+
+  @Override
+  public synchronized List<Long> mempoolNonces(Address sender) {
+    return mempool.noncesOf(sender);
+  }
+
+  @Override
+  public BuildResult build(BlockAttributes attributes, List<Bytes> transactions) {
+    return build(attributes, transactions, List.of());
+  }
+
+  @Override
+  public synchronized BuildResult build(
+      BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
+    return build(attributes, top, PoolPart.of(mempool.transactions(), top, admitted).raw());
+  }
+
+  /** Builds a block from {@code top} and the valid transactions of {@code pool}. */
+  private synchronized BuildResult build(
+      BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
+    var parent = head();
+    if (!parent.ref().equals(attributes.parent())) {
+      return new OtherHead();
+    }
+    var only =
+        BlockAttributes.after(parent.ref(), attributes.timestamp(), attributes.feeRecipient());
+    if (!attributes.equals(only)) {
+      throw new IllegalArgumentException(
+          "anvil takes no other randomness than " + only.randomness());
+    }
+    var environment =
+        new Environment(
+            attributes.timestamp(),
+            attributes.feeRecipient(),
+            parent.gasLimit(),
+            parent.nextBaseFee());
+    trial = Optional.of(new TrialBlock(parent, Optional.empty()));
+    var refusals = mine(environment, top, pool);
+    var payload = rpc.newest(Stream.concat(top.stream(), pool.stream()).toList());
+    var mined = payload.block().transactions();
+    for (var i = 0; i < top.size(); i++) {
+      if (i == mined.size() || !mined.get(i).equals(top.get(i))) {
+        return refusal(top.get(i), payload.header(), refusals);
+      }
+    }
+    trial = Optional.of(new TrialBlock(parent, Optional.of(payload)));
+    return new Built(payload);
+  }
+
+  /** Anvil silently leaves out an invalid transaction, so this works out the reason. */
+  private Refused refusal(Bytes transaction, BlockHeader without, Map<Bytes, String> refusals) {
+    if (!(decoder.decode(transaction) instanceof Decoded(var signed))) {
+      return new Refused(Cause.INVALID, Optional.empty(), "no transaction of this chain");
+    }
+    var sender = Optional.of(signed.sender());
+    var said = refusals.get(transaction);
+    if (said != null) {
+      return new Refused(Cause.INVALID, sender, said);
+    }
+    if (without.gasUsed() + signed.body().gasLimit() > without.gasLimit()) {
+      return new Refused(Cause.BLOCK_FULL, sender, "gas limit reached");
+    }
+    var next =
+        Hex.quantity(rpc.call("eth_getTransactionCount", signed.sender().toString(), "latest"));
+    if (signed.nonce() > next) {
+      return new Refused(
+          Cause.NONCE_TOO_HIGH,
+          sender,
+          "nonce too high: address %s, tx: %d state: %d"
+              .formatted(signed.sender(), signed.nonce(), next));
+    }
+    var balance = Hex.integer(rpc.call("eth_getBalance", signed.sender().toString(), "latest"));
+    return balance.compareTo(signed.body().maxCost().amount()) < 0
+        ? new Refused(
+            Cause.UNFUNDED,
+            sender,
+            "insufficient funds for gas * price + value: address %s have %s want %s"
+                .formatted(signed.sender(), balance, signed.body().maxCost().amount()))
+        : new Refused(
+            Cause.INVALID, sender, "left out: is its nonce the next one, and its fee high enough?");
+  }
+
+  @Override
+  public synchronized PayloadStatus execute(Payload payload) {
+    if (isOnTrial(payload)) {
+      return new Valid();
+    }
+    if (!hasItsTransactions(payload)) {
+      return OTHER_TRANSACTIONS;
+    }
+    var head = head();
+    if (isAdopted(payload.header())) {
+      return new Valid();
+    }
+    if (!head.hash().equals(payload.header().parentHash())) {
+      return missing(payload.header());
+    }
+    trial = Optional.of(new TrialBlock(head, Optional.empty()));
+    var status = mine(payload);
+    if (status instanceof Valid) {
+      trial = Optional.of(new TrialBlock(head, Optional.of(payload)));
+    }
+    return status;
+  }
+
+  @Override
+  public synchronized List<Bytes> receipts(Payload executed) {
+    return at(executed, rpc::receipts).stream().map(Receipt::encoded).toList();
+  }
+
+  @Override
+  public synchronized AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
+    return at(executed, hash -> rpc.prove(hash, account, slots));
+  }
+
+  @Override
+  public synchronized List<CallFrame> trace(Payload executed) {
+    return at(executed, rpc::trace);
+  }
+
+  /** Runs a query on a block. If the block was rolled back, it is mined again first. */
+  private <T> T at(Payload payload, Function<Hash32, T> read) {
+    if (!(execute(payload) instanceof Valid)) {
+      throw new IllegalStateException("the anvil cannot execute %s now".formatted(payload.hash()));
+    }
+    return read.apply(payload.hash());
+  }
+
+  private boolean isOnTrial(Payload payload) {
+    return trial.flatMap(TrialBlock::block).filter(payload::equals).isPresent();
+  }
+
+  @Override
+  public synchronized PayloadStatus adopt(Payload payload) {
+    if (isOnTrial(payload)) {
+      trial = Optional.empty();
+      mempool.removeMined(payload.block().transactions());
+      refill();
+      return new Valid();
+    }
+    var header = payload.header();
+    if (!hasItsTransactions(payload)) {
+      return OTHER_TRANSACTIONS;
+    }
+    var head = head();
+    if (head.hash().equals(header.hash())) {
+      return new Valid();
+    }
+    if (isAdopted(header)) {
+      goBack(head, header.number());
+      refill();
+      return new Valid();
+    }
+    var parent = new BlockNumber(header.number().value() - 1);
+    if (!rpc.header(parent).map(BlockHeader::hash).equals(Optional.of(header.parentHash()))) {
+      return missing(header);
+    }
+    var replaced = goBack(head, parent);
+    var status = mine(payload);
+    if (status instanceof Valid) {
+      mempool.removeMined(payload.block().transactions());
+    } else {
+      goBack(rpc.head(), parent);
+      for (var old : replaced) {
+        mine(old);
+        mempool.removeMined(old.block().transactions());
+      }
+    }
+    refill();
+    return status;
+  }
+
+  private static boolean hasItsTransactions(Payload payload) {
+    return payload.block().transactionsRoot().equals(payload.header().transactionsRoot());
+  }
+
+  private boolean isAdopted(BlockHeader header) {
+    return rpc.header(header.number()).filter(header::equals).isPresent();
+  }
+
+  private static Syncing missing(BlockHeader header) {
+    return new Syncing(
+        "the anvil does not have %s, the parent of block %s: adopt the blocks before it first"
+            .formatted(header.parentHash(), header.number()));
+  }
+
+  /** Takes the blocks above {@code number} back; their transactions wait again. */
+  private List<Payload> goBack(BlockHeader head, BlockNumber number) {
+    var depth = head.number().value() - number.value();
+    if (depth == 0) {
+      return List.of();
+    }
+    var replaced = new ArrayList<Payload>();
+    for (var above = number.value() + 1; above <= head.number().value(); above++) {
+      replaced.add(rpc.payload(rpc.header(new BlockNumber(above)).orElseThrow()));
+    }
+    var codes = ContractCodeBackup.before(rpc);
+    rpc.callOnce("anvil_rollback", depth);
+    codes.restore();
+    filters.wentBackTo(number);
+    for (var old : replaced) {
+      old.block().transactions().forEach(mempool::add);
+    }
+    return replaced;
+  }
+
+  /** Mines a block again; it must come out the same. */
+  private PayloadStatus mine(Payload payload) {
+    var environment = Environment.of(payload.header());
+    mine(environment, payload.block().transactions(), List.of());
+    var mined = rpc.head();
+    return mined.equals(payload.header())
+        ? new Valid()
+        : new Invalid("the anvil executed the block to %s".formatted(mined));
+  }
+
+  /** Mines {@code top}, then {@code pool}. Returns the refused transactions with the reasons. */
+  private Map<Bytes, String> mine(Environment block, List<Bytes> top, List<Bytes> pool) {
+    try {
+      prepare(block);
+    } catch (JsonRpcException _) {
+      // A restarted anvil uses the real time, and would refuse an earlier timestamp.
+      rpc.call("evm_setTime", block.timestamp().getEpochSecond());
+      prepare(block);
+    }
+    var refusals = new HashMap<Bytes, String>();
+    // One after the other: anvil runs the calls of a batch at the same time, in any order.
+    for (var transaction : top) {
+      try {
+        rpc.callOnce("eth_sendRawTransaction", transaction.toString());
+      } catch (JsonRpcException refused) {
+        refusals.put(transaction, refused.nodeMessage());
+      }
+    }
+    sendAll(pool);
+    rpc.callOnce("evm_mine");
+    return refusals;
+  }
+
+  private void prepare(Environment block) {
+    rpc.callAll(
+        List.of(
+            Call.of("anvil_dropAllTransactions"),
+            Call.of("evm_setNextBlockTimestamp", block.timestamp().getEpochSecond()),
+            Call.of("anvil_setCoinbase", block.feeRecipient().toString()),
+            Call.of("evm_setBlockGasLimit", Hex.of(block.gasLimit())),
+            // After a rollback anvil would keep the base fee that followed the reverted block.
+            Call.of("anvil_setNextBlockBaseFeePerGas", Hex.of(block.baseFee()))));
+  }
+
+  @Override
+  public synchronized void submit(Bytes transaction) {
+    if (decoder.decode(transaction) instanceof TransactionDecoding.Refused refused) {
+      throw JsonRpcException.refused(refused.message());
+    }
+    endTrial();
+    rpc.forward("eth_sendRawTransaction", transaction.toString());
+    mempool.add(transaction);
+    filters.submitted(Keccak256.hash(transaction));
+  }
+
+  /** Copies the mempool to anvil, so that it gives wallets the right next nonce. */
+  private void refill() {
+    sendAll(mempool.transactions());
+  }
+
+  private void sendAll(List<Bytes> transactions) {
+    if (transactions.isEmpty()) {
+      return;
+    }
+    try {
+      rpc.callAll(
+          transactions.stream()
+              .map(each -> Call.of("eth_sendRawTransaction", each.toString()))
+              .toList());
+    } catch (JsonRpcException _) {
+      // Anvil has refused some transactions and taken the others.
+    }
+  }
+}

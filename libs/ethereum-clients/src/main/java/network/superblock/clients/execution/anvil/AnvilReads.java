@@ -1,0 +1,58 @@
+package network.superblock.clients.execution.anvil;
+
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+
+/** Answers users' calls as geth does where anvil differs, since wallets are written for geth. */
+final class AnvilReads {
+
+  private static final String WORD = "0x\\p{XDigit}{1,64}";
+
+  private final EthereumRpc rpc;
+
+  AnvilReads(EthereumRpc rpc) {
+    this.rpc = rpc;
+  }
+
+  JsonNode answer(String method, ArrayNode parameters) {
+    switch (method) {
+      case "eth_estimateGas", "eth_fillTransaction" -> requireFunds(parameters);
+      case "eth_getProof" -> padKeys(parameters.path(1));
+      default -> {}
+    }
+    return rpc.forward(method, parameters.values().toArray());
+  }
+
+  /** Anvil estimates a plain payment without looking at the balance. */
+  private void requireFunds(ArrayNode parameters) {
+    var call = parameters.path(0);
+    var overridesState = parameters.hasNonNull(2);
+    if (overridesState || !call.hasNonNull("from") || !isWord(call.path("value"))) {
+      return;
+    }
+    Object block = parameters.hasNonNull(1) ? parameters.get(1) : "latest";
+    var balance = Hex.integer(rpc.forward("eth_getBalance", call.get("from"), block));
+    if (balance.compareTo(Hex.integer(call.get("value"))) < 0) {
+      throw JsonRpcException.refused("insufficient funds for transfer");
+    }
+  }
+
+  /** Anvil takes storage keys of 32 bytes only. */
+  private static void padKeys(JsonNode given) {
+    if (!(given instanceof ArrayNode keys)) {
+      return;
+    }
+    for (var i = 0; i < keys.size(); i++) {
+      if (isWord(keys.get(i))) {
+        keys.set(i, Hex.word(keys.get(i)).toString());
+      }
+    }
+  }
+
+  private static boolean isWord(JsonNode value) {
+    return value.isString() && value.stringValue().matches(WORD);
+  }
+}

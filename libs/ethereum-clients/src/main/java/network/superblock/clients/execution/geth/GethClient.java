@@ -1,0 +1,312 @@
+package network.superblock.clients.execution.geth;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import network.superblock.clients.execution.AccountProof;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.BuildResult.Built;
+import network.superblock.clients.execution.BuildResult.Cause;
+import network.superblock.clients.execution.BuildResult.OtherHead;
+import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.PayloadStatus.Invalid;
+import network.superblock.clients.execution.PayloadStatus.Syncing;
+import network.superblock.clients.execution.PayloadStatus.Valid;
+import network.superblock.clients.execution.PoolPart;
+import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.CallFrame;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+
+/** A geth, or a client that answers the same calls. */
+public final class GethClient implements ExecutionClient {
+
+  /** Geth goes back at most this many blocks in one call ({@code EngineMaxReorgDepth}). */
+  private static final int BLOCKS_BACK = 32;
+
+  /** The Engine API's error for a fork choice that goes back too far. */
+  private static final int TOO_DEEP = -38006;
+
+  /** Limits rebuilds for single bad senders, since anyone can put bad transactions in the pool. */
+  private static final int SENDERS_LEFT_OUT = 3;
+
+  /** JSON's null. */
+  private static final JsonNode NONE = NullNode.getInstance();
+
+  private static final String START =
+      "start geth 1.17.10 or newer with --http.api eth,debug,txpool,testing";
+
+  private static final Pattern ADDRESS = Pattern.compile("0x[0-9a-fA-F]{40}\\b");
+
+  private final EthereumRpc engine;
+  private final EthereumRpc rpc;
+
+  /** The client found this block valid last, so it can adopt it without executing it again. */
+  private volatile Hash32 executed = Hash32.ZERO;
+
+  /** If the mempool adds nothing, the next block is often this one. */
+  private volatile @Nullable CachedBuild lastTrial;
+
+  private record CachedBuild(BlockAttributes attributes, List<Bytes> transactions, Built built) {}
+
+  /**
+   * Makes a client from its two endpoints.
+   *
+   * @param engine the Engine API, with an {@link EngineToken}. A verifying client needs only this
+   *     one
+   * @param rpc the endpoint with {@code --http.api eth,debug,txpool,testing}
+   */
+  public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
+    this.engine = new EthereumRpc(engine, chain, START);
+    this.rpc = new EthereumRpc(rpc, chain, START);
+  }
+
+  @Override
+  public BlockHeader head() {
+    rpc.requireChain();
+    return engine.head();
+  }
+
+  @Override
+  public Optional<BlockHeader> block(BlockNumber number) {
+    return engine.header(number);
+  }
+
+  @Override
+  public Optional<Payload> payload(BlockNumber number) {
+    return rpc.header(number).map(rpc::payload);
+  }
+
+  @Override
+  public BuildResult build(BlockAttributes attributes, List<Bytes> transactions) {
+    var result = buildOf(attributes, transactions);
+    if (result instanceof Built built) {
+      lastTrial = new CachedBuild(attributes, transactions, built);
+    }
+    return result;
+  }
+
+  /** Geth builds from a list or from its mempool, so a first build finds the pool part. */
+  @Override
+  public BuildResult build(
+      BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
+    var alone = buildOf(attributes, null);
+    if (!(alone instanceof Built(var mempool))) {
+      return alone;
+    }
+    var all = mempool.block().transactions();
+    var pool = PoolPart.of(all, top, admitted);
+    if (top.isEmpty() && pool.transactions().size() == all.size()) {
+      return alone;
+    }
+    if (pool.transactions().isEmpty()
+        && lastTrial instanceof CachedBuild(var planned, var transactions, var built)
+        && planned.equals(attributes)
+        && transactions.equals(top)) {
+      return built;
+    }
+    for (var leftOut = 1; ; leftOut++) {
+      var transactions = new ArrayList<>(top);
+      transactions.addAll(pool.raw());
+      var result = buildOf(attributes, transactions);
+      if (!(result instanceof Refused refused)) {
+        return result;
+      }
+      var rest = withoutCulprit(pool, refused, leftOut > SENDERS_LEFT_OUT, all.size());
+      // Nothing could be removed from the pool part, so the refused transaction is in the top.
+      if (rest.equals(pool)) {
+        return result;
+      }
+      pool = rest;
+    }
+  }
+
+  private static PoolPart withoutCulprit(
+      PoolPart pool, Refused refused, boolean inHaste, int mempool) {
+    // The client does not say by how much the block is too full.
+    if (refused.cause() == Cause.BLOCK_FULL) {
+      return pool.withoutLast(mempool / 10 + 1);
+    }
+    return refused
+        .sender()
+        .map(sender -> inHaste ? pool.before(sender) : pool.without(sender))
+        .orElse(pool);
+  }
+
+  /** Builds a block of these transactions, or from the mempool if there is no list. */
+  private BuildResult buildOf(BlockAttributes attributes, @Nullable List<Bytes> transactions) {
+    Object list = transactions == null ? NONE : transactions.stream().map(Bytes::toString).toList();
+    try {
+      return new Built(
+          PayloadJson.read(
+              rpc.call(
+                  "testing_buildBlockV1",
+                  attributes.parent().hash().toString(),
+                  PayloadJson.write(attributes),
+                  list,
+                  "0x")));
+    } catch (JsonRpcException e) {
+      var reason = e.nodeMessage();
+      if (reason.contains("not current head")) {
+        return new OtherHead();
+      }
+      var sender = ADDRESS.matcher(reason);
+      return new Refused(
+          causeOf(reason.toLowerCase(Locale.ROOT)),
+          sender.find() ? Optional.of(Address.fromHex(sender.group())) : Optional.empty(),
+          reason);
+    }
+  }
+
+  private static Cause causeOf(String reason) {
+    if (reason.contains("insufficient funds")) {
+      return Cause.UNFUNDED;
+    }
+    if (reason.contains("nonce too high")) {
+      return Cause.NONCE_TOO_HIGH;
+    }
+    return reason.contains("gas limit reached") ? Cause.BLOCK_FULL : Cause.INVALID;
+  }
+
+  @Override
+  public PayloadStatus execute(Payload payload) {
+    var requests = payload.requests().stream().map(Bytes::toString).toList();
+    var status =
+        status(
+            engine.call(
+                "engine_newPayloadV4",
+                PayloadJson.write(payload.block()),
+                List.of(),
+                payload.header().parentBeaconBlockRoot().toString(),
+                requests));
+    if (status instanceof Valid) {
+      executed = payload.hash();
+    }
+    return status;
+  }
+
+  @Override
+  public List<Bytes> receipts(Payload executed) {
+    return Hex.bytesList(rpc.call("debug_getRawReceipts", executed.hash().toString()));
+  }
+
+  @Override
+  public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
+    return rpc.prove(executed.hash(), account, slots);
+  }
+
+  @Override
+  public List<CallFrame> trace(Payload executed) {
+    return rpc.trace(executed.hash());
+  }
+
+  @Override
+  public PayloadStatus adopt(Payload payload) {
+    var hash = payload.hash();
+    if (!hash.equals(executed)) {
+      var status = execute(payload);
+      if (!(status instanceof Valid)) {
+        return status;
+      }
+    }
+    // A client that was started again has forgotten it.
+    executed = Hash32.ZERO;
+    // Some clients answer VALID and stay where they are.
+    if (choose(hash) && isHead(hash)) {
+      return new Valid();
+    }
+    prepareToGoBack(payload.header().number());
+    return choose(hash) && isHead(hash)
+        ? new Valid()
+        : new Syncing("the execution client stays on its head instead of adopting " + hash);
+  }
+
+  /**
+   * Moves the head back in steps that geth allows. It first confirms the current head, because a
+   * restarted geth ignores a fork choice for an older block until it has had one for its head.
+   */
+  private void prepareToGoBack(BlockNumber number) {
+    var head = engine.head();
+    choose(head.hash());
+    for (var next = head.number().value() - BLOCKS_BACK;
+        next > number.value();
+        next -= BLOCKS_BACK) {
+      choose(engine.header(new BlockNumber(next)).orElseThrow().hash());
+    }
+  }
+
+  private boolean isHead(Hash32 block) {
+    return engine.head().hash().equals(block);
+  }
+
+  /** Makes a fork choice; false if the client refuses it. */
+  private boolean choose(Hash32 head) {
+    var none = Hash32.ZERO.toString();
+    var choice =
+        Map.of(
+            "headBlockHash", head.toString(),
+            "safeBlockHash", none,
+            "finalizedBlockHash", none);
+    try {
+      var answer = engine.call("engine_forkchoiceUpdatedV3", choice, NONE);
+      return status(Hex.required(answer, "payloadStatus")) instanceof Valid;
+    } catch (JsonRpcException e) {
+      if (e.code() == TOO_DEEP) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private static PayloadStatus status(JsonNode answer) {
+    var status = Hex.required(answer, "status").asString();
+    var reason = Hex.field(answer, "validationError").map(JsonNode::asString).orElse("no reason");
+    return switch (status) {
+      case "VALID" -> new Valid();
+      case "SYNCING", "ACCEPTED" ->
+          new Syncing(
+              ("the execution client answers %s: it lacks the block's parent or its state;"
+                      + " adopt the blocks before it first")
+                  .formatted(status));
+      default -> new Invalid(status.equals("INVALID") ? reason : status + ": " + reason);
+    };
+  }
+
+  @Override
+  public JsonNode read(String method, Object... parameters) {
+    return rpc.forward(method, parameters);
+  }
+
+  @Override
+  public List<Long> mempoolNonces(Address sender) {
+    return rpc.forward("txpool_contentFrom", sender.toString())
+        .valueStream()
+        .flatMap(JsonNode::valueStream)
+        .map(transaction -> Hex.integer(transaction.path("nonce")).longValue())
+        .toList();
+  }
+
+  @Override
+  public void submit(Bytes transaction) {
+    rpc.forward("eth_sendRawTransaction", transaction.toString());
+  }
+}

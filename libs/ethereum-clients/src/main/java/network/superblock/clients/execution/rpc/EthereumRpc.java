@@ -1,0 +1,174 @@
+package network.superblock.clients.execution.rpc;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.superblock.clients.execution.AccountProof;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.WrongClientException;
+import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.clients.jsonrpc.JsonRpcClient.Call;
+import network.superblock.clients.jsonrpc.UnauthorizedException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.CallFrame;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.message.BlockEvidence.StorageProof;
+import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.service.lifecycle.UnavailableException;
+import tools.jackson.databind.JsonNode;
+
+/** Calls an execution client, and waits for its answer. */
+public final class EthereumRpc {
+
+  private static final int METHOD_NOT_FOUND = -32601;
+
+  private static final String LATEST = "latest";
+
+  private final JsonRpcClient client;
+  private final ChainId chain;
+  private final String start;
+
+  /**
+   * Calls a client that must run {@code chain}.
+   *
+   * @param start tells an operator how to start a client that has a missing method
+   */
+  public EthereumRpc(JsonRpcClient client, ChainId chain, String start) {
+    this.client = client;
+    this.chain = chain;
+    this.start = start;
+  }
+
+  /** Calls an idempotent method. */
+  public JsonNode call(String method, Object... params) {
+    return answer(() -> client.call(method, params));
+  }
+
+  /** Calls a method at most once. */
+  public JsonNode callOnce(String method, Object... params) {
+    return answer(() -> client.callOnce(method, params));
+  }
+
+  /** Passes a user's call on. A method that the client lacks is then the user's mistake. */
+  public JsonNode forward(String method, Object... params) {
+    return client.forward(method, params);
+  }
+
+  /** Several calls in one exchange, which the client may run at the same time. */
+  public List<JsonNode> callAll(List<Call> calls) {
+    return answer(() -> client.callAll(calls));
+  }
+
+  /** Returns the newest adopted block, and checks the client's chain id. */
+  public BlockHeader head() {
+    var calls = List.of(Call.of("eth_chainId"), Call.of("eth_getBlockByNumber", LATEST, false));
+    var answers = callAll(calls);
+    requireChain(answers.get(0));
+    return BlockReader.header(answers.get(1));
+  }
+
+  public void requireChain() {
+    requireChain(call("eth_chainId"));
+  }
+
+  private void requireChain(JsonNode id) {
+    if (Hex.quantity(id) != chain.value()) {
+      throw new WrongClientException(
+          "the execution client runs chain %d, not %s: check its address in the service's settings"
+              .formatted(Hex.quantity(id), chain));
+    }
+  }
+
+  public Optional<BlockHeader> header(BlockNumber number) {
+    var block = call("eth_getBlockByNumber", Hex.of(number.value()), false);
+    return block.isNull() ? Optional.empty() : Optional.of(BlockReader.header(block));
+  }
+
+  public Payload payload(BlockHeader adopted) {
+    var hash = adopted.hash().toString();
+    var size = Hex.quantity(call("eth_getBlockTransactionCountByHash", hash));
+    var calls = new ArrayList<Call>();
+    for (var i = 0L; i < size; i++) {
+      calls.add(Call.of("eth_getRawTransactionByBlockHashAndIndex", hash, Hex.of(i)));
+    }
+    List<Bytes> transactions =
+        calls.isEmpty() ? List.of() : callAll(calls).stream().map(Hex::bytes).toList();
+    return new Payload(new EthereumBlock(adopted, transactions), List.of());
+  }
+
+  /**
+   * Reads the newest block, and takes its transactions' bytes from {@code offered}.
+   *
+   * @throws UnavailableException if it holds others
+   */
+  public Payload newest(List<Bytes> offered) {
+    var block = call("eth_getBlockByNumber", LATEST, false);
+    var byHash = new HashMap<Hash32, Bytes>();
+    for (var transaction : offered) {
+      byHash.put(Keccak256.hash(transaction), transaction);
+    }
+    var transactions = new ArrayList<Bytes>();
+    for (var hash : Hex.required(block, "transactions")) {
+      var transaction = byHash.get(Hex.hash(hash));
+      if (transaction == null) {
+        throw new UnavailableException("somebody else makes blocks on the execution client");
+      }
+      transactions.add(transaction);
+    }
+    return new Payload(new EthereumBlock(BlockReader.header(block), transactions), List.of());
+  }
+
+  public List<Receipt> receipts(Hash32 block) {
+    return BlockReader.receipts(call("eth_getBlockReceipts", block.toString()));
+  }
+
+  public List<CallFrame> trace(Hash32 block) {
+    return call("debug_traceBlockByHash", block.toString(), Map.of("tracer", "callTracer"))
+        .valueStream()
+        .map(trace -> TraceReader.frame(Hex.required(trace, "result")))
+        .toList();
+  }
+
+  /** Proves an account and some of its storage slots in a block's state (EIP-1186). */
+  public AccountProof prove(Hash32 block, Address account, List<Hash32> slots) {
+
+    var keys = slots.stream().map(Hash32::toString).toList();
+    var proof = call("eth_getProof", account.toString(), keys, block.toString());
+    var proofs = new ArrayList<StorageProof>();
+    for (var slot : Hex.required(proof, "storageProof")) {
+      proofs.add(
+          new StorageProof(
+              Hex.word(Hex.required(slot, "key")),
+              Hex.word(Hex.required(slot, "value")),
+              Hex.bytesList(Hex.required(slot, "proof"))));
+    }
+    return new AccountProof(Hex.bytesList(Hex.required(proof, "accountProof")), proofs);
+  }
+
+  private <T> T answer(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (UnauthorizedException e) {
+      throw new WrongClientException(
+          ("the execution client refuses our token (%s): give the service the file that the client"
+                  + " was started with (geth: --authrpc.jwtsecret), and compare both clocks")
+              .formatted(e.getMessage()));
+    } catch (JsonRpcException e) {
+      if (e.code() != METHOD_NOT_FOUND) {
+        throw e;
+      }
+      throw new WrongClientException(
+          "the execution client lacks a method (%s): %s".formatted(e.nodeMessage(), start));
+    }
+  }
+}

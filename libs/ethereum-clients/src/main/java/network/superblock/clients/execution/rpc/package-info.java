@@ -1,0 +1,2 @@
+/** Calls the JSON-RPC methods that all execution clients share. */
+package network.superblock.clients.execution.rpc;

@@ -1,0 +1,2 @@
+/** Calls Ethereum nodes over JSON-RPC. */
+package network.superblock.clients.jsonrpc;

@@ -1,0 +1,212 @@
+package network.superblock.clients.l1;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import network.superblock.service.lifecycle.Dependency;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import okhttp3.HttpUrl;
+import okhttp3.Interceptor;
+import okhttp3.OkHttpClient;
+import okhttp3.Response;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.web3j.protocol.core.Request;
+import org.web3j.protocol.core.methods.response.EthBlockNumber;
+import org.web3j.protocol.http.HttpService;
+
+/**
+ * Sends each call to the first L1 endpoint that answers, runs the right chain and does not lag. A
+ * single endpoint has nothing to be compared with, so it gets every call.
+ */
+final class L1Endpoints implements Interceptor {
+  private static final Logger log = LoggerFactory.getLogger(L1Endpoints.class);
+
+  // Healthy nodes do not get a new block at the same moment.
+  private static final int MAX_LAG = 2;
+  private static final long UNKNOWN = -1;
+  private static final int ERROR_BYTES = 512;
+  private static final long LARGEST_RESPONSE = 32 << 20;
+
+  private final List<Endpoint> endpoints = new ArrayList<>();
+  private final L1Properties properties;
+  private final OkHttpClient http;
+  private final AtomicLong errors = new AtomicLong();
+
+  L1Endpoints(L1Properties properties, MeterRegistry meters) {
+    this.properties = properties;
+    this.http =
+        new OkHttpClient.Builder()
+            .callTimeout(properties.timeout())
+            .addInterceptor(L1Endpoints::bounded)
+            .build();
+    if (properties.url().size() == 1) {
+      return;
+    }
+    for (var url : properties.url()) {
+      // The position names an endpoint, because its URL may hold a secret.
+      var position = Integer.toString(endpoints.size() + 1);
+      var endpoint = new Endpoint("L1 endpoint " + position, url);
+      endpoints.add(endpoint);
+      Gauge.builder("superblock.l1.endpoint.usable", () -> endpoint.isUsable() ? 1 : 0)
+          .tag("endpoint", position)
+          .register(meters);
+      Gauge.builder("superblock.l1.endpoint.head", () -> endpoint.head)
+          .tag("endpoint", position)
+          .register(meters);
+    }
+  }
+
+  HttpService service() {
+    return new HttpService(
+        properties.url().getFirst().toString(), http.newBuilder().addInterceptor(this).build());
+  }
+
+  /** Wraps {@code l1}, so that the endpoints are compared before it is opened or probed. */
+  Dependency before(Dependency l1) {
+    return new Dependency() {
+      @Override
+      public String name() {
+        return l1.name();
+      }
+
+      @Override
+      public void open() throws Exception {
+        compare();
+        l1.open();
+      }
+
+      @Override
+      public void probe() throws Exception {
+        compare();
+        l1.probe();
+      }
+    };
+  }
+
+  /** A failed call leaves its endpoint out until the next comparison. The caller tries again. */
+  @Override
+  public Response intercept(Chain chain) throws IOException {
+    if (endpoints.isEmpty()) {
+      return chain.proceed(chain.request());
+    }
+    var endpoint =
+        endpoints.stream()
+            .filter(Endpoint::isUsable)
+            .min(Comparator.comparingLong(each -> each.lastError))
+            .orElseThrow(() ->
+                new IOException(
+                    String.join("; ", endpoints.stream().map(each -> each.fault).toList())));
+    try {
+      var response = chain.proceed(chain.request().newBuilder().url(endpoint.url).build());
+      if (!response.isSuccessful()) {
+        endpoint.leaveOut("it answers " + response.code());
+      }
+      // A provider that is out of quota answers 200 with an error. The next call goes to another
+      // one.
+      var start = response.peekBody(ERROR_BYTES).string();
+      if (start.contains("\"error\":") && !start.contains("revert")) {
+        endpoint.lastError = errors.incrementAndGet();
+      }
+      return response;
+    } catch (IOException e) {
+      endpoint.leaveOut(Failures.describe(e));
+      throw e;
+    }
+  }
+
+  private static Response bounded(Chain chain) throws IOException {
+    try (var response = chain.proceed(chain.request())) {
+      var body = response.peekBody(LARGEST_RESPONSE + 1);
+      if (body.contentLength() > LARGEST_RESPONSE) {
+        throw new IOException("the response exceeds " + LARGEST_RESPONSE + " bytes");
+      }
+      return response.newBuilder().body(body).build();
+    }
+  }
+
+  private void compare() {
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (var endpoint : endpoints) {
+        threads.execute(endpoint::readHead);
+      }
+    }
+    var best = endpoints.stream().mapToLong(each -> each.head).max().orElse(UNKNOWN);
+    for (var endpoint : endpoints) {
+      if (endpoint.head == UNKNOWN) {
+        continue;
+      }
+      var lag = best - endpoint.head;
+      if (lag > MAX_LAG) {
+        endpoint.leaveOut("it is " + lag + " blocks behind");
+      } else {
+        endpoint.takeIn();
+      }
+    }
+  }
+
+  private final class Endpoint {
+    private final String name;
+    private final HttpUrl url;
+    private final OutageLog outage;
+    private volatile long head = UNKNOWN;
+    private volatile String fault;
+    private volatile long lastError;
+
+    Endpoint(String name, URI url) {
+      this.name = name;
+      this.url = HttpUrl.get(url.toString());
+      this.outage = new OutageLog(log, name + " is back");
+      this.fault = name + " was not asked yet";
+    }
+
+    boolean isUsable() {
+      return fault.isEmpty();
+    }
+
+    void leaveOut(String reason) {
+      fault = name + " is left out: " + reason;
+      outage.failed(fault);
+    }
+
+    /** Makes the endpoint usable. Its outage ends only after a whole round without a failure. */
+    void takeIn() {
+      if (isUsable()) {
+        outage.worked();
+      }
+      fault = "";
+    }
+
+    void readHead() {
+      try {
+        var chain = number("eth_chainId");
+        if (!Objects.equals(properties.chainId(), chain)) {
+          throw new IOException(
+              "it runs chain %d, not %d: check superblock.l1.url"
+                  .formatted(chain, properties.chainId()));
+        }
+        head = number("eth_blockNumber");
+      } catch (IOException | RuntimeException e) {
+        head = UNKNOWN;
+        leaveOut(Failures.describe(e));
+      }
+    }
+
+    private long number(String method) throws IOException {
+      var service = new HttpService(url.toString(), http);
+      var answer = new Request<>(method, List.of(), service, EthBlockNumber.class).send();
+      if (answer.hasError()) {
+        throw new IOException(answer.getError().getMessage());
+      }
+      return answer.getBlockNumber().longValueExact();
+    }
+  }
+}

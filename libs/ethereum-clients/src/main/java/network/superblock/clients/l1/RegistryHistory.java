@@ -1,0 +1,70 @@
+package network.superblock.clients.l1;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import network.superblock.clients.l1.L1Client.PlacedLog;
+import network.superblock.contracts.PublisherRole;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryLog;
+import network.superblock.ethereum.Address;
+import network.superblock.messages.Sender;
+import network.superblock.protocol.message.L1BlockRef;
+
+/**
+ * The registry at every final L1 block, folded from its events. The map holds the registry after
+ * each block that changed it.
+ */
+record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> changes) {
+
+  static RegistryHistory before(L1BlockRef first) {
+    return new RegistryHistory(RegistryView.empty(first), new TreeMap<>());
+  }
+
+  /** The registry at a block; at the last final one for a block that is not final yet. */
+  RegistryView at(long block) {
+    if (block >= head.at().number()) {
+      return head;
+    }
+    var change = changes.floorEntry(block);
+    return change == null ? RegistryView.empty(head.at()) : change.getValue();
+  }
+
+  /** The history up to a later final block. */
+  RegistryHistory extended(List<PlacedLog> events, L1BlockRef until) {
+    var extended = new TreeMap<>(changes);
+    var view = head;
+    for (var event : events) {
+      var change = RegistryLog.of(event.log());
+      if (change.isEmpty()) {
+        continue;
+      }
+      view = view.after(change.get(), event.block());
+      extended.put(event.block().number(), view);
+    }
+    return new RegistryHistory(view.at(until), extended);
+  }
+
+  /** The keys that were registered at some block from {@code block} on. */
+  Set<Address> keysSince(long block, Sender sender) {
+    var keys = new HashSet<>(keys(at(block), sender));
+    for (var view : changes.tailMap(block, true).values()) {
+      keys.addAll(keys(view, sender));
+    }
+    return keys;
+  }
+
+  private static Set<Address> keys(RegistryView view, Sender sender) {
+    return switch (sender) {
+      case Sender.Sequencer(var chain) ->
+          view.rollup(chain)
+              .filter(RegisteredRollup::active)
+              .map(rollup -> Set.of(rollup.sequencer()))
+              .orElse(Set.of());
+      case Sender.Publisher publisher ->
+          view.keysOf(PublisherRole.valueOf(publisher.role().name()));
+    };
+  }
+}

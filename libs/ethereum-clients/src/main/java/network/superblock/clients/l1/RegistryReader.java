@@ -1,0 +1,173 @@
+package network.superblock.clients.l1;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.clients.l1.L1Client.PlacedLog;
+import network.superblock.messages.Sender;
+import network.superblock.messages.envelope.KeyRing;
+import network.superblock.messages.envelope.SenderKeys;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.SlotOpening;
+import network.superblock.service.lifecycle.Dependency;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.DefaultBlockParameterName;
+
+/**
+ * Reads the registry's events up to the last final L1 block, again and again, so that the registry
+ * is known as it stood at any final block, however long the node keeps its states.
+ */
+public final class RegistryReader implements Dependency, KeyRing {
+
+  private static final Logger log = LoggerFactory.getLogger(RegistryReader.class);
+  // Limits the calls to L1 during a flood of records with unknown keys.
+  private static final Duration BETWEEN_REFRESHES = Duration.ofMillis(250);
+
+  private final L1Client l1;
+  private final L1Properties properties;
+  private final InstantSource clock;
+  private volatile @Nullable RegistryHistory history;
+  private Instant refreshed = Instant.MIN;
+  private @Nullable RuntimeException failure;
+
+  public RegistryReader(L1Client l1, L1Properties properties, InstantSource clock) {
+    this.l1 = l1;
+    this.properties = properties;
+    this.clock = clock;
+  }
+
+  @Override
+  public String name() {
+    return "l1";
+  }
+
+  /**
+   * Reads the registry for the first time. With the wrong registry a service would take every
+   * record for forged.
+   *
+   * @throws IllegalStateException if the node runs another chain, or the registry is missing or
+   *     empty
+   */
+  @Override
+  public void open() {
+    var expected = properties.chainId();
+    var chain = Long.decode(l1.call(Web3j::ethChainId).blockOptional().orElseThrow());
+    if (expected != null && !expected.equals(chain)) {
+      throw new IllegalStateException(
+          "the L1 node runs chain %d, not %d: check superblock.l1.url".formatted(chain, expected));
+    }
+    var registry = properties.registry().toString();
+    var code = l1.call(web3 -> web3.ethGetCode(registry, DefaultBlockParameterName.LATEST));
+    if ("0x".equals(code.block())) {
+      throw new IllegalStateException(
+          "chain %d has no contract at %s: check superblock.l1.url and superblock.l1.registry"
+              .formatted(chain, registry));
+    }
+    extend();
+    if (finalized().rollups().isEmpty() && finalized().publisherKeys().isEmpty()) {
+      throw new IllegalStateException(
+          "the registry is empty: add the publisher's keys and wait until they are final, or"
+              + " check superblock.l1.deployed-at");
+    }
+  }
+
+  @Override
+  public void probe() {
+    extend();
+  }
+
+  /**
+   * The registry at the last final block that was seen.
+   *
+   * @throws UnavailableException if none was seen since the service started
+   */
+  public RegistryView finalized() {
+    return known().head();
+  }
+
+  /**
+   * The registry at a final block; at the last one that was seen for a later block.
+   *
+   * @throws UnavailableException if none was seen since the service started
+   */
+  public RegistryView at(L1BlockRef block) {
+    return known().at(block.number());
+  }
+
+  @Override
+  public SenderKeys since(long l1Block) {
+    return sender -> known().keysSince(Math.min(l1Block, finalized().at().number()), sender);
+  }
+
+  /** A deactivated rollup keeps its key as long as slots name it, because it still owes blocks. */
+  @Override
+  public SenderKeys in(SlotOpening slot) {
+    var active = since(slot.l1Block().number());
+    return sender -> {
+      var keys = new HashSet<>(active.keysOf(sender));
+      if (sender instanceof Sender.Sequencer(var chain) && slot.headOf(chain).isPresent()) {
+        at(slot.l1Block()).rollup(chain).ifPresent(rollup -> keys.add(rollup.sequencer()));
+      }
+      return keys;
+    };
+  }
+
+  /** Asks L1 at most a few times a second. Calls in between repeat the last result. */
+  @Override
+  public synchronized void refresh() {
+    if (!clock.instant().isBefore(refreshed.plus(BETWEEN_REFRESHES))) {
+      try {
+        extend();
+        failure = null;
+      } catch (RuntimeException e) {
+        failure = e;
+      }
+      refreshed = clock.instant();
+    }
+    if (failure != null) {
+      throw new UnavailableException("the registry cannot be read", failure);
+    }
+  }
+
+  private synchronized void extend() {
+    var until = finalizedBlock();
+    var known = history;
+    var from = known == null ? properties.deployedAt() : known.head().at().number() + 1;
+    if (known != null && until.number() < from) {
+      return;
+    }
+    var events = events(from, until.number());
+    history = (known == null ? RegistryHistory.before(until) : known).extended(events, until);
+    if (!events.isEmpty()) {
+      log.info("the registry changed, as of final L1 block {}", until.number());
+    }
+  }
+
+  private List<PlacedLog> events(long from, long until) {
+    var events = new ArrayList<PlacedLog>();
+    for (var start = from; start <= until; start += properties.logRange()) {
+      var end = Math.min(until, start + properties.logRange() - 1);
+      events.addAll(l1.logs(properties.registry(), start, end).blockOptional().orElseThrow());
+    }
+    return events;
+  }
+
+  private L1BlockRef finalizedBlock() {
+    return l1.finalizedBlock()
+        .blockOptional()
+        .orElseThrow(() -> new IllegalStateException("L1 has no final block yet"));
+  }
+
+  private RegistryHistory known() {
+    return Optional.ofNullable(history)
+        .orElseThrow(() -> new UnavailableException("the registry has not been read yet"));
+  }
+}

@@ -1,0 +1,125 @@
+package network.superblock.clients.l1;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import network.superblock.contracts.PublisherKey;
+import network.superblock.contracts.PublisherRole;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryLog;
+import network.superblock.contracts.RegistryLog.PublisherKeyAdded;
+import network.superblock.contracts.RegistryLog.PublisherKeyRemoved;
+import network.superblock.contracts.RegistryLog.RollupDeactivated;
+import network.superblock.contracts.RegistryLog.RollupRegistered;
+import network.superblock.contracts.RegistryLog.RollupUpdated;
+import network.superblock.contracts.RegistryLog.VerificationRequired;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.L1BlockRef;
+
+/**
+ * The registry as it stood at a final L1 block. See docs/protocol.md, "L1".
+ *
+ * @param rollups every rollup ever registered, the inactive ones too
+ * @param publisherKeys who may sign for each of the publisher's services
+ * @param mustBeVerified the rollups whose blocks a verifying client must execute
+ */
+public record RegistryView(
+    L1BlockRef at,
+    SortedMap<ChainId, RegisteredRollup> rollups,
+    SortedMap<PublisherRole, SortedSet<Address>> publisherKeys,
+    SortedSet<ChainId> mustBeVerified) {
+
+  public RegistryView {
+    rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
+    publisherKeys = Collections.unmodifiableSortedMap(new TreeMap<>(publisherKeys));
+    mustBeVerified = Collections.unmodifiableSortedSet(new TreeSet<>(mustBeVerified));
+  }
+
+  static RegistryView empty(L1BlockRef at) {
+    return new RegistryView(at, new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
+  }
+
+  /** The rollups that take part in {@code slot}. */
+  public SortedMap<ChainId, RegisteredRollup> activeIn(Slot slot) {
+    var active = new TreeMap<>(rollups);
+    active.values().removeIf(rollup -> !rollup.active() || rollup.startingSlot().isAfter(slot));
+    return Collections.unmodifiableSortedMap(active);
+  }
+
+  /** The rollup, active or not; empty if it was never registered. */
+  public Optional<RegisteredRollup> rollup(ChainId chain) {
+    return Optional.ofNullable(rollups.get(chain));
+  }
+
+  public Set<Address> keysOf(PublisherRole role) {
+    return publisherKeys.getOrDefault(role, Collections.emptySortedSet());
+  }
+
+  RegistryView at(L1BlockRef block) {
+    return new RegistryView(block, rollups, publisherKeys, mustBeVerified);
+  }
+
+  /** The registry after an event of {@code block}. */
+  RegistryView after(RegistryLog change, L1BlockRef block) {
+    var chains = new TreeMap<>(rollups);
+    var keys = new TreeMap<>(publisherKeys);
+    var verified = new TreeSet<>(mustBeVerified);
+    switch (change) {
+      case RollupRegistered(var rollup) -> chains.put(rollup.chain(), rollup);
+      case RollupUpdated update -> chains.put(update.chain(), updated(update));
+      case RollupDeactivated(var chain) -> chains.put(chain, deactivated(known(chain)));
+      case VerificationRequired(var chain, var required) when required -> verified.add(chain);
+      case VerificationRequired(var chain, _) -> verified.remove(chain);
+      case PublisherKeyAdded(var key) -> keys.put(key.role(), keysAfter(key, Set::add));
+      case PublisherKeyRemoved(var key) -> keys.put(key.role(), keysAfter(key, Set::remove));
+    }
+    return new RegistryView(block, chains, keys, verified);
+  }
+
+  private SortedSet<Address> keysAfter(PublisherKey key, BiConsumer<Set<Address>, Address> change) {
+    var keys = new TreeSet<>(keysOf(key.role()));
+    change.accept(keys, key.key());
+    return Collections.unmodifiableSortedSet(keys);
+  }
+
+  private RegisteredRollup updated(RollupUpdated update) {
+    var old = known(update.chain());
+    return new RegisteredRollup(
+        old.chain(),
+        old.anchor(),
+        update.sequencer(),
+        update.coordinator(),
+        update.mailbox(),
+        update.endpoint(),
+        old.startingSlot(),
+        old.active());
+  }
+
+  private static RegisteredRollup deactivated(RegisteredRollup old) {
+    return new RegisteredRollup(
+        old.chain(),
+        old.anchor(),
+        old.sequencer(),
+        old.coordinator(),
+        old.mailbox(),
+        old.endpoint(),
+        old.startingSlot(),
+        false);
+  }
+
+  private RegisteredRollup known(ChainId chain) {
+    var rollup = rollups.get(chain);
+    if (rollup == null) {
+      throw new IllegalStateException(
+          "the registry's events begin before the L1 block that is configured: chain " + chain);
+    }
+    return rollup;
+  }
+}

@@ -1,0 +1,2 @@
+/** Computes Keccak-256 hashes. */
+package network.superblock.ethereum.hash;

@@ -1,0 +1,29 @@
+package network.superblock.ethereum.rlp;
+
+/**
+ * The limits above which a decoder refuses its input.
+ *
+ * @param maxBytes of the whole input
+ * @param maxDepth of nested lists; a list of strings has depth 1
+ * @param maxItems strings and lists together, because one input byte can cost an object
+ */
+public record RlpLimits(int maxBytes, int maxDepth, int maxItems) {
+
+  /** Enough for a 9 MiB block: body, transaction, access list and its keys are six lists deep. */
+  public static final RlpLimits BLOCK =
+      new RlpLimits(/* maxBytes= */ 9 << 20, /* maxDepth= */ 8, /* maxItems= */ 1 << 19);
+
+  /** Enough for any one transaction that a node would relay. */
+  public static final RlpLimits TRANSACTION =
+      new RlpLimits(/* maxBytes= */ 1 << 20, /* maxDepth= */ 6, /* maxItems= */ 1 << 16);
+
+  /** Enough for any trie node of an account or storage proof. */
+  public static final RlpLimits TRIE_NODE =
+      new RlpLimits(/* maxBytes= */ 1 << 10, /* maxDepth= */ 4, /* maxItems= */ 64);
+
+  public RlpLimits {
+    if (maxBytes <= 0 || maxDepth < 0 || maxItems <= 0) {
+      throw new IllegalArgumentException("limits must be positive");
+    }
+  }
+}

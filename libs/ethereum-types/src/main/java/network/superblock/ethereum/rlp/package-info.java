@@ -1,0 +1,2 @@
+/** Encodes and strictly decodes Ethereum's RLP. */
+package network.superblock.ethereum.rlp;

@@ -1,0 +1,26 @@
+package network.superblock.ethereum.signature;
+
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+
+/**
+ * Signs a service's records, with a local key or through a remote signer. A remote signer hashes
+ * its input first, so it signs {@code keccak256(digest)}. Envelopes accept both forms.
+ */
+public interface Signer {
+
+  /** The Ethereum address that the registry knows the key by. */
+  Address address();
+
+  /** A signature of the digest, or of its keccak256. */
+  Signature sign(Hash32 digest);
+
+  /** Signs the content's keccak256, for readers that accept only this form. */
+  Signature signHashOf(Bytes content);
+
+  /** Returns the signer with the current key. Use one result for all parts of a message. */
+  default Signer current() {
+    return this;
+  }
+}

@@ -1,0 +1,2 @@
+/** Encodes and decodes signed Ethereum transactions. */
+package network.superblock.ethereum.transaction;

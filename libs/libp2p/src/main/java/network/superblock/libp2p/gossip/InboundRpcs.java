@@ -1,0 +1,119 @@
+package network.superblock.libp2p.gossip;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import java.util.concurrent.atomic.AtomicInteger;
+import network.superblock.libp2p.proto.Rpc;
+import network.superblock.libp2p.swarm.Connection;
+import network.superblock.libp2p.wire.FrameAssembler;
+import network.superblock.libp2p.wire.ProtocolViolation;
+import network.superblock.libp2p.yamux.StreamListener;
+import network.superblock.libp2p.yamux.YamuxStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the stream on which a peer gossips. The window is opened again only when the router has
+ * dealt with what came, so that a peer cannot fill the router's queue.
+ */
+final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceiver {
+
+  private static final Logger log = LoggerFactory.getLogger(InboundRpcs.class);
+
+  /** Limits a stream's unprocessed RPCs, because tiny ones cost more memory than their bytes. */
+  private static final int MAX_WAITING = 8192;
+
+  /** Window updates are sent in batches of this size, because each wakes the event loop. */
+  private static final int RETURNED_AT_ONCE = 16 * 1024;
+
+  /** Takes an RPC, and runs {@code done} when the router is through with it. */
+  @FunctionalInterface
+  interface RpcSink {
+    void accept(Connection from, Rpc rpc, Runnable done);
+  }
+
+  private final Connection connection;
+  private final YamuxStream stream;
+  private final FrameAssembler frames = new FrameAssembler(GossipConfig.MAX_RPC_BYTES);
+  private final ReassemblyBudget reassembly;
+  private final RpcSink sink;
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicInteger dealtWith = new AtomicInteger();
+
+  InboundRpcs(
+      Connection connection, YamuxStream stream, ReassemblyBudget reassembly, RpcSink sink) {
+    this.connection = connection;
+    this.stream = stream;
+
+    this.reassembly = reassembly;
+    this.sink = sink;
+  }
+
+  @Override
+  public void received(YamuxStream from, ByteBuf bytes) {
+    try {
+      while (bytes.isReadable()) {
+        var before = bytes.readableBytes();
+        var frame = frames.next(bytes);
+        var taken = before - bytes.readableBytes();
+        if (frame.isPresent()) {
+          hand(frame.get(), taken);
+        } else {
+          stream.consumed(taken);
+        }
+      }
+    } catch (ProtocolViolation e) {
+      // An honest peer never sends this, so close the whole connection.
+      log.debug("gossip of {}: {}", connection.peer(), e.getMessage());
+      connection.close();
+      throw e;
+    }
+    // This call comes last, because it may end the stream.
+    if (frames.held() > 0) {
+      reassembly.hold(this, frames.held());
+    }
+  }
+
+  @Override
+  public void giveUp(String reason) {
+    log.debug("gossip of {}: {}", connection.peer(), reason);
+    stream.execute(() -> {
+      stream.reset();
+      connection.close();
+    });
+  }
+
+  @Override
+  public void remoteClosed(YamuxStream from) {
+    // Reset a stream that ends inside a frame, or the frame would keep its memory.
+    if (frames.held() > 0) {
+      stream.reset();
+    } else {
+      stream.closeWrite();
+    }
+  }
+
+  @Override
+  public void aborted(YamuxStream from) {
+    reassembly.release(this);
+  }
+
+  private void hand(ByteString frame, int taken) {
+    reassembly.release(this);
+    if (waiting.incrementAndGet() > MAX_WAITING) {
+      throw new ProtocolViolation("too many RPCs");
+    }
+    sink.accept(
+        connection,
+        RpcCodec.decode(frame),
+        () -> {
+          waiting.decrementAndGet();
+          var returned = dealtWith.addAndGet(taken);
+          if (returned < RETURNED_AT_ONCE) {
+            return;
+          }
+          dealtWith.addAndGet(-returned);
+          stream.execute(() -> stream.consumed(returned));
+        });
+  }
+}

@@ -1,0 +1,56 @@
+package network.superblock.libp2p.gossip;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.libp2p.swarm.Connection;
+import network.superblock.libp2p.swarm.StreamHandler;
+import network.superblock.libp2p.swarm.SwarmListener;
+import network.superblock.libp2p.wire.ProtocolViolation;
+import network.superblock.libp2p.yamux.StreamListener;
+import network.superblock.libp2p.yamux.YamuxStream;
+
+/**
+ * Takes the streams on which peers gossip to us, one of each connection at a time: a new one
+ * replaces the old one, as it does with the Go and Rust nodes.
+ */
+final class InboundStreams implements StreamHandler, SwarmListener {
+
+  /** Limits the streams of a connection, because each new one brings a new receive window. */
+  private static final int MOST = 5;
+
+  private static final int MORE_WINDOW = 768 * 1024;
+
+  private final ReassemblyBudget reassembly;
+  private final InboundRpcs.RpcSink sink;
+  private final Map<Connection, LatestStream> latest = new ConcurrentHashMap<>();
+
+  /** A connection's stream; {@code number} counts from 1. */
+  private record LatestStream(YamuxStream stream, int number) {}
+
+  InboundStreams(ReassemblyBudget reassembly, InboundRpcs.RpcSink sink) {
+
+    this.reassembly = reassembly;
+    this.sink = sink;
+  }
+
+  @Override
+  public StreamListener accept(Connection connection, YamuxStream stream, String protocol) {
+    var replaced = latest.get(connection);
+    var number = replaced == null ? 1 : replaced.number() + 1;
+    if (number > MOST) {
+      connection.close();
+      throw new ProtocolViolation("gossip streams opened again and again");
+    }
+    latest.put(connection, new LatestStream(stream, number));
+    if (replaced != null) {
+      replaced.stream().reset();
+    }
+    stream.growWindow(MORE_WINDOW);
+    return new InboundRpcs(connection, stream, reassembly, sink);
+  }
+
+  @Override
+  public void closed(Connection connection, boolean last) {
+    latest.remove(connection);
+  }
+}

@@ -1,0 +1,81 @@
+package network.superblock.libp2p.gossip;
+
+import com.google.protobuf.ByteString;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.proto.GossipMessage;
+
+/** Keeps recent messages for peers that ask. It drops the oldest when it is full. */
+final class MessageCache {
+
+  /** Estimates the bytes that a message takes beside its data. */
+  private static final int OVERHEAD = 512;
+
+  private final int length;
+  private final int advertised;
+  private final long budget;
+  // The oldest first.
+  private final LinkedHashMap<ByteString, CachedMessage> entries = new LinkedHashMap<>();
+  private long beat;
+  private long bytes;
+
+  /** A message, the heartbeat in which it came, and how often each peer has asked for it. */
+  private record CachedMessage(
+      ByteString id, GossipMessage message, long beat, Map<PeerId, Integer> sent) {
+
+    int size() {
+      return message.getData().size() + OVERHEAD;
+    }
+  }
+
+  /** Keeps messages for {@code length} heartbeats, and advertises them for {@code advertised}. */
+  MessageCache(int length, int advertised, long budget) {
+    this.length = length;
+    this.advertised = advertised;
+    this.budget = budget;
+  }
+
+  void put(ByteString id, GossipMessage message) {
+    var entry = new CachedMessage(id, message, beat, new HashMap<>());
+    if (entries.putIfAbsent(id, entry) != null) {
+      return;
+    }
+    bytes += entry.size();
+    while (bytes > budget) {
+      removeOldest();
+    }
+  }
+
+  /** Returns the cached message, unless this peer has requested it {@code most} times before. */
+  Optional<GossipMessage> request(ByteString id, PeerId peer, int most) {
+    var entry = entries.get(id);
+    if (entry == null || entry.sent().merge(peer, 1, Integer::sum) > most) {
+      return Optional.empty();
+    }
+    return Optional.of(entry.message());
+  }
+
+  /** Returns the ids to advertise, the newest first. */
+  List<ByteString> recent(String topic) {
+    return entries.sequencedValues().reversed().stream()
+        .takeWhile(entry -> beat - entry.beat() < advertised)
+        .filter(entry -> entry.message().getTopic().equals(topic))
+        .map(CachedMessage::id)
+        .toList();
+  }
+
+  void shift() {
+    beat++;
+    while (!entries.isEmpty() && beat - entries.firstEntry().getValue().beat() >= length) {
+      removeOldest();
+    }
+  }
+
+  private void removeOldest() {
+    bytes -= entries.pollFirstEntry().getValue().size();
+  }
+}

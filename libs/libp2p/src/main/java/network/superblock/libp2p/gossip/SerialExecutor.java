@@ -1,0 +1,45 @@
+package network.superblock.libp2p.gossip;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Runs tasks in order, one at a time, on another executor. */
+final class SerialExecutor {
+
+  /** It yields the thread after this many tasks. */
+  private static final int TURN = 64;
+
+  private final Executor threads;
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger waiting = new AtomicInteger();
+
+  SerialExecutor(Executor threads) {
+    this.threads = threads;
+  }
+
+  /** The caller must limit how many tasks wait. */
+  void execute(Runnable task) {
+    tasks.add(task);
+    if (waiting.getAndIncrement() == 0) {
+      threads.execute(this::drain);
+    }
+  }
+
+  /** Runs one turn of tasks. Any others go to the back of the executor's queue. */
+  private void drain() {
+    var done = 0;
+    try {
+      do {
+        done++;
+        tasks.remove().run();
+      } while (done < TURN && done < waiting.get());
+    } finally {
+      // One task's failure must not hold up the others.
+      if (waiting.addAndGet(-done) > 0) {
+        threads.execute(this::drain);
+      }
+    }
+  }
+}

@@ -1,0 +1,302 @@
+package network.superblock.messages;
+
+import static network.superblock.messages.Scalars.address;
+import static network.superblock.messages.Scalars.bytes;
+import static network.superblock.messages.Scalars.chainId;
+import static network.superblock.messages.Scalars.hash;
+import static network.superblock.messages.Scalars.instance;
+import static network.superblock.messages.Scalars.require;
+import static network.superblock.messages.Scalars.voteNumber;
+import static network.superblock.messages.Scalars.write;
+import static network.superblock.messages.Scalars.xtId;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.v1.RollupV1;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.CandidateRef;
+import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.Vote.Ballot;
+import network.superblock.protocol.message.VoteWithdrawn;
+
+/** Converts the start, messages, votes and decision of an instance. */
+final class InstanceCodec {
+
+  private static final int MAX_DIGESTS = 4096;
+
+  private InstanceCodec() {}
+
+  static RollupV1.StartSC toWire(StartSc start) {
+    var xts = start.bundle().xts().stream().map(XtCodec::toWire).toList();
+    return RollupV1.StartSC.newBuilder()
+        .setSlot(start.instance().slot().value())
+        .setXtSequenceNumber(start.instance().sequence().value())
+        .setXtRequest(xts.getFirst())
+        .setXtId(write(start.bundle().firstId()))
+        .addAllMoreXtRequests(Scalars.allButFirst(xts))
+        .setInTurn(start.bundle().inTurn())
+        .build();
+  }
+
+  static StartSc fromWire(RollupV1.StartSC in) {
+    var xts = Stream.concat(Stream.of(in.getXtRequest()), in.getMoreXtRequestsList().stream());
+    var bundle = new Bundle(xts.map(XtCodec::fromWire).toList(), in.getInTurn());
+    require(bundle.firstId().equals(xtId(in.getXtId())), "xT id", "does not match");
+    require(Set.copyOf(bundle.xts()).size() == bundle.size(), "the bundle", "names an xT twice");
+    return new StartSc(instance(in.getSlot(), in.getXtSequenceNumber()), bundle);
+  }
+
+  static RollupV1.Vote toWire(Vote vote) {
+    var out =
+        RollupV1.Vote.newBuilder()
+            .setSenderChainId(write(vote.from()))
+            .setXtId(XtCodec.toWire(vote.xt()))
+            .setSlot(vote.instance().slot().value())
+            .setXtSequenceNumber(vote.instance().sequence().value())
+            .setVoteNumber(vote.number().value());
+    return switch (vote.ballot()) {
+      case Ballot.Commit(var candidate, var digests) ->
+          out.setVote(true)
+              .setCandidate(toWire(candidate))
+              .addAllMailboxDigests(toWire(digests))
+              .build();
+      case Ballot.Abort(var refusal, var blamed) ->
+          out.addAllBlamedXtIds(Scalars.writeXts(blamed))
+              .setReason(ReasonCodec.toWire(refusal))
+              .build();
+    };
+  }
+
+  static Vote fromWire(RollupV1.Vote in) {
+    return new Vote(
+        instance(in.getSlot(), in.getXtSequenceNumber()),
+        XtCodec.fromWire(in.getXtId()),
+        chainId(in.getSenderChainId(), "sender_chain_id"),
+        voteNumber(in.getVoteNumber()),
+        ballot(in));
+  }
+
+  private static Ballot ballot(RollupV1.Vote in) {
+    if (in.getVote()) {
+      require(!in.hasReason(), "reason", "stands on a vote for");
+      return new Ballot.Commit(
+          candidate(in.hasCandidate(), in.getCandidate()), digests(in.getMailboxDigestsList()));
+    }
+    require(in.getMailboxDigestsCount() == 0, "mailbox_digests", "stand on a vote against");
+    return new Ballot.Abort(
+        ReasonCodec.fromWire(in.hasReason(), in.getReason()),
+        Scalars.xtIds(in.getBlamedXtIdsList(), "blamed_xt_ids"));
+  }
+
+  private static RollupV1.Candidate toWire(CandidateRef candidate) {
+    return RollupV1.Candidate.newBuilder()
+        .setBlockNumber(candidate.number().value())
+        .setBlockHash(write(candidate.hash()))
+        .setParentHash(write(candidate.parentHash()))
+        .build();
+  }
+
+  private static CandidateRef candidate(boolean present, RollupV1.Candidate in) {
+    require(present, "candidate", "is missing");
+    return new CandidateRef(
+        new BlockNumber(in.getBlockNumber()),
+        hash(in.getBlockHash(), "block_hash"),
+        hash(in.getParentHash(), "parent_hash"));
+  }
+
+  static List<RollupV1.MailboxDigest> toWire(Digests digests) {
+    var out = new ArrayList<RollupV1.MailboxDigest>();
+    for (var peer : digests.byPeer().entrySet()) {
+      for (var digest : peer.getValue()) {
+        out.add(
+            RollupV1.MailboxDigest.newBuilder()
+                .setPeerChainId(write(peer.getKey()))
+                .setSent(write(digest.sent()))
+                .setReceived(write(digest.received()))
+                .build());
+      }
+    }
+    return out;
+  }
+
+  static Digests digests(List<RollupV1.MailboxDigest> in) {
+    Scalars.requireAtMost(MAX_DIGESTS, in, "mailbox_digests");
+    var byPeer = new TreeMap<ChainId, List<MailboxDigest>>();
+    for (var digest : in) {
+      byPeer
+          .computeIfAbsent(
+              chainId(digest.getPeerChainId(), "peer_chain_id"), _ -> new ArrayList<>())
+          .add(
+              new MailboxDigest(
+                  hash(digest.getSent(), "sent"), hash(digest.getReceived(), "received")));
+    }
+    return new Digests(byPeer);
+  }
+
+  static RollupV1.VoteWithdrawn toWire(VoteWithdrawn withdrawn) {
+    return RollupV1.VoteWithdrawn.newBuilder()
+        .setInstance(write(withdrawn.instance()))
+        .setChainId(write(withdrawn.from()))
+        .setVoteNumber(withdrawn.number().value())
+        .build();
+  }
+
+  static VoteWithdrawn fromWire(RollupV1.VoteWithdrawn in) {
+    return new VoteWithdrawn(
+        instance(in.getInstance()),
+        chainId(in.getChainId(), "chain_id"),
+        voteNumber(in.getVoteNumber()));
+  }
+
+  static RollupV1.VoteReleased toWire(VoteReleased released) {
+    return RollupV1.VoteReleased.newBuilder()
+        .setInstance(write(released.instance()))
+        .setChainId(write(released.chain()))
+        .setVoteNumber(released.number().value())
+        .build();
+  }
+
+  static VoteReleased fromWire(RollupV1.VoteReleased in) {
+    return new VoteReleased(
+        instance(in.getInstance()),
+        chainId(in.getChainId(), "chain_id"),
+        voteNumber(in.getVoteNumber()));
+  }
+
+  static RollupV1.AdoptCandidate toWire(AdoptCandidate adopt) {
+    return RollupV1.AdoptCandidate.newBuilder()
+        .setInstance(write(adopt.instance()))
+        .setChainId(write(adopt.chain()))
+        .setCandidate(write(adopt.candidate()))
+        .build();
+  }
+
+  static AdoptCandidate fromWire(RollupV1.AdoptCandidate in) {
+    return new AdoptCandidate(
+        instance(in.getInstance()),
+        chainId(in.getChainId(), "chain_id"),
+        hash(in.getCandidate(), "candidate"));
+  }
+
+  static RollupV1.Decided toWire(Decided decided) {
+    var out =
+        RollupV1.Decided.newBuilder()
+            .setXtId(XtCodec.toWire(decided.xts().getFirst()))
+            .addAllMoreXtIds(Scalars.writeXts(Scalars.allButFirst(decided.xts())))
+            .setSlot(decided.instance().slot().value())
+            .setXtSequenceNumber(decided.instance().sequence().value());
+    switch (decided.decision()) {
+      case Decision.Commit(var votes) -> {
+        out.setDecision(true);
+        votes.forEach((chain, vote) ->
+            out.addVotesBuilder()
+                .setChainId(write(chain))
+                .setVoteNumber(vote.number().value())
+                .setCandidate(toWire(vote.ballot().candidate()))
+                .addAllMailboxDigests(toWire(vote.ballot().digests())));
+      }
+      case Decision.Abort(var reason, var blamed) ->
+          out.addAllBlamedXtIds(Scalars.writeXts(blamed)).setReason(ReasonCodec.toWire(reason));
+    }
+    return out.build();
+  }
+
+  static Decided fromWire(RollupV1.Decided in) {
+    return new Decided(
+        instance(in.getSlot(), in.getXtSequenceNumber()),
+        Scalars.bundleIds(in.getXtId().getHash(), in.getMoreXtIdsList()),
+        decision(in));
+  }
+
+  private static Decision decision(RollupV1.Decided in) {
+    if (!in.getDecision()) {
+      require(in.getVotesCount() == 0, "votes", "stand on decision 0");
+      return new Decision.Abort(
+          ReasonCodec.fromWire(in.hasReason(), in.getReason()),
+          Scalars.xtIds(in.getBlamedXtIdsList(), "blamed_xt_ids"));
+    }
+    require(!in.hasReason(), "reason", "stands on decision 1");
+    return new Decision.Commit(
+        Scalars.map(
+            in.getVotesList(),
+            Scalars.MAX_CHAINS,
+            "votes",
+            vote -> chainId(vote.getChainId(), "chain_id"),
+            vote ->
+                new Decision.CountedVote(
+                    voteNumber(vote.getVoteNumber()),
+                    new Ballot.Commit(
+                        candidate(vote.hasCandidate(), vote.getCandidate()),
+                        digests(vote.getMailboxDigestsList())))));
+  }
+
+  /**
+   * @throws IllegalArgumentException if the label is not UTF-8: the participant must have voted
+   *     against the xT
+   */
+  static RollupV1.CIRCMessage toWire(CircBatch batch) {
+    var out = toWire(batch.messages().getFirst());
+    for (var message : Scalars.allButFirst(batch.messages())) {
+      out.addMore(toWire(message));
+    }
+    return out.setSlot(batch.instance().slot().value())
+        .setXtSequenceNumber(batch.instance().sequence().value())
+        .build();
+  }
+
+  private static RollupV1.CIRCMessage.Builder toWire(CircMessage message) {
+    var header = message.message().header();
+    return RollupV1.CIRCMessage.newBuilder()
+        .setSourceChain(write(header.source()))
+        .setDestinationChain(write(header.destination()))
+        .addSource(write(header.sender()))
+        .addReceiver(write(header.receiver()))
+        .setXtId(XtCodec.toWire(message.xt()))
+        .setLabelBytes(write(header.label()))
+        .addData(write(message.message().data()))
+        .setSessionId(write(header.session()));
+  }
+
+  static CircBatch fromWire(RollupV1.CIRCMessage in) {
+    var messages = Stream.concat(Stream.of(in), in.getMoreList().stream());
+    return new CircBatch(
+        instance(in.getSlot(), in.getXtSequenceNumber()),
+        messages.map(InstanceCodec::message).toList());
+  }
+
+  private static CircMessage message(RollupV1.CIRCMessage in) {
+    var header =
+        new MailboxHeader(
+            chainId(in.getSourceChain(), "source_chain"),
+            chainId(in.getDestinationChain(), "destination_chain"),
+            address(only(in.getSourceList(), "source"), "source"),
+            address(only(in.getReceiverList(), "receiver"), "receiver"),
+            hash(in.getSessionId(), "session_id"),
+            bytes(in.getLabelBytes()));
+    return new CircMessage(
+        XtCodec.fromWire(in.getXtId()),
+        new MailboxMessage(header, bytes(only(in.getDataList(), "data"))));
+  }
+
+  private static ByteString only(List<ByteString> values, String field) {
+    require(values.size() == 1, field, "has " + values.size() + " items, not one");
+    return values.getFirst();
+  }
+}

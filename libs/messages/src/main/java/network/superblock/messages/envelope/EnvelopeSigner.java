@@ -1,0 +1,77 @@
+package network.superblock.messages.envelope;
+
+import static network.superblock.messages.envelope.EnvelopeHeader.KEY_ID;
+import static network.superblock.messages.envelope.EnvelopeHeader.MESSAGE_TYPE;
+import static network.superblock.messages.envelope.EnvelopeHeader.SENDER;
+import static network.superblock.messages.envelope.EnvelopeHeader.SIGNATURE;
+import static network.superblock.messages.envelope.EnvelopeHeader.TERM;
+
+import java.util.List;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.messages.MessageCodec;
+import network.superblock.messages.MessageType;
+import network.superblock.messages.RecordKey;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.SignedRecord.Header;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.ProtocolMessage;
+
+/** Signs what one sender writes. Safe for any number of threads. */
+public final class EnvelopeSigner {
+
+  /** The term of records on topics that have no terms. */
+  static final Term NO_TERM = new Term(0);
+
+  private final NetworkId network;
+  private final Sender sender;
+  private final Signer signer;
+
+  public EnvelopeSigner(NetworkId network, Sender sender, Signer signer) {
+    this.network = network;
+    this.sender = sender;
+    this.signer = signer;
+  }
+
+  public Sender sender() {
+    return sender;
+  }
+
+  /** Signs a message for a topic without terms. */
+  public SignedRecord sign(Topic topic, ProtocolMessage message) {
+    return sign(topic, NO_TERM, message);
+  }
+
+  /**
+   * The record to write.
+   *
+   * @param term the writer's own where one is claimed, 0 elsewhere
+   * @throws IllegalArgumentException if no reader would take it: this sender may not write such a
+   *     message there, it is too large for the topic, or it has no wire form
+   */
+  public SignedRecord sign(Topic topic, Term term, ProtocolMessage message) {
+    var type = MessageType.of(message);
+    SenderClaims.againstPlace(topic, term, sender, type)
+        .or(() -> SenderClaims.againstContent(term, sender, message))
+        .ifPresent(refusal -> {
+          throw new IllegalArgumentException(refusal.detail());
+        });
+    var value = MessageCodec.encode(sender, message);
+    var key = RecordKey.of(message);
+    var digest = new SignedContent(network, topic, key, type, sender, term, value).digest();
+    var signingKey = signer.current();
+    var headers =
+        List.of(
+            Header.of(MESSAGE_TYPE, type.wireName()),
+            Header.of(SENDER, sender.id()),
+            Header.of(KEY_ID, signingKey.address().toString()),
+            Header.of(SIGNATURE, signingKey.sign(digest).bytes().toHex()),
+            Header.of(TERM, term.toString()));
+    var signed = new SignedRecord(topic, key, headers, value);
+    if (signed.size() > topic.maxMessageBytes()) {
+      throw new IllegalArgumentException(
+          type + " of " + signed.size() + " bytes is too large for " + topic.topicName());
+    }
+    return signed;
+  }
+}

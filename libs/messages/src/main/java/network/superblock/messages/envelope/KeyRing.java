@@ -1,0 +1,26 @@
+package network.superblock.messages.envelope;
+
+import network.superblock.protocol.message.SlotOpening;
+
+/** Knows the signing keys that L1 has registered. See docs/protocol.md, "Envelopes". */
+public interface KeyRing {
+
+  /**
+   * Returns the keys that were registered at any final L1 block from {@code l1Block} on. The result
+   * grows as more blocks become final.
+   */
+  SenderKeys since(long l1Block);
+
+  /** The keys that count in a slot. By default these are the keys since the slot's L1 block. */
+  default SenderKeys in(SlotOpening slot) {
+    return since(slot.l1Block().number());
+  }
+
+  /**
+   * Reads the keys that became final on L1 since the last call. Blocks.
+   *
+   * @throws network.superblock.service.lifecycle.UnavailableException if L1 does not answer, or not
+   *     as it should
+   */
+  void refresh();
+}

@@ -1,0 +1,2 @@
+/** Records as a reader receives them, and its place in the topics. */
+package network.superblock.messages.log;

@@ -1,0 +1,212 @@
+package network.superblock.preconfirmation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import network.superblock.libp2p.ConnectedPeer;
+import network.superblock.libp2p.peer.PeerId;
+import network.superblock.preconfirmation.catchup.CatchUp;
+import network.superblock.preconfirmation.catchup.CatchUpEffect;
+import network.superblock.preconfirmation.catchup.CatchUpEvent;
+import network.superblock.preconfirmation.ssz.CommitmentsRequest;
+import network.superblock.preconfirmation.ssz.UInt256;
+import network.superblock.preconfirmation.storage.PreconfirmationStorage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Feeds events to {@link CatchUp} and carries out its effects. */
+final class CatchUpDriver {
+
+  private static final Logger log = LoggerFactory.getLogger(CatchUpDriver.class);
+  private static final int BACK_OFFS_A_LOOK = 8;
+
+  private final SdkConfig config;
+  private final PreconfirmationStorage storage;
+  private final EventBus events;
+  private final GossipValidator validator;
+  private final PeerRequests requests;
+  private final Runnable afterPage;
+  private final CatchUp rules;
+  private final ScheduledExecutorService thread;
+  private long nextLook = System.nanoTime();
+  private volatile List<PeerId> present = List.of();
+  private Optional<UInt256> gapEnd = Optional.empty();
+  private final AtomicBoolean headIsNews = new AtomicBoolean();
+  private volatile HeadSyncStatus status = new HeadSyncStatus.Idle();
+
+  /** Runs on {@code thread}, and calls {@code afterPage} when a page's lists can be fetched. */
+  CatchUpDriver(
+      SdkConfig config,
+      PreconfirmationStorage storage,
+      EventBus events,
+      GossipValidator validator,
+      PeerRequests requests,
+      ScheduledExecutorService thread,
+      Runnable afterPage) {
+    this.config = config;
+    this.storage = storage;
+    this.events = events;
+    this.validator = validator;
+    this.requests = requests;
+    this.thread = thread;
+    this.afterPage = afterPage;
+    this.rules = new CatchUp(config.timeouts());
+  }
+
+  HeadSyncStatus status() {
+    return status;
+  }
+
+  /** Starts or restarts catch-up. */
+  void executionSynced() {
+    post(() -> new CatchUpEvent.ExecutionSynced(local()));
+  }
+
+  void reorganised(UInt256 local) {
+    post(() -> new CatchUpEvent.Reorganised(local));
+  }
+
+  /** Is rate-limited, because a peer can invent missing parents. */
+  synchronized void parentMissing() {
+    var now = System.nanoTime();
+    if (now - nextLook < 0) {
+      return;
+    }
+    nextLook = now + config.timeouts().firstBackOff().toNanos() * BACK_OFFS_A_LOOK;
+    post(CatchUpEvent.ParentMissing::new);
+  }
+
+  /** Queues at most one event, which reads the head when it runs. */
+  void headMoved() {
+    if (!headIsNews.compareAndSet(false, true)) {
+      return;
+    }
+    post(() -> {
+      headIsNews.set(false);
+      return new CatchUpEvent.LocalAdvanced(local());
+    });
+  }
+
+  List<PeerId> peers() {
+    return present;
+  }
+
+  void look(List<ConnectedPeer> connected) {
+    var name = config.protocols().head().name();
+    var now = new ArrayList<PeerId>();
+    for (var peer : connected) {
+      if (peer.description().filter(d -> d.protocols().contains(name)).isPresent()) {
+        now.add(peer.id());
+      }
+    }
+    // Catch-up may fetch lists from a peer as soon as it hears of it.
+    var before = present;
+    present = now;
+    for (var peer : now) {
+      if (!before.contains(peer)) {
+        post(() -> new CatchUpEvent.PeerJoined(peer));
+      }
+    }
+    for (var peer : before) {
+      if (!now.contains(peer)) {
+        post(() -> new CatchUpEvent.PeerLeft(peer));
+      }
+    }
+  }
+
+  void banned(PeerId peer) {
+    events.publish(new SdkEvent.PeerBanned(peer));
+  }
+
+  private void post(Supplier<CatchUpEvent> event) {
+    post(Duration.ZERO, event);
+  }
+
+  private void post(Duration delay, Supplier<CatchUpEvent> event) {
+    var _ = thread.schedule(() -> step(event), delay.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private void step(Supplier<CatchUpEvent> event) {
+    try {
+      rules.on(event.get()).forEach(this::carryOut);
+    } catch (SdkException.Storage e) {
+      log.debug("catch-up waits for the storage", e);
+      post(config.timeouts().firstBackOff(), event);
+    } catch (RuntimeException e) {
+      log.error("catch-up cannot handle an event", e);
+    }
+  }
+
+  private void carryOut(CatchUpEffect effect) {
+    switch (effect) {
+      case CatchUpEffect.AskHead(var peer) -> Thread.startVirtualThread(() -> post(askHead(peer)));
+      case CatchUpEffect.AskPage(var peer, var start) ->
+          Thread.startVirtualThread(() -> post(askPage(peer, start)));
+      case CatchUpEffect.StartTimer timer -> startTimer(timer);
+      case CatchUpEffect.Announce(var news) -> announce(news);
+      case CatchUpEffect.ReportGap(var local, var remote) -> {
+        if (gapEnd.isEmpty()) {
+          log.warn("peers claim block {}, but none serves block {}", remote, local.next());
+        }
+        gapEnd = Optional.of(remote);
+        events.publish(new SdkEvent.GapFound(local, remote));
+      }
+    }
+  }
+
+  private void announce(HeadSyncStatus news) {
+    if (news.equals(status)) {
+      return;
+    }
+    status = news;
+    if (news instanceof HeadSyncStatus.Live(var head)
+        && gapEnd.filter(end -> !end.isAfter(head)).isPresent()) {
+      log.info("the missing blocks have arrived");
+      gapEnd = Optional.empty();
+    }
+    events.publish(new SdkEvent.SyncChanged(news));
+  }
+
+  private void startTimer(CatchUpEffect.StartTimer timer) {
+    var nanos = timer.delay().toNanos();
+    var jitter = ThreadLocalRandom.current().nextLong(nanos / 5 + 1);
+    post(timer.delay().plusNanos(jitter), () -> new CatchUpEvent.TimerFired(timer.timer()));
+  }
+
+  private Supplier<CatchUpEvent> askHead(PeerId peer) {
+    try {
+      var head = requests.head(peer).join().blockNumber();
+      return () -> new CatchUpEvent.HeadAnswered(peer, head);
+    } catch (CompletionException _) {
+      return () -> new CatchUpEvent.HeadFailed(peer);
+    }
+  }
+
+  private Supplier<CatchUpEvent> askPage(PeerId peer, UInt256 start) {
+    try {
+      var size = config.maxCommitmentsPerPage();
+      // Start high enough that the page reaches above our head, or it would bring no new block.
+      var first = start.max(storage.confirmedNumber().next()).max(local().next().minus(size - 1));
+      var page = requests.commitments(peer, new CommitmentsRequest(first, size)).join();
+      var isNews = validator.importPage(peer, page);
+      afterPage.run();
+      return () -> new CatchUpEvent.PageJudged(peer, local(), isNews);
+    } catch (RuntimeException e) {
+      if (e instanceof SdkException.Storage || e.getCause() instanceof SdkException.Storage) {
+        return () -> new CatchUpEvent.PageNotJudged(peer, local());
+      }
+      return () -> new CatchUpEvent.PageFailed(peer, local());
+    }
+  }
+
+  private UInt256 local() {
+    return storage.head().blockNumber().max(storage.confirmedNumber());
+  }
+}

@@ -1,0 +1,121 @@
+package network.superblock.preconfirmation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import network.superblock.ethereum.Hash32;
+
+/** Decides when to ask for each missing list. It backs off, but never gives up. */
+final class FetchSchedule {
+
+  /** It tracks this many lists. The others follow when these are found. */
+  static final int MOST = 4096;
+
+  /** Lists that no peer has must not starve the others. */
+  private static final Comparator<FetchAttempt> BY_TRIES =
+      Comparator.comparingInt(FetchAttempt::count).thenComparingLong(FetchAttempt::number);
+
+  private static final Comparator<FetchAttempt> BY_TIME =
+      Comparator.comparing(FetchAttempt::next).thenComparingLong(FetchAttempt::number);
+
+  private final SdkConfig.Timeouts timeouts;
+  private final Map<Hash32, FetchAttempt> attempts = new LinkedHashMap<>();
+  private final NavigableSet<FetchAttempt> waiting = new TreeSet<>(BY_TIME);
+  private final NavigableSet<FetchAttempt> ready = new TreeSet<>(BY_TRIES);
+  private long numbered;
+  private int running;
+  private boolean wasFull;
+
+  /**
+   * Counts the requests for a list and holds the time of the next one.
+   *
+   * @param number of the list, in the order in which they were missed
+   */
+  private record FetchAttempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
+
+  /** A request to make now. {@code attempt} counts from 0 and selects the peer. */
+  record DueList(Hash32 hash, int attempt) {}
+
+  FetchSchedule(SdkConfig.Timeouts timeouts) {
+    this.timeouts = timeouts;
+  }
+
+  /**
+   * Replaces the set of missing lists.
+   *
+   * @param patience before a list is asked for the first time: gossip may be about to bring it
+   */
+  synchronized void miss(Collection<Hash32> missing, Instant now, Duration patience) {
+    var current = new HashSet<>(missing);
+    List.copyOf(attempts.keySet()).stream()
+        .filter(hash -> !current.contains(hash))
+        .forEach(this::found);
+    // Lists that did not fit last time are old, so gossip will not bring them.
+    var next = wasFull ? now : now.plus(patience);
+    for (var hash : missing) {
+      if (!attempts.containsKey(hash)) {
+        put(new FetchAttempt(hash, numbered++, 0, next, false));
+      }
+    }
+    wasFull = missing.size() >= MOST;
+  }
+
+  /** Returns the lists to ask for now, with at most {@code most} requests open. */
+  synchronized List<DueList> due(Instant now, int most) {
+    while (!waiting.isEmpty() && !now.isBefore(waiting.first().next())) {
+      ready.add(waiting.removeFirst());
+    }
+    var due = new ArrayList<DueList>();
+    while (running < most && !ready.isEmpty()) {
+      var attempt = ready.removeFirst();
+      due.add(new DueList(attempt.hash(), attempt.count()));
+      put(
+          new FetchAttempt(
+              attempt.hash(), attempt.number(), attempt.count() + 1, attempt.next(), true));
+    }
+    return due;
+  }
+
+  synchronized void failed(Hash32 hash, Instant now) {
+    var attempt = attempts.get(hash);
+    if (attempt == null) {
+      return;
+    }
+    found(hash);
+    var next = now.plus(timeouts.backOff(Math.max(attempt.count() - 1, 0)));
+    put(new FetchAttempt(hash, attempt.number(), attempt.count(), next, false));
+  }
+
+  synchronized void found(Hash32 hash) {
+    var gone = attempts.remove(hash);
+    if (gone == null) {
+      return;
+    }
+    if (gone.running()) {
+      running--;
+    }
+    waiting.remove(gone);
+    ready.remove(gone);
+  }
+
+  private void put(FetchAttempt attempt) {
+    attempts.put(attempt.hash(), attempt);
+    if (attempt.running()) {
+      running++;
+    } else {
+      waiting.add(attempt);
+    }
+  }
+
+  synchronized boolean isEmpty() {
+    return attempts.isEmpty();
+  }
+}

@@ -1,0 +1,159 @@
+package network.superblock.preconfirmation;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static network.superblock.preconfirmation.SdkMetrics.label;
+
+import com.google.protobuf.ByteString;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import network.superblock.libp2p.gossip.Gossip;
+import network.superblock.libp2p.gossip.PublishResult;
+import network.superblock.preconfirmation.SdkEvent.Origin;
+import network.superblock.preconfirmation.ssz.RawTxList;
+import network.superblock.preconfirmation.ssz.SignedCommitment;
+import network.superblock.preconfirmation.validation.TxListRules;
+import network.superblock.preconfirmation.validation.ValidationOutcome;
+import network.superblock.preconfirmation.validation.ValidationReason;
+
+/**
+ * Validates and stores a message before it sends it, so the node cannot contradict itself even
+ * after a crash. A message that reached no peer stays stored. See preconfirmation section 8.
+ */
+final class GossipPublisher {
+
+  private final SdkConfig config;
+  private final Gossip gossip;
+  private final GossipValidator validator;
+  private final CommitmentImporter importer;
+  private final WriterThread writer;
+  private final SdkMetrics metrics;
+
+  GossipPublisher(
+      SdkConfig config,
+      Gossip gossip,
+      GossipValidator validator,
+      CommitmentImporter importer,
+      WriterThread writer,
+      SdkMetrics metrics) {
+    this.config = config;
+    this.gossip = gossip;
+    this.validator = validator;
+    this.importer = importer;
+    this.writer = writer;
+    this.metrics = metrics;
+  }
+
+  CompletableFuture<PublishReceipt> publish(
+      Optional<SignedCommitment> signed, Optional<RawTxList> list) {
+    return store(signed, list)
+        .thenAccept(GossipPublisher::requireStored)
+        .thenCompose(_ -> send(signed, list));
+  }
+
+  private CompletableFuture<ValidationOutcome> store(
+      Optional<SignedCommitment> signed, Optional<RawTxList> list) {
+    var outcome = list.map(TxListRules::judge).orElse(ValidationOutcome.valid());
+    var named = signed.map(it -> it.preconfirmation().rawTxListHash());
+    if (named.isPresent() && list.isPresent() && !named.get().equals(list.get().hash())) {
+      outcome = ValidationOutcome.invalid(ValidationReason.TXLIST_HASH_MISMATCH);
+    }
+    if (!outcome.isValid()) {
+      return completedFuture(outcome);
+    }
+    if (signed.isEmpty()) {
+      return writer.submit(() -> importer.txList(list.orElseThrow(), Origin.LOCAL));
+    }
+    return validator.prepare(signed.get(), it -> importer.publish(it, list)).get();
+  }
+
+  private static void requireStored(ValidationOutcome outcome) {
+    var reason = outcome.reason();
+    if (outcome.isValid() || reason == ValidationReason.DUPLICATE) {
+      return;
+    }
+    if (reason == ValidationReason.BACKPRESSURE) {
+      throw new SdkException.Backpressure("no room for the list");
+    }
+    throw new SdkException.Validation(
+        reason.label(),
+        reason == ValidationReason.TOO_LATE ? "kept, but its slot is over" : "not published");
+  }
+
+  /** Sends the list first, because a peer that has the commitment looks for it. */
+  private CompletableFuture<PublishReceipt> send(
+      Optional<SignedCommitment> signed, Optional<RawTxList> list) {
+    var topics = config.protocols();
+    var first = list.map(it -> new TopicPayload(topics.txListTopic(), it.encode()));
+    var second = signed.map(it -> new TopicPayload(topics.commitmentTopic(), it.encode()));
+    var peers = completedFuture(Integer.MAX_VALUE);
+    for (var next : Stream.concat(first.stream(), second.stream()).toList()) {
+      peers =
+          peers.thenCompose(least -> sendToPeers(next, signed).thenApply(n -> Math.min(least, n)));
+    }
+    return peers.thenApply(
+        n -> new PublishReceipt(first.map(TopicPayload::id), second.map(TopicPayload::id), n));
+  }
+
+  /** Repeats until a peer has the message, and returns how many have it. */
+  private CompletionStage<Integer> sendToPeers(
+      TopicPayload message, Optional<SignedCommitment> signed) {
+    var topic = message.topic();
+    var attempts =
+        RetryConfig.<PublishResult>custom()
+            .maxAttempts(config.timeouts().publishAttempts())
+            .waitDuration(config.timeouts().publishRetry())
+            .retryOnResult(sent -> sent.recipients().isEmpty())
+            .retryOnException(_ -> false);
+    // resilience4j loses an exception that a later attempt throws, so return a failed future.
+    Supplier<CompletionStage<PublishResult>> attempt =
+        () -> completedFuture(message).thenCompose(it -> sendOnce(it, signed));
+    // The node's own timer would drop a waiting attempt when the node closes.
+    return Retry.of(topic, attempts.build())
+        .executeCompletionStage(ForkJoinPool.commonPool(), attempt)
+        .thenApply(sent -> {
+          if (!sent.recipients().isEmpty()) {
+            return sent.recipients().size();
+          }
+          throw sent.saturated().isEmpty()
+              ? new SdkException.MissingPeer("no peer listens to " + topic)
+              : new SdkException.Backpressure("the queues of all peers are full: " + topic);
+        });
+  }
+
+  private CompletionStage<PublishResult> sendOnce(
+      TopicPayload message, Optional<SignedCommitment> signed) {
+    var topic = message.topic();
+    if (signed.isPresent() && importer.isOver(signed.get().preconfirmation())) {
+      throw new SdkException.Timeout("the slot ended before a peer got " + topic);
+    }
+    return gossip
+        .publish(topic, message.payload())
+        .exceptionally(failure -> {
+          throw new SdkException.Network("gossip is closed to " + topic, failure);
+        })
+        .thenApply(sent -> {
+          count(message, sent);
+          return sent;
+        });
+  }
+
+  private void count(TopicPayload message, PublishResult sent) {
+    var failure = sent.saturated().isEmpty() ? "no_peers" : "saturated";
+    var outcome = sent.recipients().isEmpty() ? failure : "sent";
+    metrics.count(SdkMetrics.GOSSIP_PUBLISH, "topic", label(message.topic()), "outcome", outcome);
+    var bytes = (double) message.payload().size() * sent.recipients().size();
+    metrics.meters().counter(SdkMetrics.BYTES, "direction", "out").increment(bytes);
+  }
+
+  private record TopicPayload(String topic, ByteString payload) {
+    MessageId id() {
+      return MessageId.of(topic, payload);
+    }
+  }
+}

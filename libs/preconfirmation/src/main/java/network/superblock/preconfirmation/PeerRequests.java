@@ -1,0 +1,125 @@
+package network.superblock.preconfirmation;
+
+import static network.superblock.preconfirmation.SdkMetrics.label;
+
+import com.google.protobuf.ByteString;
+import io.micrometer.core.instrument.Timer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import network.superblock.ethereum.Hash32;
+import network.superblock.libp2p.peer.PeerId;
+import network.superblock.libp2p.reqresp.RequestProtocol;
+import network.superblock.libp2p.reqresp.RequestResult;
+import network.superblock.preconfirmation.ssz.CommitmentsPage;
+import network.superblock.preconfirmation.ssz.CommitmentsRequest;
+import network.superblock.preconfirmation.ssz.HeadRequest;
+import network.superblock.preconfirmation.ssz.MalformedSszException;
+import network.superblock.preconfirmation.ssz.PreconfHead;
+import network.superblock.preconfirmation.ssz.RawTxList;
+import network.superblock.preconfirmation.ssz.TxListRequest;
+
+/**
+ * Sends paced requests to peers and checks that each answer matches its request. It fails with an
+ * {@link SdkException}, and a wrong answer lowers the peer's score.
+ */
+final class PeerRequests {
+
+  private final P2pNode node;
+  private final ChainProtocols protocols;
+  private final RequestPacer pacer;
+  private final SdkMetrics metrics;
+
+  PeerRequests(P2pNode node, SdkConfig config, SdkMetrics metrics) {
+    this.node = node;
+
+    this.protocols = config.protocols();
+    this.pacer = new RequestPacer(config.pace());
+    this.metrics = metrics;
+  }
+
+  CompletableFuture<PreconfHead> head(PeerId peer) {
+    return ask(peer, protocols.head(), new HeadRequest().encode(), PreconfHead::decode);
+  }
+
+  CompletableFuture<CommitmentsPage> commitments(PeerId peer, CommitmentsRequest request) {
+    var body = request.encode();
+    return ask(peer, protocols.commitments(), body, page -> checked(request, page));
+  }
+
+  /** Fails with MissingData when the peer does not have the list. */
+  CompletableFuture<RawTxList> txList(PeerId peer, Hash32 hash) {
+    var body = new TxListRequest(hash).encode();
+    return ask(peer, protocols.txList(), body, list -> checked(hash, list));
+  }
+
+  private static CommitmentsPage checked(CommitmentsRequest request, ByteString answer) {
+    var page = CommitmentsPage.decode(answer);
+    if (page.commitments().size() > request.maxCount()) {
+      throw new MalformedSszException("more commitments than asked for");
+    }
+    var least = request.start();
+    for (var commitment : page.commitments()) {
+      var number = commitment.preconfirmation().blockNumber();
+      if (number.compareTo(least) < 0) {
+        throw new MalformedSszException("block " + number + " is not in order from " + least);
+      }
+      least = number.next();
+    }
+    return page;
+  }
+
+  private static RawTxList checked(Hash32 hash, ByteString answer) {
+    var list = RawTxList.decode(answer);
+    if (!list.hash().equals(hash)) {
+      throw new MalformedSszException("another list's name");
+    }
+    if (list.txList().isEmpty()) {
+      throw new SdkException.MissingData("no list " + hash);
+    }
+    if (list.txList().size() > RawTxList.MAX_TXLIST || !list.matches()) {
+      throw new MalformedSszException("not the list " + hash);
+    }
+    return list;
+  }
+
+  private <T> CompletableFuture<T> ask(
+      PeerId peer, RequestProtocol protocol, ByteString request, Function<ByteString, T> read) {
+    var wait = pacer.book(peer, protocol.name(), System.nanoTime()).toNanos();
+    var paced =
+        CompletableFuture.delayedExecutor(wait, TimeUnit.NANOSECONDS, Thread::startVirtualThread);
+    return CompletableFuture.supplyAsync(() -> exchange(peer, protocol, request, read), paced);
+  }
+
+  private <T> T exchange(
+      PeerId peer, RequestProtocol protocol, ByteString request, Function<ByteString, T> read) {
+    var name = label(protocol.name());
+    var latency = Timer.start();
+    var answer = node.host().request(peer, protocol, request).toCompletableFuture().join();
+    latency.stop(metrics.meters().timer(SdkMetrics.REQUEST_LATENCY, "protocol", name));
+    var outcome =
+        answer instanceof RequestResult.Failed failed ? label(failed.reason()) : "received";
+    metrics.count(SdkMetrics.REQUESTS, "protocol", name, "outcome", outcome);
+    try {
+      return switch (answer) {
+        case RequestResult.Received(var body) -> read.apply(body);
+        case RequestResult.Failed(var reason, var detail) -> throw failure(peer, reason, detail);
+      };
+    } catch (MalformedSszException e) {
+      node.failed(peer);
+      throw new SdkException.Decode(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private SdkException failure(PeerId peer, RequestResult.RequestFailure reason, String detail) {
+    return switch (reason) {
+      case NOT_CONNECTED -> new SdkException.MissingPeer("not connected: " + peer);
+      case TIMEOUT -> new SdkException.Timeout(detail);
+      case UNSUPPORTED, DROPPED -> new SdkException.Network(detail, null);
+      case INVALID -> {
+        node.failed(peer);
+        yield new SdkException.Decode(detail, null);
+      }
+    };
+  }
+}

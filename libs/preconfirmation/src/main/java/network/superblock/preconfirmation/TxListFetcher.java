@@ -1,0 +1,85 @@
+package network.superblock.preconfirmation;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.superblock.ethereum.Hash32;
+import network.superblock.libp2p.peer.PeerId;
+import network.superblock.preconfirmation.ssz.RawTxList;
+import network.superblock.preconfirmation.storage.PreconfirmationStorage;
+import network.superblock.preconfirmation.validation.ValidationOutcome;
+import network.superblock.preconfirmation.validation.ValidationReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches the lists that commitments name and gossip did not bring, from one peer after another.
+ */
+final class TxListFetcher {
+
+  private static final int LEAST_AT_ONCE = 16;
+  private static final int MOST_AT_ONCE = 32;
+
+  private final SdkConfig config;
+  private final FetchSchedule schedule;
+  private final PreconfirmationStorage storage;
+  private final PeerRequests requests;
+  private final Supplier<List<PeerId>> peers;
+  private final Function<RawTxList, CompletableFuture<ValidationOutcome>> store;
+  private final InstantSource clock;
+
+  TxListFetcher(
+      SdkConfig config,
+      FetchSchedule schedule,
+      PreconfirmationStorage storage,
+      PeerRequests requests,
+      Supplier<List<PeerId>> peers,
+      Function<RawTxList, CompletableFuture<ValidationOutcome>> store,
+      InstantSource clock) {
+    this.config = config;
+    this.schedule = schedule;
+    this.storage = storage;
+    this.requests = requests;
+    this.peers = peers;
+    this.store = store;
+    this.clock = clock;
+  }
+
+  /** Asks at once for the lists of old blocks. Gossip may still bring those of new blocks. */
+  void fetch(boolean isOld) {
+    if (peers.get().isEmpty()) {
+      return;
+    }
+    var delay = isOld ? Duration.ZERO : config.timeouts().firstBackOff();
+    schedule.miss(storage.missingTxLists(FetchSchedule.MOST), clock.instant(), delay);
+    askForDue();
+  }
+
+  boolean isIdle() {
+    return schedule.isEmpty();
+  }
+
+  private void askForDue() {
+    var present = peers.get();
+    if (present.isEmpty()) {
+      return;
+    }
+    var atOnce = Math.clamp(config.pace().asked(), LEAST_AT_ONCE, MOST_AT_ONCE);
+    for (var due : schedule.due(clock.instant(), atOnce)) {
+      var peer = present.get(Math.floorMod(due.hash().hashCode() + due.attempt(), present.size()));
+      var stored = requests.txList(peer, due.hash()).thenCompose(store);
+      var _ = stored.whenComplete((outcome, _) -> finish(due.hash(), outcome));
+    }
+  }
+
+  private void finish(Hash32 hash, @Nullable ValidationOutcome outcome) {
+    if (outcome != null && outcome.reason() != ValidationReason.BACKPRESSURE) {
+      schedule.found(hash);
+    } else {
+      schedule.failed(hash, clock.instant());
+    }
+    askForDue();
+  }
+}

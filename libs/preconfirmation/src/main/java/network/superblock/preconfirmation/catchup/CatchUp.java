@@ -1,0 +1,278 @@
+package network.superblock.preconfirmation.catchup;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.libp2p.peer.PeerId;
+import network.superblock.preconfirmation.HeadSyncStatus;
+import network.superblock.preconfirmation.SdkConfig;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.Announce;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.AskHead;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.AskPage;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.ReportGap;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.StartTimer;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.ExecutionSynced;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.HeadAnswered;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.HeadFailed;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.LocalAdvanced;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PageFailed;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PageJudged;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PageNotJudged;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.ParentMissing;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PeerJoined;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PeerLeft;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.Reorganised;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.TimerFired;
+import network.superblock.preconfirmation.ssz.UInt256;
+
+/**
+ * Decides how a node fetches the blocks that it missed. It asks peers for their heads, then fetches
+ * pages from those that claim more. It does no I/O and is confined to one thread.
+ */
+public final class CatchUp {
+
+  private static final int ASKED_AT_ONCE = 8;
+
+  /** After so many failures in a row, a peer's claim no longer keeps the node from being live. */
+  private static final int BELIEVED_FAILURES = 6;
+
+  private static final int STEP_BACK = 16;
+  private static final int MOST_STEPS_BACK = 8;
+
+  private sealed interface CatchUpPhase {}
+
+  private record Idle() implements CatchUpPhase {}
+
+  private record Discovering(Set<PeerId> awaited) implements CatchUpPhase {}
+
+  private record Fetching(PeerId peer) implements CatchUpPhase {}
+
+  private record BackingOff() implements CatchUpPhase {}
+
+  private record Live() implements CatchUpPhase {}
+
+  private final SdkConfig.Timeouts timeouts;
+  private final SortedSet<PeerId> peers = new TreeSet<>();
+  private final List<CatchUpEffect> effects = new ArrayList<>();
+
+  /** Holds the heads from the last discovery, without those of peers that failed since. */
+  private final SortedMap<PeerId, UInt256> claims = new TreeMap<>();
+
+  private CatchUpPhase phase = new Idle();
+  private UInt256 local = UInt256.ZERO;
+  private UInt256 highestClaim = UInt256.ZERO;
+  private long timer;
+  private long discoveries;
+  private int failures;
+
+  public CatchUp(SdkConfig.Timeouts timeouts) {
+    this.timeouts = timeouts;
+  }
+
+  public List<CatchUpEffect> on(CatchUpEvent event) {
+    effects.clear();
+    switch (event) {
+      case ExecutionSynced e -> restart(e.local(), failures);
+      case Reorganised e when !(phase instanceof Idle) -> restart(e.local(), 0);
+      case PeerJoined e -> join(e.peer());
+      case PeerLeft e -> leave(e.peer());
+      case HeadAnswered e -> claim(e.peer(), e.head());
+      case HeadFailed e -> stopAwaiting(e.peer());
+      case PageJudged e when isAsked(e.peer()) -> nextPage(e);
+      case PageFailed e when isAsked(e.peer()) -> fail(e.peer(), e.local(), false);
+      case PageNotJudged e when isAsked(e.peer()) -> {
+        local = local.max(e.local());
+        enter(new BackingOff(), timeouts.firstBackOff());
+      }
+      case LocalAdvanced e -> advance(e.local());
+      case ParentMissing _ when phase instanceof Live -> askHeads();
+      case TimerFired e when e.timer() == timer -> wakeUp();
+      case Reorganised _,
+          PageJudged _,
+          PageFailed _,
+          PageNotJudged _,
+          ParentMissing _,
+          TimerFired _ -> {}
+    }
+    return List.copyOf(effects);
+  }
+
+  private void restart(UInt256 from, int failuresSoFar) {
+    local = from;
+    failures = failuresSoFar;
+    effects.add(new Announce(new HeadSyncStatus.Discovering()));
+    askHeads();
+  }
+
+  /** Asks other peers each time, so that a few silent ones cannot hide the rest. */
+  private void askHeads() {
+    var all = new ArrayList<>(peers);
+    Collections.rotate(all, -Math.floorMod(discoveries++ * ASKED_AT_ONCE, Math.max(all.size(), 1)));
+    var asked = new TreeSet<>(all.stream().limit(ASKED_AT_ONCE).toList());
+    asked.forEach(peer -> effects.add(new AskHead(peer)));
+    claims.clear();
+    enter(new Discovering(asked), timeouts.bootstrap());
+  }
+
+  private void join(PeerId peer) {
+    peers.add(peer);
+    if (phase instanceof Discovering(var awaited)) {
+      awaited.add(peer);
+    }
+    if (!(phase instanceof Idle)) {
+      effects.add(new AskHead(peer));
+    }
+  }
+
+  private void leave(PeerId peer) {
+    peers.remove(peer);
+    if (phase instanceof Discovering) {
+      stopAwaiting(peer);
+    } else if (isAsked(peer)) {
+      fail(peer, local, false);
+    } else {
+      claims.remove(peer);
+    }
+  }
+
+  private void claim(PeerId peer, UInt256 head) {
+    switch (phase) {
+      case Discovering _ -> {
+        claims.put(peer, head);
+        stopAwaiting(peer);
+      }
+      // A late claim waits for the next discovery, or lying peers could keep displacing others.
+      case Fetching _, BackingOff _ -> highestClaim = highestClaim.max(head);
+      case Live _ when head.isAfter(local) -> {
+        claims.clear();
+        claims.put(peer, head);
+        if (failures > 0) {
+          askHeads();
+        } else {
+          endDiscovery();
+        }
+      }
+      case Idle _, Live _ -> {}
+    }
+  }
+
+  private void stopAwaiting(PeerId peer) {
+    if (!(phase instanceof Discovering(var awaited))) {
+      return;
+    }
+    awaited.remove(peer);
+    if (awaited.isEmpty() && !claims.isEmpty()) {
+      endDiscovery();
+    }
+  }
+
+  private void advance(UInt256 head) {
+    switch (phase) {
+      case Discovering _, BackingOff _ -> local = local.max(head);
+      case Live _ when !head.equals(local) -> {
+        local = head;
+        effects.add(new Announce(new HeadSyncStatus.Live(head)));
+      }
+      case Idle _, Fetching _, Live _ -> {}
+    }
+  }
+
+  private void wakeUp() {
+    switch (phase) {
+      case Discovering _ when !claims.isEmpty() -> endDiscovery();
+      case Discovering _, Live _ -> askHeads();
+      case BackingOff _ -> fetch();
+      case Idle _, Fetching _ -> {}
+    }
+  }
+
+  private void endDiscovery() {
+    highestClaim = Collections.max(claims.values());
+    fetch();
+  }
+
+  private void fetch() {
+    var source = nextSource();
+    if (source.isPresent()) {
+      askPage(source.get());
+    } else if (isBehind()) {
+      restart(local, failures);
+    } else {
+      goLive();
+    }
+  }
+
+  /** Starts further back after failures, because peers may have built on an earlier block. */
+  private void askPage(PeerId peer) {
+    phase = new Fetching(peer);
+    if (failures < BELIEVED_FAILURES) {
+      effects.add(new Announce(new HeadSyncStatus.Syncing(local, highestClaim)));
+    }
+    var start = local.next().minus(Math.min(failures, MOST_STEPS_BACK) * STEP_BACK);
+    effects.add(new AskPage(peer, start.max(UInt256.of(1))));
+  }
+
+  private void nextPage(PageJudged page) {
+    if (page.isNews() && page.local().isAfter(local)) {
+      local = page.local();
+      failures = 0;
+      fetch();
+    } else {
+      fail(page.peer(), page.local(), true);
+    }
+  }
+
+  /** A peer that did not answer may still have the missing blocks, so the node stays behind. */
+  private void fail(PeerId peer, UInt256 reached, boolean hasAnswered) {
+    local = local.max(reached);
+    claims.remove(peer);
+    failures++;
+    if (nextSource().isPresent()) {
+      enter(new BackingOff(), timeouts.backOff(failures - 1));
+    } else if (!hasAnswered && isBehind() && failures < BELIEVED_FAILURES) {
+      effects.add(new ReportGap(local, highestClaim));
+      enter(new BackingOff(), timeouts.backOff(failures));
+    } else {
+      goLive();
+    }
+  }
+
+  private void goLive() {
+    if (isBehind()) {
+      effects.add(new ReportGap(local, highestClaim));
+    } else {
+      failures = 0;
+    }
+    effects.add(new Announce(new HeadSyncStatus.Live(local)));
+    enter(new Live(), isBehind() ? timeouts.backOff(failures) : timeouts.longestBackOff());
+  }
+
+  private void enter(CatchUpPhase next, Duration wakeUp) {
+    phase = next;
+    effects.add(new StartTimer(++timer, wakeUp));
+  }
+
+  /** Picks the peer with the lowest head above ours, because a lying peer claims a high one. */
+  private Optional<PeerId> nextSource() {
+    return claims.entrySet().stream()
+        .filter(claim -> claim.getValue().isAfter(local))
+        .min(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
+  }
+
+  private boolean isAsked(PeerId peer) {
+    return phase.equals(new Fetching(peer));
+  }
+
+  private boolean isBehind() {
+    return highestClaim.isAfter(local);
+  }
+}

@@ -1,0 +1,111 @@
+package network.superblock.preconfirmation.lookahead;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+
+/**
+ * Parses a stream of server-sent events, and notes when the last byte came. Its body is {@code
+ * true} once the stream ends.
+ */
+final class EventReader implements BodySubscriber<Boolean> {
+
+  private final Consumer<String> events;
+  private final int most;
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private final StringBuilder data = new StringBuilder();
+  private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+  private Optional<Flow.Subscription> subscription = Optional.empty();
+  private boolean isAfterReturn;
+  private volatile long heard = System.nanoTime();
+
+  /**
+   * Fails the stream when {@code events} throws.
+   *
+   * @param most bytes of one event
+   */
+  EventReader(Consumer<String> events, int most) {
+    this.events = events;
+    this.most = most;
+  }
+
+  /** Returns the time since the last byte. */
+  Duration silence() {
+    return Duration.ofNanos(System.nanoTime() - heard);
+  }
+
+  @Override
+  public CompletionStage<Boolean> getBody() {
+    return end;
+  }
+
+  @Override
+  public void onSubscribe(Flow.Subscription given) {
+    subscription = Optional.of(given);
+    given.request(1);
+  }
+
+  @Override
+  public void onNext(List<ByteBuffer> buffers) {
+    heard = System.nanoTime();
+    try {
+      for (var buffer : buffers) {
+        while (buffer.hasRemaining()) {
+          take(buffer.get());
+        }
+      }
+      subscription.ifPresent(more -> more.request(1));
+    } catch (IOException | RuntimeException e) {
+      subscription.ifPresent(Flow.Subscription::cancel);
+      end.completeExceptionally(e);
+    }
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    end.completeExceptionally(failure);
+  }
+
+  @Override
+  public void onComplete() {
+    end.complete(true);
+  }
+
+  /** Lines end with a return, a line feed, or both. */
+  private void take(byte next) throws IOException {
+    var isSecond = isAfterReturn && next == '\n';
+    isAfterReturn = next == '\r';
+    if (isSecond) {
+      return;
+    }
+    if (next == '\r' || next == '\n') {
+      take(line.toString(StandardCharsets.UTF_8));
+      line.reset();
+    } else if (line.size() + data.length() < most) {
+      line.write(next);
+    } else {
+      throw new IOException("an event has more than " + most + " bytes");
+    }
+  }
+
+  private void take(String whole) {
+    if (whole.isEmpty()) {
+      if (!data.isEmpty()) {
+        events.accept(data.toString());
+      }
+      data.setLength(0);
+    } else if (whole.startsWith("data:")) {
+      var value = whole.substring("data:".length());
+      data.append(value.startsWith(" ") ? value.substring(1) : value).append('\n');
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package network.superblock.preconfirmation.lookahead;
+
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.preconfirmation.ssz.UInt256;
+
+/**
+ * Slots of equal length from a genesis on, whose signers take turns in a fixed order.
+ *
+ * <p>The commitment's timestamp selects the slot. The caller compares the commitment's window end
+ * with {@link Turn.Known#windowEnd()}.
+ *
+ * @param genesis when the first slot begins, seconds since 1970
+ * @param slotSeconds a slot's length
+ * @param signers of the first slots, and again from the beginning
+ */
+public record FixedLookahead(long genesis, long slotSeconds, List<Address> signers)
+    implements Lookahead {
+
+  public FixedLookahead {
+    signers = List.copyOf(signers);
+    if (genesis < 0) {
+      throw new IllegalArgumentException("genesis must not be negative");
+    }
+    if (slotSeconds <= 0) {
+      throw new IllegalArgumentException("a slot must last");
+    }
+    if (signers.isEmpty()) {
+      throw new IllegalArgumentException("somebody must have a turn");
+    }
+  }
+
+  @Override
+  public Turn turnOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
+    var time = timestamp.saturated();
+    if (time < genesis) {
+      return new Turn.Impossible();
+    }
+    var slot = (time - genesis) / slotSeconds;
+    var begin = genesis + slot * slotSeconds;
+    // A peer may send a time so large that the slot's end would overflow.
+    if (begin > Long.MAX_VALUE - slotSeconds) {
+      return new Turn.Impossible();
+    }
+    var signer = signers.get((int) (slot % signers.size()));
+    return new Turn.Known(signer, UInt256.of(begin + slotSeconds));
+  }
+}

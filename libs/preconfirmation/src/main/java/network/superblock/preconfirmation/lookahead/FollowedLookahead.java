@@ -1,0 +1,192 @@
+package network.superblock.preconfirmation.lookahead;
+
+import static io.github.resilience4j.core.IntervalFunction.ofExponentialBackoff;
+import static java.util.Objects.requireNonNull;
+
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import network.superblock.preconfirmation.ssz.UInt256;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads a schedule over HTTP and follows its events. It reads the whole schedule again after each
+ * interruption, and keeps the known turns meanwhile.
+ */
+public final class FollowedLookahead implements Lookahead, AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(FollowedLookahead.class);
+  private static final String EVENTS = "text/event-stream";
+  private static final int MOST_TURNS = 1 << 16;
+  private static final int MOST_BYTES = 1 << 20;
+
+  private final ScheduleSource source;
+  private final ScheduledLookahead known = new ScheduledLookahead(MOST_TURNS);
+  private final HttpClient http =
+      HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .executor(Executors.newVirtualThreadPerTaskExecutor())
+          .build();
+  private final CountDownLatch asked = new CountDownLatch(1);
+  private final Thread thread;
+  private volatile boolean hasWarned;
+
+  private FollowedLookahead(ScheduleSource source) {
+    this.source = source;
+    this.thread = Thread.ofVirtual().name("schedule").unstarted(this::run);
+  }
+
+  /** Starts following the source, and returns once the first read has succeeded or failed. */
+  public static FollowedLookahead follow(ScheduleSource source) {
+    var lookahead = new FollowedLookahead(source);
+    lookahead.thread.start();
+    try {
+      lookahead.asked.await();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return lookahead;
+  }
+
+  @Override
+  public Turn turnOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
+    return known.turnOf(timestamp, submissionWindowEnd);
+  }
+
+  /** Returns the Unix time at which the last known turn ends, or zero. */
+  public long end() {
+    return known.end();
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    http.shutdownNow();
+    try {
+      thread.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void run() {
+    var config =
+        RetryConfig.custom()
+            .maxAttempts(Integer.MAX_VALUE)
+            .intervalFunction(ofExponentialBackoff(source.firstPause(), 2, source.longestPause()))
+            .retryOnException(e -> !(e instanceof InterruptedException || thread.isInterrupted()));
+    var retry = Retry.of("schedule", config.build());
+    retry.getEventPublisher().onRetry(event -> failed(requireNonNull(event.getLastThrowable())));
+    try {
+      while (true) {
+        var hasEvents = retry.executeCallable(this::follow);
+        Thread.sleep(hasEvents ? source.firstPause() : source.longestPause());
+      }
+    } catch (Exception _) {
+      // Only closing ends the retries.
+    }
+  }
+
+  private void failed(Throwable failure) {
+    if (!hasWarned) {
+      log.warn("the schedule at {} is not followed: {}", source.address(), failure.getMessage());
+    }
+    hasWarned = true;
+    asked.countDown();
+  }
+
+  /** Returns when the events end, or with false if the source has none. */
+  private boolean follow() throws IOException, InterruptedException {
+    var whole = ScheduleDocument.parse(read());
+    whole.tell(known);
+    asked.countDown();
+    if (whole.lastEventId().isPresent()) {
+      listen(whole.lastEventId().get());
+    } else {
+      followed();
+    }
+    return whole.lastEventId().isPresent();
+  }
+
+  private void followed() {
+    if (hasWarned) {
+      log.info("the schedule at {} is followed again", source.address());
+    }
+    hasWarned = false;
+  }
+
+  private String read() throws IOException, InterruptedException {
+    var begun = System.nanoTime();
+    var answer =
+        http.sendAsync(
+            request("application/json").build(),
+            BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MOST_BYTES));
+    return await(answer, () -> source.answer().minusNanos(System.nanoTime() - begun)).body();
+  }
+
+  private void listen(String lastEventId) throws IOException, InterruptedException {
+    var reader = new EventReader(news -> ScheduleDocument.parse(news).tell(known), MOST_BYTES);
+    var request = request(EVENTS).header("Last-Event-ID", lastEventId).build();
+    BodyHandler<Boolean> body =
+        head -> {
+          if (!hasEvents(head)) {
+            return BodySubscribers.replacing(Boolean.FALSE);
+          }
+          followed();
+          return reader;
+        };
+    var answer = http.sendAsync(request, body);
+    if (!await(answer, () -> source.silence().minus(reader.silence())).body()) {
+      throw new IOException("it has no events");
+    }
+  }
+
+  private HttpRequest.Builder request(String type) {
+    return HttpRequest.newBuilder(source.address()).header("Accept", type);
+  }
+
+  private static boolean hasEvents(HttpResponse.ResponseInfo head) {
+    var type = head.headers().firstValue("Content-Type").orElse("");
+    return head.statusCode() == 200 && type.startsWith(EVENTS);
+  }
+
+  /** Gives up when no time is {@code left}. */
+  private static <T> HttpResponse<T> await(
+      CompletableFuture<HttpResponse<T>> answer, Supplier<Duration> left)
+      throws IOException, InterruptedException {
+    try {
+      while (left.get().isPositive()) {
+        try {
+          var response = answer.get(left.get().toNanos(), TimeUnit.NANOSECONDS);
+          if (response.statusCode() == 200) {
+            return response;
+          }
+          throw new IOException("it answers with status " + response.statusCode());
+        } catch (TimeoutException _) {
+          // Check the time left again, because new data may have extended it.
+        }
+      }
+      throw new IOException("it has fallen silent");
+    } catch (ExecutionException e) {
+      throw new IOException(String.valueOf(e.getCause()), e);
+    } finally {
+      answer.cancel(true);
+    }
+  }
+}

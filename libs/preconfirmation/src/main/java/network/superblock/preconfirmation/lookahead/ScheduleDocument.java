@@ -1,0 +1,86 @@
+package network.superblock.preconfirmation.lookahead;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A whole schedule or an update. The module's README describes the format.
+ *
+ * @param lastEventId the last event that it takes into account; none where there are no events
+ */
+record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
+
+  private static final JsonMapper JSON = JsonMapper.shared();
+
+  /** A turn without a signer is vacant. */
+  record TurnEntry(long start, long end, Optional<Address> signer) {}
+
+  /**
+   * Reads all of it or nothing.
+   *
+   * @throws IllegalArgumentException saying what is wrong
+   */
+  static ScheduleDocument parse(String json) {
+    var document = tree(json);
+    var turns = document.path("turns");
+    if (!turns.isArray()) {
+      throw new IllegalArgumentException("it has no list of \"turns\"");
+    }
+    var entries = new ArrayList<TurnEntry>();
+    for (var turn : turns) {
+      try {
+        entries.add(entry(turn));
+      } catch (IllegalArgumentException e) {
+        // The message names only the index, because the entry may be long.
+        throw new IllegalArgumentException("turn " + entries.size() + ": " + e.getMessage(), e);
+      }
+    }
+    return new ScheduleDocument(document.path("lastEventId").asStringOpt(), List.copyOf(entries));
+  }
+
+  void tell(ScheduledLookahead lookahead) {
+    for (var turn : turns) {
+      turn.signer()
+          .ifPresentOrElse(
+              signer -> lookahead.learn(turn.start(), turn.end(), signer),
+              () -> lookahead.learnVacant(turn.start(), turn.end()));
+    }
+  }
+
+  private static JsonNode tree(String json) {
+    try {
+      return JSON.readTree(json);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException("it is no JSON: " + e.getOriginalMessage(), e);
+    }
+  }
+
+  private static TurnEntry entry(JsonNode turn) {
+    var start = seconds(turn, "start");
+    var end = seconds(turn, "end");
+    if (end <= start) {
+      throw new IllegalArgumentException("it ends before it starts");
+    }
+    var signer = turn.path("signer");
+    if (signer.isNull()) {
+      return new TurnEntry(start, end, Optional.empty());
+    }
+    if (!signer.isString()) {
+      throw new IllegalArgumentException("it needs a \"signer\", an address or null");
+    }
+    return new TurnEntry(start, end, Optional.of(Address.fromHex(signer.stringValue())));
+  }
+
+  private static long seconds(JsonNode turn, String name) {
+    var value = turn.path(name);
+    if (!value.isIntegralNumber() || !value.canConvertToLong() || value.longValue() < 0) {
+      throw new IllegalArgumentException("it needs a \"" + name + "\" in seconds since 1970");
+    }
+    return value.longValue();
+  }
+}

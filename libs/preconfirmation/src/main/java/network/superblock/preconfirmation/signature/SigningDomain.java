@@ -1,0 +1,33 @@
+package network.superblock.preconfirmation.signature;
+
+import com.google.protobuf.ByteString;
+import java.nio.charset.StandardCharsets;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.preconfirmation.ssz.PreconfCommitment;
+
+/** The 32 bytes that every signature covers before the commitment. */
+public record SigningDomain(ByteString bytes) {
+
+  public static final SigningDomain DEFAULT = ofText("TAIKO_PRECONF_DOMAIN_PLACEHOLDER");
+
+  public SigningDomain {
+    if (bytes.size() != 32) {
+      throw new IllegalArgumentException("a signing domain has 32 bytes, not " + bytes.size());
+    }
+  }
+
+  public static SigningDomain ofText(String text) {
+    return new SigningDomain(ByteString.copyFrom(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The domain and the commitment's encoding. */
+  ByteString contentOf(PreconfCommitment commitment) {
+    return bytes.concat(commitment.encode());
+  }
+
+  /** keccak256 of the domain and the commitment's encoding: what is signed. */
+  public Hash32 digestOf(PreconfCommitment commitment) {
+    return Hash32.of(Keccak256.hash(contentOf(commitment).toByteArray()));
+  }
+}

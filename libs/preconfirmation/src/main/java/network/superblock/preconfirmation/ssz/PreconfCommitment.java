@@ -1,0 +1,18 @@
+package network.superblock.preconfirmation.ssz;
+
+import com.google.protobuf.ByteString;
+import network.superblock.ethereum.Address;
+
+/**
+ * A preconfirmation and the contract that slashes its signer for breaking it.
+ *
+ * @param slasherAddress the network's slashing contract
+ */
+public record PreconfCommitment(Preconfirmation preconfirmation, Address slasherAddress) {
+
+  public static final int SIZE = 317;
+
+  public ByteString encode() {
+    return new SszWriter(SIZE).bytes(preconfirmation.encode()).address(slasherAddress).done();
+  }
+}

@@ -1,0 +1,37 @@
+package network.superblock.preconfirmation.storage;
+
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.preconfirmation.ssz.Preconfirmation;
+import network.superblock.preconfirmation.ssz.SignedCommitment;
+import network.superblock.preconfirmation.ssz.UInt256;
+
+/**
+ * A commitment whose signer was recovered.
+ *
+ * @param hash of its preconfirmation: its name, and what its child calls its parent
+ * @param signed in canonical form
+ */
+public record KnownCommitment(Hash32 hash, Address signer, SignedCommitment signed) {
+
+  public static KnownCommitment of(Address signer, SignedCommitment canonical) {
+    return new KnownCommitment(canonical.preconfirmation().hash(), signer, canonical);
+  }
+
+  public Preconfirmation preconfirmation() {
+    return signed.preconfirmation();
+  }
+
+  public UInt256 blockNumber() {
+    return preconfirmation().blockNumber();
+  }
+
+  /** A signer may sign only one commitment with this key. */
+  public PromiseKey promise() {
+    return new PromiseKey(signer, preconfirmation().submissionWindowEnd(), blockNumber());
+  }
+
+  public Hash32 parent() {
+    return preconfirmation().parentPreconfirmationHash();
+  }
+}

@@ -1,0 +1,131 @@
+package network.superblock.preconfirmation.validation;
+
+import static network.superblock.preconfirmation.validation.ValidationOutcome.ignored;
+import static network.superblock.preconfirmation.validation.ValidationOutcome.invalid;
+import static network.superblock.preconfirmation.validation.ValidationOutcome.pending;
+import static network.superblock.preconfirmation.validation.ValidationOutcome.valid;
+import static network.superblock.preconfirmation.validation.ValidationOutcome.validHere;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import network.superblock.ethereum.Hash32;
+import network.superblock.preconfirmation.SdkConfig;
+import network.superblock.preconfirmation.lookahead.Lookahead;
+import network.superblock.preconfirmation.lookahead.Turn;
+import network.superblock.preconfirmation.ssz.Preconfirmation;
+import network.superblock.preconfirmation.ssz.SignedCommitment;
+import network.superblock.preconfirmation.ssz.UInt256;
+import network.superblock.preconfirmation.storage.ConfirmedTip;
+import network.superblock.preconfirmation.storage.KnownCommitment;
+
+/** Judges commitments: the table of preconfirmation section 5, row by row. */
+public record CommitmentRules(
+    SdkConfig config, Lookahead lookahead, LinkRule links, InstantSource clock) {
+
+  /** A block may be one L1 slot ahead of this node's clock. */
+  private static final Duration AHEAD = Duration.ofSeconds(12);
+
+  /** Runs the checks that need neither the signer nor the parent. */
+  public ValidationOutcome judgeForm(SignedCommitment signed) {
+    var preconfirmation = signed.preconfirmation();
+    if (!preconfirmation.eop() && !preconfirmation.namesTxList()) {
+      return invalid(ValidationReason.PRECONF_BASIC);
+    }
+    return signed.commitment().slasherAddress().equals(config.slasher())
+        ? valid()
+        : invalid(ValidationReason.SLASHER_MISMATCH);
+  }
+
+  /**
+   * Validates a well-formed commitment against the tip, the schedule and its parent.
+   *
+   * @param parent the commitment that it names, if it is known
+   */
+  public ValidationOutcome judge(
+      KnownCommitment child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
+    if (tip.isPresent() && !child.blockNumber().isAfter(tip.get().blockNumber())) {
+      return ignored(ValidationReason.STALE);
+    }
+    var turn = judgeTurn(child);
+    if (!turn.isValid()) {
+      return turn;
+    }
+    var link = judgeLink(child.preconfirmation(), parent, tip);
+    return link.isValid() ? turn : link;
+  }
+
+  /** Checks the signer and the time against the schedule. */
+  public ValidationOutcome judgeTurn(KnownCommitment commitment) {
+    var promised = commitment.preconfirmation();
+    var turn = lookahead.turnOf(promised.timestamp(), promised.submissionWindowEnd());
+    var outcome =
+        switch (turn) {
+          case Turn.Unknown _ -> pending(ValidationReason.MISSING_SCHEDULE);
+          case Turn.Impossible _ -> invalid(ValidationReason.WRONG_SLOT_SIGNER);
+          case Turn.Known(var signer, var _) when !signer.equals(commitment.signer()) ->
+              invalid(ValidationReason.WRONG_SLOT_SIGNER);
+          case Turn.Known known -> judgeTime(known, promised);
+        };
+    var soft = config.rules().gossipsubValidationSoftFail();
+    return soft && outcome.penalize() ? pending(outcome.reason()) : outcome;
+  }
+
+  private ValidationOutcome judgeTime(Turn.Known turn, Preconfirmation promised) {
+    var drift = turn.windowEnd().value().subtract(promised.submissionWindowEnd().value()).abs();
+    var grace = BigInteger.valueOf(config.rules().executorSlotGrace().toSeconds());
+    if (drift.compareTo(grace) > 0) {
+      return invalid(ValidationReason.SLOT_DRIFT);
+    }
+    // The head is taken from the latest slot, so a far-future commitment would hide all others.
+    if (isAhead(promised)) {
+      return pending(ValidationReason.MISSING_SCHEDULE);
+    }
+    return drift.signum() == 0 ? valid() : validHere(ValidationReason.SLOT_GRACE);
+  }
+
+  private boolean isAhead(Preconfirmation promised) {
+    var latest = clock.instant().plus(AHEAD).getEpochSecond();
+    return promised.timestamp().isAfter(UInt256.of(Math.max(latest, 0)));
+  }
+
+  private ValidationOutcome judgeLink(
+      Preconfirmation child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
+    if (child.parentPreconfirmationHash().equals(Hash32.ZERO)) {
+      return child.blockNumber().isZero() ? valid() : ignored(ValidationReason.ZERO_PARENT);
+    }
+    if (parent.isPresent()) {
+      return judgeStep(parent.get().preconfirmation(), child);
+    }
+    // L1 has confirmed the tip, so its child needs no parent commitment.
+    var followsTip = tip.filter(t -> t.blockNumber().next().equals(child.blockNumber()));
+    if (followsTip.isEmpty()) {
+      return pending(ValidationReason.MISSING_PARENT);
+    }
+    var named = followsTip.get().preconfirmation();
+    return named.isEmpty() || named.get().equals(child.parentPreconfirmationHash())
+        ? valid()
+        : invalid(ValidationReason.PARENT_HASH_MISMATCH);
+  }
+
+  private ValidationOutcome judgeStep(Preconfirmation parent, Preconfirmation child) {
+    var isNext = parent.blockNumber().next().equals(child.blockNumber());
+    var afterEop =
+        config.rules().sameNumberAfterEop()
+            && parent.eop()
+            && !parent.namesTxList()
+            && parent.blockNumber().equals(child.blockNumber());
+    if (!isNext && !afterEop) {
+      return judgeNumber(parent, child);
+    }
+    return links.allows(parent, child) ? valid() : invalid(ValidationReason.BLOCK_PARAMS);
+  }
+
+  /** A peer with a higher tip may forward a jump in good faith, so only a step back is invalid. */
+  private static ValidationOutcome judgeNumber(Preconfirmation parent, Preconfirmation child) {
+    return child.blockNumber().isAfter(parent.blockNumber())
+        ? ignored(ValidationReason.BLOCK_NUMBER)
+        : invalid(ValidationReason.BLOCK_NUMBER);
+  }
+}

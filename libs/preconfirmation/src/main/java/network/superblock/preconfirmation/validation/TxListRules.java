@@ -1,0 +1,25 @@
+package network.superblock.preconfirmation.validation;
+
+import network.superblock.ethereum.Hash32;
+import network.superblock.preconfirmation.ssz.RawTxList;
+
+/** Judges transaction lists. See preconfirmation section 5. */
+public final class TxListRules {
+
+  private TxListRules() {}
+
+  public static ValidationOutcome judge(RawTxList list) {
+    if (list.txList().isEmpty()) {
+      return ValidationOutcome.invalid(ValidationReason.EMPTY_TXLIST);
+    }
+    if (list.hash().equals(Hash32.ZERO)) {
+      return ValidationOutcome.invalid(ValidationReason.ZERO_HASH_TXLIST);
+    }
+    if (list.txList().size() > RawTxList.MAX_TXLIST) {
+      return ValidationOutcome.invalid(ValidationReason.TXLIST_TOO_LARGE);
+    }
+    return list.matches()
+        ? ValidationOutcome.valid()
+        : ValidationOutcome.invalid(ValidationReason.TXLIST_HASH_MISMATCH);
+  }
+}

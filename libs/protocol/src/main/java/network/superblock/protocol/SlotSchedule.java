@@ -1,0 +1,56 @@
+package network.superblock.protocol;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * When each slot starts, seals and ends. See docs/protocol.md, "Time".
+ *
+ * @param genesis when slot 1 starts; every service of one network must agree on it
+ * @param duration a slot's length
+ * @param sealCutover how far into the slot it stops taking cross-chain transactions
+ * @param scpTimer how long the participants have to vote before their xT aborts
+ */
+public record SlotSchedule(
+    Instant genesis, Duration duration, Duration sealCutover, Duration scpTimer) {
+
+  public SlotSchedule {
+    if (!scpTimer.isPositive()) {
+      throw new IllegalArgumentException("SCP timer must be positive");
+    }
+    if (scpTimer.compareTo(sealCutover) >= 0) {
+      throw new IllegalArgumentException("SCP timer must be shorter than the seal cutover");
+    }
+    if (sealCutover.compareTo(duration) >= 0) {
+      throw new IllegalArgumentException("seal cutover must lie before the slot's end");
+    }
+  }
+
+  /** The slot in progress at {@code now}; slot 0 before genesis. */
+  public Slot slotAt(Instant now) {
+    return now.isBefore(genesis)
+        ? new Slot(0)
+        : new Slot(Duration.between(genesis, now).toNanos() / duration.toNanos() + 1);
+  }
+
+  /**
+   * The slot that takes xTs at {@code now}: the first one whose cutover lies ahead. In the log a
+   * slot starts at the cutover of the one before.
+   */
+  public Slot openAt(Instant now) {
+    var slot = slotAt(now);
+    return now.isBefore(cutoverOf(slot)) ? slot : slot.next();
+  }
+
+  public Instant startOf(Slot slot) {
+    return genesis.plusNanos(Math.multiplyExact(duration.toNanos(), slot.value() - 1));
+  }
+
+  public Instant cutoverOf(Slot slot) {
+    return startOf(slot).plus(sealCutover);
+  }
+
+  public Instant endOf(Slot slot) {
+    return startOf(slot.next());
+  }
+}

@@ -1,0 +1,96 @@
+package network.superblock.protocol.block;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.block.BundleProgress.Owed;
+import network.superblock.protocol.block.BundleProgress.Started;
+import network.superblock.protocol.block.BundleProgress.VotedOn;
+import network.superblock.protocol.block.ChainInput.BlockSent;
+import network.superblock.protocol.block.ChainInput.CandidateSent;
+import network.superblock.protocol.block.ChainInput.Sent;
+import network.superblock.protocol.block.ChainState.Known;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.L2Block;
+
+/** Says whether a block's parent and number let it become the rollup's next block. */
+sealed interface BlockEligibility {
+
+  /** The block is next, and must hold exactly these xTs. */
+  record Due(SortedMap<InstanceId, Bundle> xts) implements BlockEligibility {
+
+    public Due {
+      xts = Collections.unmodifiableSortedMap(new TreeMap<>(xts));
+    }
+
+    private Due with(InstanceId instance, Bundle bundle) {
+      var more = new TreeMap<>(xts);
+      more.put(instance, bundle);
+      return new Due(more);
+    }
+  }
+
+  /** The block must wait for an earlier block, or for a record that was not read yet. */
+  record Early() implements BlockEligibility {}
+
+  record Refused(BlockFault fault, String detail) implements BlockEligibility {}
+
+  /** The block needs no verdict: its vote no longer counts, or it is older than this store. */
+  record Past() implements BlockEligibility {}
+
+  /** Places a block on the chain. {@code before} lists the earlier blocks that also wait. */
+  static BlockEligibility of(Sent sent, List<Sent> before, Known chain) {
+    return switch (sent) {
+      case BlockSent block -> onHead(block.block(), before, chain);
+      case CandidateSent candidate -> ofCandidate(candidate, before, chain);
+    };
+  }
+
+  private static BlockEligibility ofCandidate(CandidateSent sent, List<Sent> before, Known chain) {
+    var instance = sent.candidate().instance();
+    var vote = sent.candidate().vote();
+    if (instance.compareTo(chain.next()) >= 0) {
+      return new Early();
+    }
+    return switch (chain.xts().get(instance)) {
+      case Started run when vote.isAfter(run.released()) -> {
+        var place = onHead(sent.block(), before, chain);
+        yield place instanceof Due due ? due.with(instance, run.bundle()) : place;
+      }
+      case VotedOn run when vote.isAfter(run.candidate().vote()) -> new Early();
+      case null -> new Past();
+      case Started _, VotedOn _, Owed _ -> new Past();
+    };
+  }
+
+  private static BlockEligibility onHead(L2Block block, List<Sent> before, Known chain) {
+    var head = chain.head();
+    if (block.number().compareTo(chain.since()) <= 0) {
+      return new Past();
+    }
+    var last = "the last accepted block is " + head.number() + ", " + head.hash();
+    if (block.number().compareTo(head.number()) <= 0) {
+      return new Refused(BlockFault.HEIGHT_TAKEN, last);
+    }
+    if (hasParentAmong(before, block)) {
+      return new Early();
+    }
+    if (!block.parentHash().equals(head.hash())) {
+      return new Refused(BlockFault.WRONG_PARENT, last);
+    }
+    if (chain.hasOpenVote()) {
+      return new Early();
+    }
+    var xts = new TreeMap<InstanceId, Bundle>();
+    chain.owed().forEach((instance, run) -> xts.put(instance, run.bundle()));
+    return new Due(xts);
+  }
+
+  private static boolean hasParentAmong(List<Sent> before, L2Block child) {
+    return before.stream()
+        .anyMatch(
+            sent -> sent instanceof BlockSent && sent.block().hash().equals(child.parentHash()));
+  }
+}

@@ -1,0 +1,117 @@
+package network.superblock.protocol.block;
+
+import static network.superblock.protocol.block.InvalidBlockException.require;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxEvent;
+import network.superblock.protocol.mailbox.MailboxEvent.Begun;
+import network.superblock.protocol.mailbox.MailboxEvent.Ended;
+import network.superblock.protocol.message.XtRequest;
+
+/**
+ * Reads a block's top: for each xT the coordinator's {@code begin} and the xT's own transactions,
+ * then one {@code end}. It recognises the coordinator's calls by the mailbox's logs, because anyone
+ * can send such a call, which then fails and logs nothing.
+ */
+final class BlockTop {
+
+  private final ExpectedBlock expected;
+  private final List<MinedTransaction> transactions;
+  private final XtMessages messages;
+  private int next;
+
+  private BlockTop(ExpectedBlock expected, List<MinedTransaction> transactions) {
+    this.expected = expected;
+    this.transactions = transactions;
+    this.messages = new XtMessages(expected);
+  }
+
+  /** Checks that the top holds exactly the expected xTs, in order, and returns their messages. */
+  static XtMessages messages(ExpectedBlock expected, List<MinedTransaction> transactions)
+      throws InvalidBlockException {
+    var top = new BlockTop(expected, transactions);
+    top.read();
+    return top.messages;
+  }
+
+  private void read() throws InvalidBlockException {
+    while (next < transactions.size() && transactions.get(next).isDeposit()) {
+      next++;
+    }
+    requireOthers(transactions.subList(0, next));
+    for (var bundle : expected.bundles().entrySet()) {
+      var accesses = new ArrayList<List<MailboxAccess>>();
+      for (var xt : bundle.getValue().xts()) {
+        accesses.add(leg(xt));
+      }
+      messages.add(bundle.getKey(), bundle.getValue(), accesses);
+    }
+    if (!expected.xts().isEmpty()) {
+      requireCall(new Ended(), BlockFault.STRAY_COORDINATOR_CALL);
+    }
+    requireOthers(transactions.subList(next, transactions.size()));
+  }
+
+  private void requireCall(MailboxEvent call, BlockFault otherwise) throws InvalidBlockException {
+    require(
+        next < transactions.size() && transactions.get(next).events().equals(List.of(call)),
+        otherwise,
+        "transaction " + next + " is not " + call);
+    next++;
+  }
+
+  /** Reads the xT's {@code begin} and transactions, and returns their mailbox accesses. */
+  private List<MailboxAccess> leg(XtRequest xt) throws InvalidBlockException {
+    var id = xt.id();
+    requireCall(new Begun(id), BlockFault.MISSING_XT);
+    var accesses = new ArrayList<MailboxAccess>();
+    for (var own : xt.transactionsOn(expected.chain())) {
+      require(
+          next < transactions.size() && transactions.get(next).signed().equals(own),
+          BlockFault.MISSING_XT,
+          "transaction " + next + " is not the next one of xT " + id);
+      var transaction = transactions.get(next);
+      require(
+          transaction.succeeded(),
+          BlockFault.FAILED_XT_TRANSACTION,
+          "transaction " + next + " of xT " + id + " failed");
+      for (var event : transaction.events()) {
+        if (!(event instanceof MailboxAccess access)) {
+          throw strayCall(event);
+        }
+        accesses.add(access);
+      }
+      next++;
+    }
+    return accesses;
+  }
+
+  private void requireOthers(List<MinedTransaction> others) throws InvalidBlockException {
+    var legs = new HashSet<Bytes>();
+    for (var xt : expected.xts()) {
+      legs.addAll(xt.transactionsOn(expected.chain()));
+    }
+    for (var other : others) {
+      require(
+          !legs.contains(other.signed()),
+          BlockFault.STRAY_XT_TRANSACTION,
+          "a transaction of an xT is in the wrong place");
+      for (var event : other.events()) {
+        if (!(event instanceof MailboxAccess)) {
+          throw strayCall(event);
+        }
+        throw new InvalidBlockException(
+            BlockFault.STRAY_MESSAGE, event + " stands outside the xTs");
+      }
+    }
+  }
+
+  private static InvalidBlockException strayCall(MailboxEvent event) {
+    return new InvalidBlockException(
+        BlockFault.STRAY_COORDINATOR_CALL, event + " stands in the wrong place");
+  }
+}

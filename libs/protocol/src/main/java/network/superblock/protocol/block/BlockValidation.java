@@ -1,0 +1,139 @@
+package network.superblock.protocol.block;
+
+import static network.superblock.protocol.block.InvalidBlockException.require;
+import static network.superblock.protocol.block.InvalidBlockException.requireEqual;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.MalformedAbiException;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.trie.OrderedRoot;
+import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.block.BlockValidity.Valid;
+import network.superblock.protocol.mailbox.MailboxEvent;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.XtRequest;
+
+/**
+ * Checks a real block by the evidence that its sequencer sends with it: header, top, receipts and
+ * the mailbox's storage. Only an execution client can check that the transactions lead to its
+ * state. See docs/protocol.md, "Verdicts".
+ */
+public final class BlockValidation implements BlockCheck {
+
+  private final Address mailbox;
+  private final SlotSchedule schedule;
+
+  /** Checks the blocks of the rollup whose mailbox contract has this address. */
+  public BlockValidation(Address mailbox, SlotSchedule schedule) {
+    this.mailbox = mailbox;
+    this.schedule = schedule;
+  }
+
+  @Override
+  public BlockValidity check(ExpectedBlock expected, L2Block block) {
+    try {
+      requireXts(expected, block);
+      var ethereum = decoded(block);
+      requireHeader(expected, block, ethereum);
+      var transactions = transactions(block, ethereum);
+      var messages = BlockTop.messages(expected, transactions);
+      var roots = messages.roots();
+      MailboxProofs.requireRoots(roots, mailbox, ethereum.header().stateRoot(), block.evidence());
+      var head = new ChainHead(block.number(), block.hash(), ethereum.header().timestamp(), roots);
+      return new Valid(head, messages.digests());
+    } catch (InvalidBlockException invalid) {
+      return invalid.toValidity();
+    }
+  }
+
+  private static void requireXts(ExpectedBlock expected, L2Block block)
+      throws InvalidBlockException {
+    var due = expected.xts().stream().map(XtRequest::id).toList();
+    if (due.equals(block.includedXts())) {
+      return;
+    }
+    for (var xt : block.includedXts()) {
+      require(due.contains(xt), BlockFault.NOT_DECIDED, "xT " + xt + " has no place in the block");
+    }
+    requireEqual(due, block.includedXts(), BlockFault.MISSING_XT);
+  }
+
+  private static EthereumBlock decoded(L2Block block) throws InvalidBlockException {
+    try {
+      return EthereumBlock.decode(block.block());
+    } catch (MalformedRlpException malformed) {
+      throw new InvalidBlockException(BlockFault.MALFORMED_BLOCK, malformed.reason());
+    }
+  }
+
+  private void requireHeader(ExpectedBlock expected, L2Block block, EthereumBlock ethereum)
+      throws InvalidBlockException {
+    var header = ethereum.header();
+    var parent = expected.parent();
+    requireEqual(block.hash(), header.hash(), BlockFault.WRONG_HASH);
+    requireEqual(parent.number().next(), block.number(), BlockFault.WRONG_NUMBER);
+    requireEqual(parent.number().next(), header.number(), BlockFault.WRONG_NUMBER);
+    requireEqual(parent.hash(), block.parentHash(), BlockFault.WRONG_PARENT);
+    requireEqual(parent.hash(), header.parentHash(), BlockFault.WRONG_PARENT);
+    requireTime(expected, block, header.timestamp());
+    requireEqual(
+        ethereum.transactionsRoot(), header.transactionsRoot(), BlockFault.WRONG_TRANSACTIONS_ROOT);
+  }
+
+  private void requireTime(ExpectedBlock expected, L2Block block, Instant timestamp)
+      throws InvalidBlockException {
+    var parent = expected.parent().timestamp();
+    require(
+        timestamp.isAfter(parent),
+        BlockFault.WRONG_TIMESTAMP,
+        timestamp + " is not later than its parent's " + parent);
+    require(
+        !timestamp.isAfter(expected.latest()),
+        BlockFault.FROM_THE_FUTURE,
+        timestamp + " lies behind " + expected.latest());
+    requireEqual(schedule.slotAt(timestamp), block.slot(), BlockFault.WRONG_SLOT);
+  }
+
+  private List<MinedTransaction> transactions(L2Block block, EthereumBlock ethereum)
+      throws InvalidBlockException {
+    var receipts = block.evidence().receipts();
+    var transactions = ethereum.transactions();
+    require(
+        receipts.size() == transactions.size(),
+        BlockFault.MALFORMED_RECEIPTS,
+        receipts.size() + " receipts of " + transactions.size() + " transactions");
+    requireEqual(
+        OrderedRoot.of(receipts), ethereum.header().receiptsRoot(), BlockFault.WRONG_RECEIPTS_ROOT);
+    var mined = new ArrayList<MinedTransaction>();
+    for (var i = 0; i < receipts.size(); i++) {
+      mined.add(mined(block.chain(), transactions.get(i), receipts.get(i)));
+    }
+    return mined;
+  }
+
+  private MinedTransaction mined(ChainId chain, Bytes transaction, Bytes encoded)
+      throws InvalidBlockException {
+    try {
+      var receipt = Receipt.decode(encoded);
+      var events = new ArrayList<MailboxEvent>();
+      for (var log : receipt.logs()) {
+        if (log.contract().equals(mailbox)) {
+          MailboxEvent.read(chain, log.topics(), log.data()).ifPresent(events::add);
+        }
+      }
+      return new MinedTransaction(transaction, receipt.succeeded(), events);
+    } catch (MalformedRlpException malformed) {
+      throw new InvalidBlockException(BlockFault.MALFORMED_RECEIPTS, malformed.reason());
+    } catch (MalformedAbiException malformed) {
+      throw new InvalidBlockException(BlockFault.STRAY_MESSAGE, malformed.reason());
+    }
+  }
+}

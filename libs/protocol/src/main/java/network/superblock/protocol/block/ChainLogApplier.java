@@ -1,0 +1,155 @@
+package network.superblock.protocol.block;
+
+import java.util.Collections;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.block.BundleProgress.Committed;
+import network.superblock.protocol.block.BundleProgress.Inherited;
+import network.superblock.protocol.block.BundleProgress.Owed;
+import network.superblock.protocol.block.BundleProgress.Started;
+import network.superblock.protocol.block.BundleProgress.VotedOn;
+import network.superblock.protocol.block.ChainState.Executing;
+import network.superblock.protocol.block.ChainState.Known;
+import network.superblock.protocol.block.ChainState.Unknown;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.Decision.Abort;
+import network.superblock.protocol.message.Decision.Commit;
+import network.superblock.protocol.message.Decision.CountedVote;
+import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.LeaderClaim;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+
+/** Applies the slot topic to one rollup's chain. A repeated record changes nothing. */
+final class ChainLogApplier {
+
+  private ChainLogApplier() {}
+
+  /**
+   * Says whether the chain must restart from the ledger. It must if the rollup is new, has a later
+   * anchor, or the store has lost accepted blocks.
+   */
+  static boolean startsAnew(ChainState state, SlotOpening opening) {
+    return switch (state) {
+      case Unknown s -> opening.ledger().rollups().containsKey(s.chain());
+      case Executing s -> startsAnew(s.known(), opening);
+      case Known s -> {
+        var rollup = opening.ledger().rollups().get(s.chain());
+        yield rollup != null && rollup.head().number().compareTo(s.head().number()) > 0;
+      }
+    };
+  }
+
+  /**
+   * Starts the chain at the ledger's last accepted block. The chain stays unknown until a later
+   * slot if the store has not read the start of every outstanding xT.
+   */
+  static ChainState start(ChainState state, SlotOpening opening) {
+    var chain = state.chain();
+    var rollup = Objects.requireNonNull(opening.ledger().rollups().get(chain));
+    var outstanding = new TreeMap<>(startedIn(state));
+    outstanding.keySet().retainAll(rollup.outstanding().keySet());
+    if (outstanding.size() < rollup.outstanding().size()) {
+      return new Unknown(chain, state.term(), state.waiting());
+    }
+    var head = head(rollup);
+    return new Known(
+        chain,
+        state.term(),
+        head.number(),
+        head,
+        new InstanceId(opening.slot(), new SequenceNumber(0)),
+        outstanding,
+        state.waiting());
+  }
+
+  private static SortedMap<InstanceId, BundleProgress> startedIn(ChainState state) {
+    return switch (state) {
+      case Unknown _ -> Collections.emptySortedMap();
+      case Known known -> known.xts();
+      case Executing executing -> executing.known().xts();
+    };
+  }
+
+  private static ChainHead head(RollupLedger rollup) {
+    var mailbox = rollup.settled().mailbox();
+    for (var accepted : rollup.accepted().values()) {
+      mailbox = mailbox.updatedBy(accepted.mailbox());
+    }
+    var head = rollup.head();
+    return new ChainHead(head.number(), head.hash(), head.timestamp(), mailbox);
+  }
+
+  static Known fold(Known chain, SlotRecord record) {
+    return switch (record) {
+      case Opens opens -> reached(chain, new InstanceId(opens.slot(), new SequenceNumber(0)));
+      case StartSc start when start.instance().compareTo(chain.next()) < 0 -> chain;
+      case StartSc start -> {
+        var id = start.instance();
+        var after = reached(chain, new InstanceId(id.slot(), id.sequence().next()));
+        yield start.bundle().concerns(chain.chain())
+            ? after.with(id, new Started(start.bundle(), VoteNumber.NONE))
+            : after;
+      }
+      case VoteReleased released when released.chain().equals(chain.chain()) ->
+          release(chain, released);
+      case Decided decided -> decide(chain, decided);
+      case VoteReleased _, AdoptCandidate _, RequestSeal _, SlotClosed _, LeaderClaim _ -> chain;
+    };
+  }
+
+  private static Known reached(Known chain, InstanceId next) {
+    return next.compareTo(chain.next()) > 0 ? chain.upTo(next) : chain;
+  }
+
+  private static Known release(Known chain, VoteReleased released) {
+    var number = released.number();
+    return switch (chain.xts().get(released.instance())) {
+      case Started run when number.isAfter(run.released()) ->
+          chain.with(released.instance(), new Started(run.bundle(), number));
+      case VotedOn run when !run.candidate().vote().isAfter(number) ->
+          chain.with(released.instance(), new Started(run.bundle(), number));
+      case null -> chain;
+      case Started _, VotedOn _, Owed _ -> chain;
+    };
+  }
+
+  private static Known decide(Known chain, Decided decided) {
+    var instance = decided.instance();
+    var run = chain.xts().get(instance);
+    if (run == null || run instanceof Owed) {
+      return chain;
+    }
+    return switch (decided.decision()) {
+      case Abort _ -> chain.without(instance);
+      case Commit(var votes) ->
+          chain.with(
+              instance,
+              run instanceof VotedOn(var bundle, var candidate)
+                  ? new Committed(bundle, candidate)
+                  : inherited(chain.chain(), run.bundle(), votes));
+    };
+  }
+
+  private static Inherited inherited(
+      ChainId chain, Bundle bundle, SortedMap<ChainId, CountedVote> votes) {
+    var vote = votes.get(chain);
+    if (vote == null) {
+      throw new IllegalStateException("a bundle is decided 1 without chain " + chain);
+    }
+    return new Inherited(bundle, vote.ballot().digests());
+  }
+}

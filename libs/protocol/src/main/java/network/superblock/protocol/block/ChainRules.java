@@ -1,0 +1,20 @@
+package network.superblock.protocol.block;
+
+import java.time.Duration;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+
+/**
+ * How a rollup's blocks are judged.
+ *
+ * @param checkedBy {@code VERIFYING_CLIENT} if there is one for the rollup: then no block is
+ *     accepted before it has executed it
+ * @param clockTolerance how long before its timestamp a block may be sent
+ */
+public record ChainRules(BlockCheck check, CheckedBy checkedBy, Duration clockTolerance) {
+
+  public ChainRules {
+    if (clockTolerance.isNegative()) {
+      throw new IllegalArgumentException("clock tolerance must not be negative");
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package network.superblock.protocol.block;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.block.BlockValidity.Valid;
+import network.superblock.protocol.block.BundleProgress.Owed;
+import network.superblock.protocol.block.BundleProgress.VotedOn;
+import network.superblock.protocol.block.ChainInput.Sent;
+import network.superblock.protocol.message.ChainHead;
+
+public sealed interface ChainState {
+
+  ChainId chain();
+
+  /** Returns the term of the rollup's latest sequencer. */
+  Term term();
+
+  /** Blocks and candidate blocks without a verdict yet, in the order in which they came. */
+  List<Sent> waiting();
+
+  static ChainState unknown(ChainId chain) {
+    return new Unknown(chain, new Term(0), List.of());
+  }
+
+  /** No slot has named the rollup yet. */
+  record Unknown(ChainId chain, Term term, List<Sent> waiting) implements ChainState {
+
+    public Unknown {
+      waiting = List.copyOf(waiting);
+    }
+  }
+
+  /**
+   * The chain is known up to its last accepted block.
+   *
+   * @param since the store began at this block, and judges only later ones
+   * @param head the last accepted block, with all of its mailbox's roots
+   * @param next the first instance that the log, as far as it was read, may still start
+   * @param xts the bundles that run, or are decided 1 and in no accepted block yet
+   */
+  record Known(
+      ChainId chain,
+      Term term,
+      BlockNumber since,
+      ChainHead head,
+      InstanceId next,
+      SortedMap<InstanceId, BundleProgress> xts,
+      List<Sent> waiting)
+      implements ChainState {
+
+    public Known {
+      xts = Collections.unmodifiableSortedMap(new TreeMap<>(xts));
+      waiting = List.copyOf(waiting);
+    }
+
+    /** The xTs that the next block must hold. */
+    public SortedMap<InstanceId, Owed> owed() {
+      var owed = new TreeMap<InstanceId, Owed>();
+      xts.forEach((instance, run) -> {
+        if (run instanceof Owed decided) {
+          owed.put(instance, decided);
+        }
+      });
+      return owed;
+    }
+
+    /** Says whether a vote awaits its decision, on which the next block's content depends. */
+    boolean hasOpenVote() {
+      return xts.values().stream().anyMatch(VotedOn.class::isInstance);
+    }
+
+    Known claimedIn(Term other) {
+      return new Known(chain, other, since, head, next, xts, waiting);
+    }
+
+    Known waitingFor(List<Sent> others) {
+      return new Known(chain, term, since, head, next, xts, others);
+    }
+
+    Known upTo(InstanceId reached) {
+      return new Known(chain, term, since, head, reached, xts, waiting);
+    }
+
+    Known with(InstanceId instance, BundleProgress run) {
+      var others = new TreeMap<>(xts);
+      others.put(instance, run);
+      return new Known(chain, term, since, head, next, others, waiting);
+    }
+
+    Known without(InstanceId instance) {
+      var others = new TreeMap<>(xts);
+      others.remove(instance);
+      return new Known(chain, term, since, head, next, others, waiting);
+    }
+
+    /** Adds a block that holds all committed xTs. */
+    Known extendedBy(ChainHead block) {
+      var others = new TreeMap<>(xts);
+      others.keySet().removeAll(owed().keySet());
+      var mailbox = head.mailbox().updatedBy(block.mailbox());
+      var top = new ChainHead(block.number(), block.hash(), block.timestamp(), mailbox);
+      return new Known(chain, term, since, top, next, others, waiting);
+    }
+  }
+
+  /**
+   * The verifying client is executing a block, and all other blocks wait for its answer.
+   *
+   * @param known the chain, whose waiting blocks do not include this one
+   */
+  record Executing(Known known, Sent sent, Valid validity) implements ChainState {
+
+    @Override
+    public ChainId chain() {
+      return known.chain();
+    }
+
+    @Override
+    public Term term() {
+      return known.term();
+    }
+
+    @Override
+    public List<Sent> waiting() {
+      return Stream.concat(Stream.of(sent), known.waiting().stream()).toList();
+    }
+
+    /** Returns the chain as it was before the client was asked. The service stores this state. */
+    public Known interrupted() {
+      return known.waitingFor(waiting());
+    }
+
+    boolean isOn(Hash32 block) {
+      return sent.block().hash().equals(block);
+    }
+  }
+}

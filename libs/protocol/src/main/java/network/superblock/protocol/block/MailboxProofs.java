@@ -1,0 +1,90 @@
+package network.superblock.protocol.block;
+
+import static network.superblock.protocol.block.InvalidBlockException.require;
+import static network.superblock.protocol.block.InvalidBlockException.requireEqual;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.trie.AccountState;
+import network.superblock.ethereum.trie.ProofResult.Absent;
+import network.superblock.ethereum.trie.ProofResult.Invalid;
+import network.superblock.ethereum.trie.ProofResult.Present;
+import network.superblock.ethereum.trie.StateProof;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockEvidence;
+import network.superblock.protocol.message.BlockEvidence.StorageProof;
+
+/** Checks a block's proofs of the mailbox against its state root. */
+final class MailboxProofs {
+
+  private MailboxProofs() {}
+
+  /** Requires that the proofs show exactly these roots of the mailbox {@code contract}. */
+  static void requireRoots(
+      MailboxRoots roots, Address contract, Hash32 stateRoot, BlockEvidence evidence)
+      throws InvalidBlockException {
+    var expected = wordsOf(roots);
+    requireSlots(expected.keySet(), evidence.mailboxSlots());
+    if (expected.isEmpty()) {
+      return;
+    }
+    var storageRoot = storageRoot(contract, stateRoot, evidence);
+    var proven = new TreeMap<Hash32, Hash32>();
+    for (var proof : evidence.mailboxSlots()) {
+      var word = word(storageRoot, proof);
+      requireEqual(word, proof.value(), BlockFault.INVALID_PROOF);
+      proven.put(proof.slot(), word);
+    }
+    requireEqual(expected, proven, BlockFault.WRONG_MAILBOX);
+  }
+
+  private static void requireSlots(Set<Hash32> expected, List<StorageProof> proofs)
+      throws InvalidBlockException {
+    var slots = new TreeSet<Hash32>();
+    for (var proof : proofs) {
+      var twice = "two proofs of slot " + proof.slot();
+      require(slots.add(proof.slot()), BlockFault.WRONG_PROOFS, twice);
+    }
+    requireEqual(expected, slots, BlockFault.WRONG_PROOFS);
+  }
+
+  private static SortedMap<Hash32, Hash32> wordsOf(MailboxRoots mailbox) {
+    var words = new TreeMap<Hash32, Hash32>();
+    mailbox
+        .pairs()
+        .forEach((peer, roots) -> {
+          words.put(MailboxLayout.inboxRoot(peer), roots.inbox());
+          words.put(MailboxLayout.outboxRoot(peer), roots.outbox());
+        });
+    return words;
+  }
+
+  private static Hash32 storageRoot(Address contract, Hash32 stateRoot, BlockEvidence evidence)
+      throws InvalidBlockException {
+    var account = StateProof.account(stateRoot, contract, evidence.mailboxAccount());
+    return switch (account) {
+      case Present<AccountState>(var present) -> present.storageRoot();
+      case Absent<AccountState> _ -> throw invalid("there is no mailbox at " + contract);
+      case Invalid<AccountState>(var reason) -> throw invalid("mailbox account: " + reason);
+    };
+  }
+
+  private static Hash32 word(Hash32 storageRoot, StorageProof proof) throws InvalidBlockException {
+    return switch (StateProof.storage(storageRoot, proof.slot(), proof.nodes())) {
+      case Present<Hash32>(var word) -> word;
+      case Absent<Hash32> _ -> Hash32.ZERO;
+      case Invalid<Hash32>(var reason) ->
+          throw invalid("mailbox slot " + proof.slot() + ": " + reason);
+    };
+  }
+
+  private static InvalidBlockException invalid(String detail) {
+    return new InvalidBlockException(BlockFault.INVALID_PROOF, detail);
+  }
+}

@@ -1,0 +1,25 @@
+package network.superblock.protocol.block;
+
+import java.util.List;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.mailbox.MailboxEvent;
+
+/**
+ * A transaction of a block and what its receipt says.
+ *
+ * @param signed as it was signed (EIP-2718)
+ * @param events what the mailbox logged
+ */
+record MinedTransaction(Bytes signed, boolean succeeded, List<MailboxEvent> events) {
+
+  /** The OP Stack's deposits come first in a block, whatever else it holds. */
+  private static final byte DEPOSIT = 0x7e;
+
+  MinedTransaction {
+    events = List.copyOf(events);
+  }
+
+  boolean isDeposit() {
+    return signed.get(0) == DEPOSIT;
+  }
+}

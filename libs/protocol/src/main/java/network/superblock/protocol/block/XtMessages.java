@@ -1,0 +1,70 @@
+package network.superblock.protocol.block;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
+import network.superblock.protocol.mailbox.MailboxAccess.Written;
+import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.Bundle;
+
+/** Folds the messages of a block's xTs into mailbox roots and into the digests of votes. */
+final class XtMessages {
+
+  private final SortedMap<ChainId, PairRoots> roots = new TreeMap<>();
+  private final SortedMap<InstanceId, Digests> digests = new TreeMap<>();
+
+  XtMessages(ExpectedBlock expected) {
+
+    for (var peer : expected.peers()) {
+      roots.put(peer, expected.parent().mailbox().towards(peer));
+    }
+  }
+
+  /** The mailbox's roots towards every other participant, after the block. */
+  MailboxRoots roots() {
+    return new MailboxRoots(roots);
+  }
+
+  /** What each xT sent to each of its other participants, and consumed from it. */
+  SortedMap<InstanceId, Digests> digests() {
+    return digests;
+  }
+
+  /** Takes the mailbox accesses of each xT of a bundle, in order. */
+  void add(InstanceId instance, Bundle bundle, List<List<MailboxAccess>> xts)
+      throws InvalidBlockException {
+    for (var accesses : xts) {
+      for (var access : accesses) {
+        var peer = access.peer();
+        var pair = roots.get(peer);
+        if (pair == null || !bundle.concerns(peer)) {
+          throw new InvalidBlockException(
+              BlockFault.STRAY_MESSAGE,
+              "instance "
+                  + instance
+                  + " has a message of chain "
+                  + peer
+                  + ", which takes no part in it");
+        }
+        roots.put(peer, folded(pair, access));
+      }
+    }
+    digests.put(instance, Digests.of(xts));
+  }
+
+  private static PairRoots folded(PairRoots pair, MailboxAccess access) {
+    return switch (access) {
+      case Written(var message) ->
+          new PairRoots(pair.inbox(), MailboxFold.fold(pair.outbox(), message));
+      case Consumed(var message) ->
+          new PairRoots(MailboxFold.fold(pair.inbox(), message), pair.outbox());
+    };
+  }
+}

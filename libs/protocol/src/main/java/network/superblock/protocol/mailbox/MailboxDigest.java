@@ -1,0 +1,25 @@
+package network.superblock.protocol.mailbox;
+
+import network.superblock.ethereum.Hash32;
+
+/**
+ * Sums up the messages that one participant exchanged with one peer in one xT. Each hash folds them
+ * in order, from the zero root. Two chains agree if each one sent what the other received.
+ */
+public record MailboxDigest(Hash32 sent, Hash32 received) {
+
+  public static final MailboxDigest NONE = new MailboxDigest(Hash32.ZERO, Hash32.ZERO);
+
+  public boolean mirrors(MailboxDigest peers) {
+    return sent.equals(peers.received) && received.equals(peers.sent);
+  }
+
+  MailboxDigest with(MailboxAccess access) {
+    return switch (access) {
+      case MailboxAccess.Written(var message) ->
+          new MailboxDigest(MailboxFold.fold(sent, message), received);
+      case MailboxAccess.Consumed(var message) ->
+          new MailboxDigest(sent, MailboxFold.fold(received, message));
+    };
+  }
+}

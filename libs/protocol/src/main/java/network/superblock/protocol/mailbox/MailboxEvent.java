@@ -1,0 +1,101 @@
+package network.superblock.protocol.mailbox;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiReader;
+import network.superblock.ethereum.abi.MalformedAbiException;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.XtId;
+
+/** An event that the Mailbox contract logs. See docs/protocol.md, "The mailbox". */
+public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, MailboxEvent.Ended {
+
+  Hash32 WRITTEN = messageTopic("MessageWritten");
+  Hash32 BEGUN = topic("XtBegun(bytes32)");
+  Hash32 ENDED = topic("XtsEnded()");
+  Hash32 CONSUMED = messageTopic("MessageConsumed");
+
+  /** The coordinator has opened the mailbox for an xT. */
+  record Begun(XtId xt) implements MailboxEvent {}
+
+  /** The coordinator has closed the mailbox. */
+  record Ended() implements MailboxEvent {}
+
+  /**
+   * Reads a log entry of the mailbox on {@code chain}; empty for other events.
+   *
+   * @throws MalformedAbiException if it is not what the contract logs
+   */
+  static Optional<MailboxEvent> read(ChainId chain, List<Hash32> topics, Bytes data)
+      throws MalformedAbiException {
+    if (topics.isEmpty()) {
+      return Optional.empty();
+    }
+    var kind = topics.getFirst();
+    if (kind.equals(WRITTEN)) {
+      return Optional.of(new MailboxAccess.Written(sent(chain, topics, data)));
+    }
+    if (kind.equals(BEGUN)) {
+      requireSize(topics, 2);
+      return Optional.of(new Begun(new XtId(topics.get(1))));
+    }
+    if (kind.equals(ENDED)) {
+      return Optional.of(new Ended());
+    }
+    if (kind.equals(CONSUMED)) {
+      return Optional.of(new MailboxAccess.Consumed(received(chain, topics, data)));
+    }
+    return Optional.empty();
+  }
+
+  private static MailboxMessage sent(ChainId source, List<Hash32> topics, Bytes data)
+      throws MalformedAbiException {
+    requireSize(topics, 4);
+    var destination = AbiReader.chain(topics.get(2));
+    var sender = AbiReader.address(topics.get(3));
+    var rest = new AbiReader(data);
+    var header =
+        new MailboxHeader(
+            source, destination, sender, rest.address(0), rest.word(1), rest.bytes(2));
+    return keyed(topics.get(1), new MailboxMessage(header, rest.bytes(3)));
+  }
+
+  private static MailboxMessage received(ChainId destination, List<Hash32> topics, Bytes data)
+      throws MalformedAbiException {
+    requireSize(topics, 4);
+    var source = AbiReader.chain(topics.get(2));
+    var receiver = AbiReader.address(topics.get(3));
+    var rest = new AbiReader(data);
+    var header =
+        new MailboxHeader(
+            source, destination, rest.address(0), receiver, rest.word(1), rest.bytes(2));
+    return keyed(topics.get(1), new MailboxMessage(header, rest.bytes(3)));
+  }
+
+  private static void requireSize(List<Hash32> topics, int size) throws MalformedAbiException {
+    if (topics.size() != size) {
+      throw new MalformedAbiException("a log entry has " + topics.size() + " topics, not " + size);
+    }
+  }
+
+  private static MailboxMessage keyed(Hash32 key, MailboxMessage message)
+      throws MalformedAbiException {
+    if (!MailboxKey.of(message.header()).hash().equals(key)) {
+      throw new MalformedAbiException("a message is logged under the key " + key);
+    }
+    return message;
+  }
+
+  private static Hash32 messageTopic(String name) {
+    return topic(name + "(bytes32,uint256,address,address,uint256,bytes,bytes)");
+  }
+
+  private static Hash32 topic(String signature) {
+    return Keccak256.hash(Bytes.of(signature.getBytes(US_ASCII)));
+  }
+}

@@ -1,0 +1,34 @@
+package network.superblock.protocol.mailbox;
+
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+
+/** Folds a message into a mailbox root. See docs/protocol.md, "The mailbox". */
+public final class MailboxFold {
+
+  /** In {@code abi.encode(root, key, data)} the data follows three words. */
+  private static final Hash32 DATA_OFFSET = AbiWord.of(3 * AbiWord.SIZE);
+
+  private MailboxFold() {}
+
+  /** The root after {@code message}. */
+  public static Hash32 fold(Hash32 root, MailboxMessage message) {
+    return fold(root, MailboxKey.of(message.header()), message.data());
+  }
+
+  /** The root after the message of this key. */
+  public static Hash32 fold(Hash32 root, MailboxKey key, Bytes data) {
+    var padding = Math.floorMod(-data.size(), AbiWord.SIZE);
+    return Hash32.of(
+        new Keccak256()
+            .update(root.bytes())
+            .update(key.hash().bytes())
+            .update(DATA_OFFSET.bytes())
+            .update(AbiWord.of(data.size()).bytes())
+            .update(data)
+            .update(new byte[padding])
+            .digest());
+  }
+}

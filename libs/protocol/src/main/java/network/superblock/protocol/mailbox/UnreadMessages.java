@@ -1,0 +1,51 @@
+package network.superblock.protocol.mailbox;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+
+/**
+ * Holds the messages of one instance that have arrived and that no execution has read yet. If two
+ * have the same header, the first one counts.
+ */
+public record UnreadMessages(SortedMap<MailboxHeader, MailboxMessage> messages) {
+
+  /** Further messages of a source are dropped, which harms only that source's xT. */
+  public static final int CAPACITY_PER_SOURCE = 1024;
+
+  public static final UnreadMessages EMPTY = new UnreadMessages(Collections.emptySortedMap());
+
+  public UnreadMessages {
+    messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
+  }
+
+  /** Adds a message, unless it is a duplicate or its source has too many waiting. */
+  public UnreadMessages with(MailboxMessage message) {
+    var header = message.header();
+    if (messages.containsKey(header) || countFrom(header.source()) >= CAPACITY_PER_SOURCE) {
+      return this;
+    }
+    var more = new TreeMap<>(messages);
+    more.put(header, message);
+    return new UnreadMessages(more);
+  }
+
+  public UnreadMessages without(MailboxHeader header) {
+    if (!messages.containsKey(header)) {
+      return this;
+    }
+    var rest = new TreeMap<>(messages);
+    rest.remove(header);
+    return new UnreadMessages(rest);
+  }
+
+  public Optional<MailboxMessage> find(MailboxHeader header) {
+    return Optional.ofNullable(messages.get(header));
+  }
+
+  private long countFrom(ChainId source) {
+    return messages.keySet().stream().filter(header -> header.source().equals(source)).count();
+  }
+}

@@ -1,0 +1,54 @@
+package network.superblock.protocol.message;
+
+import java.util.List;
+import java.util.SortedSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+
+/**
+ * The xTs that one instance runs, in the order of their execution. They all name the same rollups.
+ * See docs/protocol.md, "Bundles".
+ *
+ * @param inTurn whether each xT sends its messages only after the earlier ones have succeeded
+ */
+public record Bundle(List<XtRequest> xts, boolean inTurn) {
+
+  /** Readers refuse a bundle of more xTs. */
+  public static final int MAX_SIZE = 1024;
+
+  public Bundle {
+    if (xts.isEmpty() || xts.size() > MAX_SIZE) {
+      throw new IllegalArgumentException("a bundle has 1 to " + MAX_SIZE + " xTs");
+    }
+    xts = List.copyOf(xts);
+    var chains = xts.getFirst().chains();
+    if (!xts.stream().allMatch(xt -> xt.chains().equals(chains))) {
+      throw new IllegalArgumentException("the xTs of a bundle must name the same rollups");
+    }
+  }
+
+  public static Bundle of(XtRequest... xts) {
+    return new Bundle(List.of(xts), false);
+  }
+
+  public List<XtId> ids() {
+    return xts.stream().map(XtRequest::id).toList();
+  }
+
+  /** Returns the id of the first xT, which votes repeat. */
+  public XtId firstId() {
+    return xts.getFirst().id();
+  }
+
+  public int size() {
+    return xts.size();
+  }
+
+  public SortedSet<ChainId> chains() {
+    return xts.getFirst().chains();
+  }
+
+  public boolean concerns(ChainId chain) {
+    return xts.getFirst().concerns(chain);
+  }
+}

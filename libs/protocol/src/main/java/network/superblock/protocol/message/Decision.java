@@ -1,0 +1,91 @@
+package network.superblock.protocol.message;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+
+/** The publisher's decision on an instance. */
+public sealed interface Decision {
+
+  /**
+   * Every participant voted for it, their digests agree and their candidate blocks are accepted.
+   *
+   * @param votes the vote of each participant on which the decision rests
+   */
+  record Commit(SortedMap<ChainId, CountedVote> votes) implements Decision {
+
+    public Commit {
+      votes = Collections.unmodifiableSortedMap(new TreeMap<>(votes));
+    }
+  }
+
+  /**
+   * Nothing of the bundle commits.
+   *
+   * @param blamed the xTs that spoiled a bundle of several, if that is known
+   */
+  record Abort(AbortReason reason, List<XtId> blamed) implements Decision {
+
+    public Abort {
+      blamed = List.copyOf(blamed);
+    }
+  }
+
+  record CountedVote(VoteNumber number, Vote.Ballot.Commit ballot) {}
+
+  static Decision abort(AbortReason reason) {
+    return new Abort(reason, List.of());
+  }
+
+  default boolean isCommit() {
+    return this instanceof Commit;
+  }
+
+  sealed interface AbortReason {
+
+    /** A participant voted against it. */
+    record VotedDown(ChainId chain, VoteRefusal refusal) implements AbortReason {}
+
+    /** All voted for it, but what one chain sent is not what the other consumed. */
+    record MailboxMismatch(ChainId one, ChainId other) implements AbortReason {}
+
+    /**
+     * The candidate block of a participant is not valid. That is the fault of its sequencer, not of
+     * the xT.
+     *
+     * @param fault the rule that it breaks, as in the block's verdict
+     */
+    record CandidateRejected(ChainId chain, Hash32 candidate, String fault)
+        implements AbortReason {}
+
+    /** The SCP timer ran out while votes or verdicts of these chains were missing. */
+    record TimedOut(SortedSet<ChainId> silent) implements AbortReason {
+
+      public TimedOut {
+        silent = Collections.unmodifiableSortedSet(new TreeSet<>(silent));
+      }
+    }
+
+    /** The slot was sealed before the decision. */
+    record CutOff() implements AbortReason {}
+
+    /** Another replica took the lead before the decision. */
+    record LeaderChanged() implements AbortReason {}
+
+    /** Says whether the xT may run again, because it did not cause the abort. */
+    default boolean mayRunAgain() {
+      return switch (this) {
+        case VotedDown v -> v.refusal().isForNow();
+        case MailboxMismatch _ -> false;
+        case CandidateRejected _, TimedOut _, CutOff _, LeaderChanged _ -> true;
+      };
+    }
+  }
+}

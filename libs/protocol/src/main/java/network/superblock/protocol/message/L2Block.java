@@ -1,0 +1,41 @@
+package network.superblock.protocol.message;
+
+import java.util.List;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
+
+/**
+ * A rollup's block.
+ *
+ * @param slot the slot in which its timestamp lies
+ * @param includedXts the xTs in its top, in the order of the log
+ * @param block the RLP of the Ethereum block
+ * @param requests its execution layer requests (EIP-7685); the header holds their hash alone, and
+ *     an execution client asks for all of them
+ */
+public record L2Block(
+    Slot slot,
+    ChainId chain,
+    BlockNumber number,
+    Hash32 hash,
+    Hash32 parentHash,
+    List<XtId> includedXts,
+    Bytes block,
+    List<Bytes> requests,
+    BlockEvidence evidence)
+    implements ProtocolMessage {
+
+  public L2Block {
+    includedXts = List.copyOf(includedXts);
+    requests = List.copyOf(requests);
+  }
+
+  public BlockRef ref() {
+    return new BlockRef(number, hash);
+  }
+}

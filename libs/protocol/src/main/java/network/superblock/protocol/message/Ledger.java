@@ -1,0 +1,58 @@
+package network.superblock.protocol.message;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+
+/**
+ * The state of settlement. Every StartSlot carries it, so a reader can start at any slot.
+ *
+ * @param number the last superblock's number
+ * @param hash the last superblock's hash
+ * @param built the slot whose end made the last superblock; 0 before the first
+ * @param sealed the last slot that was sealed
+ * @param closed the last slot that was closed: {@code sealed}, or the slot before it
+ * @param rollups every rollup that ever took part
+ * @param unsettled the xTs decided 1 that no superblock holds yet
+ * @param rollBacks how many settlement rollbacks have been applied
+ */
+public record Ledger(
+    SuperblockNumber number,
+    Hash32 hash,
+    Slot built,
+    Slot sealed,
+    Slot closed,
+    SortedMap<ChainId, RollupLedger> rollups,
+    SortedMap<InstanceId, CommittedBundle> unsettled,
+    long rollBacks) {
+
+  public Ledger {
+    if (closed.isAfter(sealed)) {
+      throw new IllegalArgumentException("slot " + closed + " was closed before it was sealed");
+    }
+    if (rollBacks < 0) {
+      throw new IllegalArgumentException("rollbacks must not be negative");
+    }
+    rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
+    unsettled = Collections.unmodifiableSortedMap(new TreeMap<>(unsettled));
+  }
+
+  /** Before the first slot. */
+  public static Ledger genesis(Hash32 genesisHash) {
+    var none = new Slot(0);
+    return new Ledger(
+        new SuperblockNumber(0),
+        genesisHash,
+        none,
+        none,
+        none,
+        Collections.emptySortedMap(),
+        Collections.emptySortedMap(),
+        0);
+  }
+}

@@ -1,0 +1,49 @@
+package network.superblock.protocol.message;
+
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+
+/**
+ * A part of a preconfirmation, on its way between a sequencer and the gossip network. The protocol
+ * does not interpret it; the gateway reads and checks it.
+ */
+public sealed interface PreconfirmationRecord extends ProtocolMessage {
+
+  ChainId chain();
+
+  /**
+   * A signed preconfirmation of one block.
+   *
+   * @param signed the 382 bytes of the SSZ SignedCommitment
+   */
+  record Commitment(ChainId chain, Bytes signed) implements PreconfirmationRecord {
+
+    /** Bytes of a SignedCommitment. */
+    public static final int SIZE = 382;
+
+    public Commitment {
+      if (signed.size() != SIZE) {
+        throw new IllegalArgumentException("a signed commitment of " + signed.size() + " bytes");
+      }
+    }
+  }
+
+  /**
+   * The transactions of a preconfirmed block.
+   *
+   * @param hash keccak256 of {@code raw}, by which a commitment names it
+   * @param raw the zlib-compressed RLP list; not empty
+   */
+  record TxList(ChainId chain, Hash32 hash, Bytes raw) implements PreconfirmationRecord {
+
+    /** The most bytes of a list in the gossip network. */
+    public static final int MAX_SIZE = 2 << 20;
+
+    public TxList {
+      if (raw.isEmpty() || raw.size() > MAX_SIZE) {
+        throw new IllegalArgumentException("a transaction list of " + raw.size() + " bytes");
+      }
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package network.superblock.protocol.message;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+
+/**
+ * A rollback by the settlement contract: superblocks that were published are void. Rollbacks are
+ * counted from 1 by {@code ordinal}, so that one read twice is applied once.
+ */
+public sealed interface SettlementEvent extends ProtocolMessage {
+
+  long ordinal();
+
+  /** A rollback stands in an L1 block that is not final yet. */
+  record RollBackSeen(long ordinal) implements SettlementEvent {}
+
+  /** An L1 reorg has removed the rollback. */
+  record RollBackReorgedOut(long ordinal) implements SettlementEvent {}
+
+  /**
+   * The rollback is final. The event is repeated, with a higher {@code last}, for each superblock
+   * that is built before the publisher has applied it.
+   *
+   * @param lastValid the last superblock that remains
+   * @param last the last superblock that was ever built; all after {@code lastValid} are void
+   * @param xts the xTs of the void superblocks: the next superblocks settle them again
+   */
+  record RollBackFinalized(
+      long ordinal,
+      SettledState lastValid,
+      SuperblockNumber last,
+      SortedMap<InstanceId, CommittedBundle> xts)
+      implements SettlementEvent {
+
+    public RollBackFinalized {
+      xts = Collections.unmodifiableSortedMap(new TreeMap<>(xts));
+    }
+  }
+
+  /**
+   * The state of settlement after a superblock.
+   *
+   * @param slot the slot whose end made it
+   * @param heads the settled head of each rollup that had one, with all of its mailbox's roots
+   */
+  record SettledState(
+      SuperblockNumber number, Hash32 hash, Slot slot, SortedMap<ChainId, ChainHead> heads) {
+
+    public SettledState {
+      heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));
+    }
+  }
+}

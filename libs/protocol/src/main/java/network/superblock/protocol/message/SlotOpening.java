@@ -1,0 +1,49 @@
+package network.superblock.protocol.message;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.Slot;
+
+/**
+ * The state with which a slot starts.
+ *
+ * @param version the protocol that the publisher speaks; a rollup with an older one keeps making
+ *     blocks and takes no xT
+ * @param heads the last accepted block of every active rollup
+ * @param l1Block the finalized L1 block whose registry holds in this slot
+ * @param inputs the input offsets that the ledger reflects; a new leader reads on from there
+ */
+public record SlotOpening(
+    Slot slot,
+    int version,
+    SortedMap<ChainId, BlockRef> heads,
+    L1BlockRef l1Block,
+    InputOffsets inputs,
+    Ledger ledger) {
+
+  /** This code implements this version of the protocol. */
+  public static final int VERSION = 3;
+
+  public SlotOpening {
+    heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));
+  }
+
+  /** The last accepted block of {@code chain}; empty when it takes no part in the slot. */
+  public Optional<BlockRef> headOf(ChainId chain) {
+    return Optional.ofNullable(heads.get(chain));
+  }
+
+  /**
+   * Returns the timestamp of the chain's last accepted block, if the ledger knows it. A starting
+   * sequencer reads its topics from that time on.
+   */
+  public Optional<Instant> acceptedUpTo(ChainId chain) {
+    return Optional.ofNullable(ledger.rollups().get(chain))
+        .map(rollup -> rollup.head().timestamp());
+  }
+}

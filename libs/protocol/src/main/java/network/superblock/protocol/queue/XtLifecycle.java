@@ -1,0 +1,137 @@
+package network.superblock.protocol.queue;
+
+import java.time.Instant;
+import java.util.SortedSet;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.queue.XtEvent.DecidedAs;
+import network.superblock.protocol.queue.XtEvent.ExpiryPassed;
+import network.superblock.protocol.queue.XtEvent.FinalizedOnL1;
+import network.superblock.protocol.queue.XtEvent.IncludedIn;
+import network.superblock.protocol.queue.XtEvent.PublishedOnL1;
+import network.superblock.protocol.queue.XtEvent.ReorgedOut;
+import network.superblock.protocol.queue.XtEvent.RolledBackTo;
+import network.superblock.protocol.queue.XtEvent.SettledBy;
+import network.superblock.protocol.queue.XtEvent.SlotStarted;
+import network.superblock.protocol.queue.XtEvent.StartedAs;
+import network.superblock.protocol.queue.XtEvent.WithdrawalRequested;
+import network.superblock.protocol.queue.XtStatus.Aborted;
+import network.superblock.protocol.queue.XtStatus.Committed;
+import network.superblock.protocol.queue.XtStatus.Exhausted;
+import network.superblock.protocol.queue.XtStatus.Expired;
+import network.superblock.protocol.queue.XtStatus.Final;
+import network.superblock.protocol.queue.XtStatus.Finalized;
+import network.superblock.protocol.queue.XtStatus.Included;
+import network.superblock.protocol.queue.XtStatus.Published;
+import network.superblock.protocol.queue.XtStatus.Queued;
+import network.superblock.protocol.queue.XtStatus.Settled;
+import network.superblock.protocol.queue.XtStatus.Started;
+import network.superblock.protocol.queue.XtStatus.Withdrawing;
+import network.superblock.protocol.queue.XtStatus.Withdrawn;
+import network.superblock.protocol.queue.XtStatus.XtBlocks;
+
+/**
+ * Moves an xT from status to status. The events come from several topics in no common order, and
+ * may come twice, so an old or repeated event changes nothing. See docs/protocol.md, "The life of
+ * an xT".
+ */
+public final class XtLifecycle {
+
+  private final int maxAttempts;
+
+  public XtLifecycle(QueueRules rules) {
+    this.maxAttempts = rules.maxAttempts();
+  }
+
+  /** The facts of an xT that are fixed at its admission. */
+  public record XtConstraints(SortedSet<ChainId> participants, Instant expiresAt) {}
+
+  private record When(XtStatus status, XtEvent event) {}
+
+  /** The status after {@code event}; the same one when the event changes nothing. */
+  public XtStatus on(XtStatus status, XtEvent event, XtConstraints terms, Instant now) {
+    var isExpired = !now.isBefore(terms.expiresAt());
+    return switch (new When(status, event)) {
+      case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
+      case When(Withdrawing s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
+      case When(Queued s, WithdrawalRequested e) ->
+          e.offered() ? new Withdrawing(s.attempts()) : new Withdrawn();
+      case When(Withdrawing _, SlotStarted _) -> new Withdrawn();
+      case When(Queued _, SlotStarted _) when isExpired -> new Expired();
+      case When(Queued _, ExpiryPassed e) when !e.offered() && isExpired -> new Expired();
+
+      case When(Started s, XtEvent.PutOff e) when e.instance().equals(s.instance()) ->
+          new Queued(s.attempts() - 1);
+      case When(Started s, DecidedAs e) when e.instance().equals(s.instance()) ->
+          switch (e.decision()) {
+            case Decision.Commit _ -> new Committed(XtBlocks.none(s.instance()));
+            case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> new Aborted(reason);
+            case Decision.Abort _ when isExpired -> new Expired();
+            case Decision.Abort _ when s.attempts() >= maxAttempts -> new Exhausted(s.attempts());
+            case Decision.Abort _ -> new Queued(s.attempts());
+          };
+
+      case When(Started s, IncludedIn e) when e.instance().equals(s.instance()) ->
+          include(XtBlocks.none(s.instance()), e, terms);
+      case When(Committed s, IncludedIn e) -> include(s.blocks(), e, terms);
+      case When(Included s, IncludedIn e) -> include(s.blocks(), e, terms);
+      case When(Settled s, IncludedIn e) ->
+          new Settled(s.blocks().with(e.chain(), e.block()), s.superblock());
+      case When(Published s, IncludedIn e) ->
+          new Published(s.blocks().with(e.chain(), e.block()), s.superblock(), s.l1Transaction());
+      case When(Finalized s, IncludedIn e) ->
+          new Finalized(s.blocks().with(e.chain(), e.block()), s.superblock(), s.l1Transaction());
+
+      case When(Started s, SettledBy e) when e.instance().equals(s.instance()) ->
+          new Settled(XtBlocks.none(s.instance()), e.superblock());
+      case When(Committed s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
+      case When(Included s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
+
+      case When(Settled s, PublishedOnL1 e) when e.superblock().equals(s.superblock()) ->
+          new Published(s.blocks(), s.superblock(), e.transaction());
+      case When(Published s, PublishedOnL1 e) when e.superblock().equals(s.superblock()) ->
+          new Published(s.blocks(), s.superblock(), e.transaction());
+      case When(Settled s, FinalizedOnL1 e) when e.superblock().equals(s.superblock()) ->
+          new Finalized(s.blocks(), s.superblock(), e.transaction());
+      case When(Published s, FinalizedOnL1 e) when e.superblock().equals(s.superblock()) ->
+          new Finalized(s.blocks(), s.superblock(), e.transaction());
+      case When(Published s, ReorgedOut e) when e.superblock().equals(s.superblock()) ->
+          new Settled(s.blocks(), s.superblock());
+
+      case When(Settled s, RolledBackTo e) when isVoid(s.superblock(), e) -> unsettled(s);
+      case When(Published s, RolledBackTo e) when isVoid(s.superblock(), e) -> unsettled(s);
+      case When(Finalized s, RolledBackTo e) when isVoid(s.superblock(), e) -> unsettled(s);
+
+      case When(_, StartedAs _),
+          When(_, DecidedAs _),
+          When(_, XtEvent.PutOff _),
+          When(_, IncludedIn _),
+          When(_, SettledBy _),
+          When(_, PublishedOnL1 _),
+          When(_, FinalizedOnL1 _),
+          When(_, ReorgedOut _),
+          When(_, RolledBackTo _),
+          When(_, SlotStarted _),
+          When(_, WithdrawalRequested _),
+          When(_, ExpiryPassed _) ->
+          status;
+    };
+  }
+
+  private static Final include(XtBlocks known, IncludedIn e, XtConstraints terms) {
+    var blocks = known.with(e.chain(), e.block());
+    return blocks.byChain().keySet().containsAll(terms.participants())
+        ? new Included(blocks)
+        : new Committed(blocks);
+  }
+
+  /** A rollback voids only the superblock. The xT stays in its blocks. */
+  private static Included unsettled(Final status) {
+    return new Included(status.blocks());
+  }
+
+  private static boolean isVoid(SuperblockNumber superblock, RolledBackTo e) {
+    return superblock.compareTo(e.lastValid()) > 0;
+  }
+}

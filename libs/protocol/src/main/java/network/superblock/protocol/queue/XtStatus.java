@@ -1,0 +1,81 @@
+package network.superblock.protocol.queue;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.Decision.AbortReason;
+
+/** Where an xT stands, as its user sees it. See docs/protocol.md, "The life of an xT". */
+public sealed interface XtStatus {
+
+  /**
+   * It waits for its turn.
+   *
+   * @param attempts how often it was started before
+   */
+  record Queued(int attempts) implements XtStatus {}
+
+  /** The user has withdrawn it, but the publisher may still start its offer in this slot. */
+  record Withdrawing(int attempts) implements XtStatus {}
+
+  /** Its participants vote. */
+  record Started(int attempts, InstanceId instance) implements XtStatus {}
+
+  /** It was decided 1, and that is final: it will be in a block of each participant. */
+  sealed interface Final extends XtStatus {
+    XtBlocks blocks();
+  }
+
+  /**
+   * The accepted blocks that hold an xT.
+   *
+   * @param instance the run that was decided 1
+   * @param byChain those that are known so far
+   */
+  record XtBlocks(InstanceId instance, SortedMap<ChainId, BlockRef> byChain) {
+
+    public XtBlocks {
+      byChain = Collections.unmodifiableSortedMap(new TreeMap<>(byChain));
+    }
+
+    static XtBlocks none(InstanceId instance) {
+      return new XtBlocks(instance, Collections.emptySortedMap());
+    }
+
+    XtBlocks with(ChainId chain, BlockRef block) {
+      var more = new TreeMap<>(byChain);
+      more.put(chain, block);
+      return new XtBlocks(instance, more);
+    }
+  }
+
+  /** Some participants' blocks with the xT are still to come. */
+  record Committed(XtBlocks blocks) implements Final {}
+
+  /** An accepted block of each participant holds it. */
+  record Included(XtBlocks blocks) implements Final {}
+
+  /** A superblock holds it that is not on L1 yet. */
+  record Settled(XtBlocks blocks, SuperblockNumber superblock) implements Final {}
+
+  record Published(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
+      implements Final {}
+
+  record Finalized(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
+      implements Final {}
+
+  /** It was decided 0 through its own fault. */
+  record Aborted(AbortReason reason) implements XtStatus {}
+
+  /** It was started as often as the queue allows, and never decided 1. */
+  record Exhausted(int attempts) implements XtStatus {}
+
+  record Expired() implements XtStatus {}
+
+  record Withdrawn() implements XtStatus {}
+}

@@ -1,0 +1,125 @@
+package network.superblock.protocol.scp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.VoteRefusal.Cause.HEAD_MOVED;
+import static network.superblock.protocol.message.VoteRefusal.Cause.LABEL_NOT_UTF8;
+import static network.superblock.protocol.message.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.ParticipantState.Executing;
+import network.superblock.protocol.scp.SimulationResult.Failed;
+import network.superblock.protocol.scp.SimulationResult.MissingMessage;
+import network.superblock.protocol.scp.SimulationResult.Succeeded;
+
+/** Finds the reasons why a leg cannot commit. See docs/protocol.md, "One run of an xT". */
+final class LegChecks {
+
+  /** A message has to fit a record of the mailbox topic, envelope included. */
+  static final int LARGEST_MESSAGE = 512 * 1024;
+
+  private LegChecks() {}
+
+  /** Returns the refusal that {@code result} forces, if any. */
+  static Optional<VoteRefusal> to(Executing s, SimulationResult result) {
+    return switch (result) {
+      case Failed failed -> Optional.of(failed.refusal());
+      case Succeeded succeeded ->
+          toWrites(s, succeeded.written())
+              .or(() -> toSilence(s.exchange(), succeeded.written()))
+              .or(() -> toReads(s.exchange(), succeeded.consumed()))
+              .or(() -> toGas(succeeded));
+      case MissingMessage missing ->
+          toWrites(s, missing.written()).or(() -> toMiss(s, missing.header()));
+    };
+  }
+
+  private static Optional<VoteRefusal> toWrites(Executing s, List<MailboxMessage> written) {
+    return written.stream().flatMap(message -> toWrite(s, message).stream()).findFirst();
+  }
+
+  private static Optional<VoteRefusal> toWrite(Executing s, MailboxMessage message) {
+    var header = message.header();
+    if (!s.leg().peers().contains(header.destination())) {
+      return refusal(WRITE_TO_NON_PARTICIPANT, "chain " + header.destination());
+    }
+    if (!isUtf8(header.label())) {
+      return refusal(LABEL_NOT_UTF8, header.label());
+    }
+    if (message.data().size() + header.label().size() > LARGEST_MESSAGE) {
+      return refusal(EXECUTION_FAILED, "a message of more than " + LARGEST_MESSAGE + " bytes");
+    }
+    return s.exchange()
+        .sentUnder(header)
+        .filter(sent -> !sent.equals(message))
+        .flatMap(_ -> refusal(HEAD_MOVED, "it was sent with other data: " + header));
+  }
+
+  /** Refuses a leg that no longer writes a message that was sent: a peer may have consumed it. */
+  private static Optional<VoteRefusal> toSilence(
+      LegMessages exchange, List<MailboxMessage> written) {
+    return exchange.sent().stream()
+        .filter(sent -> !written.contains(sent))
+        .findFirst()
+        .flatMap(sent -> refusal(HEAD_MOVED, "sent and not written any more: " + sent.header()));
+  }
+
+  /**
+   * Refuses a leg that does not read exactly its delivered messages. No digest would cover a
+   * message that an earlier xT left in the mailbox, or one that stays unread.
+   */
+  private static Optional<VoteRefusal> toReads(
+      LegMessages exchange, List<MailboxMessage> consumed) {
+    for (var message : consumed) {
+      if (!exchange.delivered().contains(message)) {
+        return refusal(EXECUTION_FAILED, "not delivered for it: " + message.header());
+      }
+    }
+    for (var message : exchange.delivered()) {
+      if (!consumed.contains(message)) {
+        return refusal(HEAD_MOVED, "asked for and not read any more: " + message.header());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The coordinator pays for the delivery, so it may not cost more than what the user pays. */
+  private static Optional<VoteRefusal> toGas(Succeeded result) {
+    return !result.consumed().isEmpty() && result.beginGas() > result.gasLimit()
+        ? refusal(EXECUTION_FAILED, "its messages cost more gas than its transactions may")
+        : Optional.empty();
+  }
+
+  private static Optional<VoteRefusal> toMiss(Executing s, MailboxHeader header) {
+    if (!s.leg().expects(header)) {
+      return refusal(EXECUTION_FAILED, "not of a participant: " + header);
+    }
+    if (!isUtf8(header.label())) {
+      return refusal(LABEL_NOT_UTF8, header.label());
+    }
+    // Refuse a miss of a delivered message, or a contract could fake misses and run for ever.
+    return s.exchange().hasDelivered(header)
+        ? refusal(EXECUTION_FAILED, "although it was delivered: " + header)
+        : Optional.empty();
+  }
+
+  private static boolean isUtf8(Bytes label) {
+    try {
+      UTF_8.newDecoder().decode(ByteBuffer.wrap(label.toArray()));
+      return true;
+    } catch (CharacterCodingException _) {
+      return false;
+    }
+  }
+
+  private static Optional<VoteRefusal> refusal(VoteRefusal.Cause cause, Object detail) {
+    return Optional.of(new VoteRefusal(cause, detail.toString()));
+  }
+}

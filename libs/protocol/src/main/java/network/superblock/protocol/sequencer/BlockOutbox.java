@@ -1,0 +1,180 @@
+package network.superblock.protocol.sequencer;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.L2Block;
+
+/**
+ * Tracks which blocks are sent and accepted. It keeps a few unsent blocks, and all that hold xTs.
+ * The sequencer reads the others from the execution client when their turn comes.
+ */
+final class BlockOutbox {
+
+  /** At most this many sent blocks wait for a verdict: the block store holds them in memory. */
+  private static final int WINDOW = 64;
+
+  private BlockRef accepted;
+  private BlockRef sent;
+
+  /** These blocks are sent and have no verdict yet. */
+  private final TreeMap<BlockNumber, L2Block> unjudged = new TreeMap<>();
+
+  private final TreeMap<BlockNumber, L2Block> unsent = new TreeMap<>();
+  private final Set<BlockRef> disowned = new HashSet<>();
+
+  /** The first block without a verdict when the current slot began. */
+  private Optional<L2Block> awaited = Optional.empty();
+
+  private boolean hasGap;
+
+  BlockOutbox(BlockRef head) {
+    this.accepted = new BlockRef(new BlockNumber(0), head.hash());
+    this.sent = head;
+  }
+
+  BlockRef sent() {
+    return sent;
+  }
+
+  /** How many blocks up to the head are not sent. */
+  long countUnsent(BlockRef head) {
+    return Math.max(0, head.number().value() - sent.number().value());
+  }
+
+  /** Notes a block that an earlier process sent. */
+  void inherit(L2Block block) {
+    unjudged.put(block.number(), block);
+  }
+
+  /** Notes that a block of an earlier process was rejected. */
+  void disown(BlockRef block) {
+    disowned.add(block);
+  }
+
+  /** Notes an accepted block, which any process may have sent. */
+  void start(BlockRef block) {
+    if (block.number().compareTo(accepted.number()) >= 0) {
+      accepted = block;
+    }
+  }
+
+  /** Resumes after the accepted block and its descendants that were sent already. */
+  void join(BlockRef named) {
+    start(named);
+    sent = accepted;
+    for (var next : unjudged.tailMap(accepted.number(), false).values()) {
+      if (next.parentHash().equals(sent.hash()) && !disowned.contains(next.ref())) {
+        sent = next.ref();
+      }
+    }
+    unjudged.headMap(accepted.number(), true).clear();
+    unjudged.tailMap(sent.number(), false).clear();
+    unsent.headMap(sent.number(), true).clear();
+  }
+
+  /** Whether the block is known to be in the chain that was sent. */
+  boolean holds(BlockRef block) {
+    return block.number().compareTo(accepted.number()) < 0
+        || block.equals(accepted)
+        || isUnjudged(block);
+  }
+
+  private boolean isUnjudged(BlockRef block) {
+    var sent = unjudged.get(block.number());
+    return sent != null && sent.ref().equals(block);
+  }
+
+  /** Notes the client's new head, and queues it unless its number was sent already. */
+  void add(L2Block block) {
+    unsent.tailMap(block.number(), true).clear();
+    if (block.number().compareTo(sent.number()) <= 0) {
+      return;
+    }
+    if (unsent.size() < WINDOW || !block.includedXts().isEmpty()) {
+      unsent.put(block.number(), block);
+    }
+  }
+
+  /** Queues a block that was read from the client. */
+  void fill(L2Block block) {
+    unsent.put(block.number(), block);
+  }
+
+  void forgetUnsent() {
+    unsent.clear();
+  }
+
+  /** Returns the next number to send; empty if all are sent or the window is full. */
+  Optional<BlockNumber> next(BlockRef head) {
+    return countUnsent(head) > 0 && !isFull()
+        ? Optional.of(sent.number().next())
+        : Optional.empty();
+  }
+
+  boolean isFull() {
+    return unjudged.size() >= WINDOW;
+  }
+
+  /** The block of this number; empty if it must be read from the client. */
+  Optional<L2Block> find(BlockNumber number) {
+    return Optional.ofNullable(unsent.get(number));
+  }
+
+  void send(L2Block block) {
+    sent = block.ref();
+    unjudged.put(sent.number(), block);
+    unsent.remove(sent.number());
+  }
+
+  /**
+   * A slot begins. Returns the first block without a verdict if it has waited for a whole slot: it
+   * may be lost. Only this one is sent again, because the block store may just be away.
+   */
+  Optional<L2Block> probe() {
+    var first = unjudged.values().stream().findFirst();
+    var isOverdue = first.equals(awaited);
+    awaited = first;
+    return first.filter(_ -> isOverdue);
+  }
+
+  /** The block store lacks the parent of a sent block. */
+  void noteGap() {
+    hasGap = true;
+  }
+
+  /** Notes an accepted block. After a gap it returns the later blocks, to be sent again. */
+  List<L2Block> accept(BlockRef block) {
+    if (!isUnjudged(block)) {
+      return List.of();
+    }
+    accepted = block;
+    unjudged.headMap(block.number(), true).clear();
+    List<L2Block> again = hasGap ? List.copyOf(unjudged.values()) : List.of();
+    hasGap = false;
+    return again;
+  }
+
+  /**
+   * Returns the block to build on after a rejection; empty if the rejected block was not waiting.
+   * Verdicts come in order, so the blocks between the two were rejected too.
+   */
+  Optional<BlockRef> parentOfRejected(BlockRef block) {
+    return isUnjudged(block) ? Optional.of(accepted) : Optional.empty();
+  }
+
+  /** Continues from {@code block}, and forgets the blocks that were sent after it. */
+  void restartAfter(BlockRef block) {
+    if (!holds(block)) {
+      accepted = block;
+      unjudged.clear();
+    }
+    unjudged.tailMap(block.number(), false).clear();
+    unsent.clear();
+    sent = block;
+  }
+}

@@ -1,0 +1,147 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.ClientOrder.Adopt;
+import network.superblock.protocol.sequencer.ClientOrder.GoBack;
+import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
+
+/**
+ * Restores a block that the execution client lacks. It walks back to a block whose parent the
+ * client has, then adopts the blocks in order. It keeps only references, and of a long path only
+ * the target and the oldest part. It finds the rest again later.
+ */
+final class BlockRestorer {
+
+  private static final int LONGEST_WAY = 10_000;
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  private final KnownBlocks known;
+
+  /** The client is being asked whether its chain holds this block. */
+  private Optional<BlockRef> unchecked = Optional.empty();
+
+  /** The client must move its head back to this block. */
+  private Optional<BlockRef> left = Optional.empty();
+
+  /** The client must adopt these blocks. The newest comes first. */
+  private final Deque<BlockRef> way = new ArrayDeque<>();
+
+  private Instant askAt = Instant.MIN;
+
+  BlockRestorer(KnownBlocks known) {
+    this.known = known;
+  }
+
+  boolean isIdle() {
+    return unchecked.isEmpty() && left.isEmpty() && way.isEmpty();
+  }
+
+  /** Starts a check that the client's chain holds the block. */
+  void hold(BlockRef block) {
+    clear();
+    unchecked = Optional.of(block);
+  }
+
+  /** Starts moving the client's head back to this block. */
+  void goBack(BlockRef block) {
+    clear();
+    left = Optional.of(block);
+  }
+
+  /** Starts making the block the client's head. The client may lack it. */
+  void adopt(BlockRef block) {
+    clear();
+    lead(block);
+  }
+
+  private void clear() {
+    unchecked = Optional.empty();
+    left = Optional.empty();
+    way.clear();
+  }
+
+  /** Returns the client's next order; empty while a block is missing. */
+  Optional<ClientOrder> order() {
+    return unchecked
+        .<ClientOrder>map(block -> new ReadBlock(block.number()))
+        .or(() -> left.map(GoBack::new))
+        .or(() -> way.isEmpty() ? Optional.empty() : known.find(way.getLast()).map(Adopt::new));
+  }
+
+  Optional<BlockRef> checking() {
+    return unchecked;
+  }
+
+  void found() {
+    unchecked = Optional.empty();
+  }
+
+  /** Takes the client's head after GoBack. If it is the wrong one, the block must be adopted. */
+  void wentBack(BlockRef head) {
+    var wanted = left.orElseThrow();
+    if (head.equals(wanted)) {
+      clear();
+    } else {
+      adopt(wanted);
+    }
+  }
+
+  void adopted(BlockRef block) {
+    if (isAdopting(block)) {
+      way.removeLast();
+    }
+    askAt = Instant.MIN;
+  }
+
+  boolean isAdopting(BlockRef block) {
+    return block.equals(way.peekLast());
+  }
+
+  /** Adds the block's parent to the path, because the client lacks it. */
+  void parentMissing(L2Block block) {
+    if (!isAdopting(block.ref())) {
+      return;
+    }
+    if (way.size() == LONGEST_WAY) {
+      var target = way.removeFirst();
+      way.removeFirst();
+      way.addFirst(target);
+    }
+    lead(new BlockRef(new BlockNumber(block.number().value() - 1), block.parentHash()));
+  }
+
+  private void lead(BlockRef block) {
+    way.addLast(block);
+    askAt = Instant.MIN;
+  }
+
+  /** The block to fetch now; empty if none is missing, or if the last request is young. */
+  Optional<BlockRef> request(Instant now) {
+    if (now.isBefore(askAt)) {
+      return Optional.empty();
+    }
+    var missing = missing();
+    if (missing.isPresent()) {
+      askAt = now.plus(PATIENCE);
+    }
+    return missing;
+  }
+
+  /** Returns when to request the missing block again. */
+  Optional<Instant> wakeAt() {
+    return missing().map(_ -> askAt);
+  }
+
+  private Optional<BlockRef> missing() {
+    return way.isEmpty() || known.find(way.getLast()).isPresent()
+        ? Optional.empty()
+        : Optional.of(way.getLast());
+  }
+}

@@ -1,0 +1,110 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.scp.Leg;
+import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
+import network.superblock.protocol.scp.ParticipantState.Executed;
+import network.superblock.protocol.scp.ParticipantState.Executing;
+import network.superblock.protocol.scp.ParticipantState.Running;
+import network.superblock.protocol.scp.ScpParticipant;
+
+/**
+ * A rollup's legs of the running bundle. One trial block executes them all, in order. See
+ * docs/protocol.md, "Bundles".
+ *
+ * @param inTurn whether a leg's result counts only after all earlier legs have succeeded
+ * @param deadline from when on the finished legs no longer wait for the others' messages
+ */
+public record BundleLegs(List<Running> all, boolean inTurn, Instant deadline) {
+
+  public BundleLegs {
+    all = List.copyOf(all);
+  }
+
+  static BundleLegs start(StartSc start, ChainId chain, Instant now, Duration timer) {
+    var inTurn = start.bundle().inTurn();
+    var deadline = now.plus(timer.dividedBy(4).multipliedBy(inTurn ? 3 : 2));
+    var legs = start.bundle().xts().stream().map(xt -> Leg.of(start.instance(), chain, xt));
+    return new BundleLegs(legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline);
+  }
+
+  /** Hands each message to the leg of its xT. */
+  BundleLegs receiving(List<CircMessage> messages) {
+    var byXt = new LinkedHashMap<XtId, Running>();
+    for (var leg : all) {
+      byXt.put(leg.leg().xt(), leg);
+    }
+    for (var circ : messages) {
+      byXt.computeIfPresent(circ.xt(), (_, leg) -> ScpParticipant.receive(leg, circ.message()));
+    }
+    return with(List.copyOf(byXt.values()));
+  }
+
+  /** Forgets the results on the old head. A leg that waits runs again when its message comes. */
+  BundleLegs toExecuteAgain() {
+    var legs = all.stream().map(leg -> leg instanceof Executed ? ScpParticipant.again(leg) : leg);
+    return with(legs.toList());
+  }
+
+  BundleLegs with(List<Running> legs) {
+    return new BundleLegs(legs, inTurn, deadline);
+  }
+
+  boolean needExecution() {
+    return all.stream()
+        .takeWhile(leg -> !(inTurn && leg instanceof AwaitingMessage))
+        .anyMatch(Executing.class::isInstance);
+  }
+
+  /** Returns the next trial's legs. A bundle in turn adds only one leg to those that have begun. */
+  List<TopXt> top() {
+    var size = all.size();
+    while (inTurn && size > 2 && !hasBegun(all.get(size - 2))) {
+      size--;
+    }
+    return all.stream()
+        .limit(size)
+        .map(leg -> new TopXt(leg.leg(), leg.exchange().delivered()))
+        .toList();
+  }
+
+  private static boolean hasBegun(Running leg) {
+    return !(leg instanceof Executing)
+        || !leg.exchange().delivered().isEmpty()
+        || !leg.exchange().sent().isEmpty();
+  }
+
+  /** Returns the digests to vote with; empty until every leg has succeeded. */
+  Optional<Digests> digests() {
+    var accesses = new ArrayList<List<MailboxAccess>>();
+    for (var leg : all) {
+      if (leg instanceof Executed done) {
+        accesses.add(done.accesses());
+      }
+    }
+    return accesses.size() == all.size() ? Optional.of(Digests.of(accesses)) : Optional.empty();
+  }
+
+  /** Lists the xTs that wait for a message after the deadline. If most do, a peer is just slow. */
+  List<XtId> overdue(Instant now) {
+    var areMostWaiting = 2 * all.stream().filter(Executed.class::isInstance).count() < all.size();
+    if (now.isBefore(deadline) || (areMostWaiting && !inTurn)) {
+      return List.of();
+    }
+    return all.stream()
+        .filter(AwaitingMessage.class::isInstance)
+        .map(leg -> leg.leg().xt())
+        .toList();
+  }
+}

@@ -1,0 +1,46 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Instant;
+import java.util.List;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.SimulationResult;
+
+/** The execution client's answer to an order. */
+public sealed interface ClientAnswer {
+
+  /**
+   * The block is built and executed. It begins with exactly the transactions of the top.
+   *
+   * @param results the result of each xT of the top, in order. A block with a pool part may leave
+   *     them out if all have succeeded
+   */
+  record Built(BuiltBlock block, List<SimulationResult> results) implements ClientAnswer {
+    public Built {
+      results = List.copyOf(results);
+    }
+  }
+
+  /**
+   * The client refuses a transaction of this instance for its nonce, fee, balance or gas.
+   *
+   * @param blamed the xTs that may hold the transaction; empty if the client does not tell
+   */
+  record TopRefused(InstanceId instance, VoteRefusal refusal, List<XtId> blamed)
+      implements ClientAnswer {}
+
+  record HeadIs(BlockRef head, Instant timestamp) implements ClientAnswer {}
+
+  /** The client lacks the parent of the block to adopt, or its state; its head is this one. */
+  record ParentMissing(BlockRef head, Instant timestamp) implements ClientAnswer {}
+
+  record BlockRead(BuiltBlock block) implements ClientAnswer {}
+
+  /** The head's chain has no block of this number. */
+  record NoBlock() implements ClientAnswer {}
+
+  /** The order failed: the client is away, syncing or slow, or the coordinator cannot pay. */
+  record Failed(String detail) implements ClientAnswer {}
+}

@@ -1,0 +1,29 @@
+package network.superblock.protocol.sequencer;
+
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.L2Block;
+
+/**
+ * The rollup's blocks and candidate blocks that were sent, read or fetched last. The execution
+ * client may have lost some of them, or never had them.
+ */
+final class KnownBlocks {
+
+  private static final int CAPACITY = 128;
+
+  private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();
+
+  void add(L2Block block) {
+    blocks.putLast(block.hash(), block);
+    if (blocks.size() > CAPACITY) {
+      blocks.pollFirstEntry();
+    }
+  }
+
+  Optional<L2Block> find(BlockRef ref) {
+    return Optional.ofNullable(blocks.get(ref.hash()));
+  }
+}

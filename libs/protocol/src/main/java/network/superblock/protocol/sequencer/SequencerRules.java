@@ -1,0 +1,38 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Duration;
+import java.util.List;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.message.L2Block;
+
+/**
+ * The settings of one sequencer.
+ *
+ * @param process this process's name, which changes with each start
+ * @param buildsAhead whether the client can hold a built block until it is due; anvil drops the
+ *     block at the next read
+ */
+public record SequencerRules(
+    ChainId chain, String process, SlotSchedule schedule, boolean buildsAhead) {
+
+  /** The sequencer casts no vote when a block is due within this time. */
+  static final Duration VOTE_MARGIN = Duration.ofMillis(200);
+
+  /** How long a due block waits for the answer to a withdrawal. */
+  static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
+
+  /** The message for a block with these xTs in its top. */
+  L2Block block(BuiltBlock built, List<TopXt> top) {
+    return new L2Block(
+        schedule.slotAt(built.timestamp()),
+        chain,
+        built.ref().number(),
+        built.ref().hash(),
+        built.parentHash(),
+        top.stream().map(xt -> xt.leg().xt()).toList(),
+        built.rlp(),
+        built.requests(),
+        built.evidence());
+  }
+}

@@ -1,0 +1,29 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+
+/**
+ * The sequencer's status, for operators.
+ *
+ * @param head the execution client's head
+ * @param timestamp the head's timestamp
+ * @param outOfStep why no xT can run now; empty when one can
+ * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet
+ * @param keptBack blocks that the client has adopted and that may not be sent yet
+ */
+public record SequencerStatus(
+    SequencerState state,
+    BlockRef head,
+    Instant timestamp,
+    Optional<String> outOfStep,
+    List<XtId> outstanding,
+    long keptBack) {
+
+  public SequencerStatus {
+    outstanding = List.copyOf(outstanding);
+  }
+}

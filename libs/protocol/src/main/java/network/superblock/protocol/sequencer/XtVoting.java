@@ -1,0 +1,102 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Consumer;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.CandidateRef;
+import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.Vote.Ballot;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.scp.ParticipantState;
+import network.superblock.protocol.scp.ParticipantState.Running;
+import network.superblock.protocol.scp.ScpParticipant;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.BundleParticipation.Refused;
+import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
+import network.superblock.protocol.sequencer.BundleParticipation.Voted;
+import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
+
+/** Writes a sequencer's mailbox messages, votes and withdrawals for one instance. */
+final class XtVoting {
+
+  private final ChainId chain;
+  private final Consumer<ProtocolMessage> topics;
+
+  XtVoting(ChainId chain, Consumer<ProtocolMessage> topics) {
+    this.chain = chain;
+    this.topics = topics;
+  }
+
+  /**
+   * Takes the result of each leg and sends their new messages. If some cannot commit, it votes
+   * against the bundle and blames them.
+   */
+  BundleParticipation executed(Unvoted run, List<SimulationResult> results) {
+    var running = new ArrayList<Running>();
+    var refused = new LinkedHashMap<XtId, VoteRefusal>();
+    var messages = new ArrayList<CircMessage>();
+    var counts = true;
+    for (var i = 0; i < run.legs().all().size(); i++) {
+      var before = run.legs().all().get(i);
+      if (!counts || i >= results.size()) {
+        running.add(ScpParticipant.again(before));
+        continue;
+      }
+      var step = ScpParticipant.executed(before, results.get(i));
+      counts = !run.legs().inTurn() || step.state() instanceof ParticipantState.Executed;
+      messages.addAll(step.effects());
+      switch (step.state()) {
+        case Running leg -> running.add(leg);
+        case ParticipantState.Refused(var leg, var why) -> refused.put(leg.xt(), why);
+      }
+    }
+    if (!refused.isEmpty()) {
+      return refuse(run, refused.firstEntry().getValue(), List.copyOf(refused.keySet()));
+    }
+    CircBatch.pack(run.instance(), messages).forEach(topics);
+    return run.with(run.legs().with(running));
+  }
+
+  /** Votes for the bundle with the block that holds it. */
+  Voted vote(Unvoted run, Digests digests, L2Block candidate) {
+    var number = run.number().next();
+    var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
+    topics.accept(new CandidateBlock(run.instance(), number, candidate));
+    topics.accept(
+        new Vote(run.instance(), run.xt(), chain, number, new Ballot.Commit(ref, digests)));
+    return new Voted(run.legs(), number);
+  }
+
+  Refused refuse(Unvoted run, VoteRefusal refusal, List<XtId> blamed) {
+    return refuse(run.instance(), run.xt(), run.number(), new Ballot.Abort(refusal, blamed));
+  }
+
+  /** Votes against the bundle, after a vote or withdrawal with the number {@code last}. */
+  Refused refuse(InstanceId instance, XtId xt, VoteNumber last, Ballot.Abort ballot) {
+    topics.accept(new Vote(instance, xt, chain, last.next(), ballot));
+    return new Refused(instance, xt);
+  }
+
+  /** Takes the vote back. A due block waits for the answer until {@code until}. */
+  Withdrawn withdraw(Voted run, Instant until) {
+    withdraw(run.instance(), run.number());
+    return new Withdrawn(run.legs(), run.number(), until);
+  }
+
+  void withdraw(InstanceId instance, VoteNumber number) {
+    topics.accept(new VoteWithdrawn(instance, chain, number));
+  }
+}

@@ -1,0 +1,171 @@
+package network.superblock.protocol.slot;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.VoteRefusal;
+
+/**
+ * Learns how many xTs each group of rollups gets through within the SCP timer, and which xTs
+ * conflict. This only affects speed, so it is not in the log, and a new leader learns it again. See
+ * docs/protocol.md, "Bundles".
+ */
+final class BundleHistory {
+
+  private static final int FIRST_SIZE = 16;
+  private static final int GROUPS_KEPT = 10_000;
+  private static final int CONFLICTS_KEPT = 10_000;
+
+  /** A group's size limit does not grow for this long after a larger bundle overfilled a block. */
+  private static final Duration GROWTH_PAUSE = Duration.ofSeconds(30);
+
+  /**
+   * Holds the size limit of a group of rollups and the speed of its last large bundle.
+   *
+   * @param committed the size of its last large bundle that committed
+   * @param timePerXt how long each xT of that bundle took
+   */
+  private record BundleLimit(int limit, Instant growsFrom, int committed, Duration timePerXt) {
+    static final BundleLimit UNKNOWN = new BundleLimit(FIRST_SIZE, Instant.MIN, 0, Duration.ZERO);
+
+    BundleLimit limitedTo(int next) {
+      return new BundleLimit(next, growsFrom, committed, timePerXt);
+    }
+  }
+
+  private final SlotRules rules;
+  private final SequencedMap<Set<ChainId>, BundleLimit> limits = new LinkedHashMap<>();
+  private final Map<InstanceId, Instant> starts = new HashMap<>();
+  private final SequencedSet<XtId> conflicted = new LinkedHashSet<>();
+
+  /** For each rollup whose draft was found full, the last bundle of that draft. */
+  private final Map<ChainId, InstanceId> fullDrafts = new HashMap<>();
+
+  BundleHistory(SlotRules rules) {
+    this.rules = rules;
+  }
+
+  /** Returns the largest bundle for these rollups that is likely to be decided before the seal. */
+  int limitOf(Set<ChainId> group, Slot slot, Instant now) {
+    var known = limits.getOrDefault(group, BundleLimit.UNKNOWN);
+    var limit = Math.min(known.limit(), rules.maxBundleSize());
+    if (!known.timePerXt().isPositive()) {
+      return limit;
+    }
+    var left = Duration.between(now, rules.schedule().cutoverOf(slot).minus(rules.sealGrace()));
+    return Math.clamp(left.dividedBy(known.timePerXt()), 1, limit);
+  }
+
+  /** Whether the rollup has no room for xTs until its next block. */
+  boolean isFull(ChainId chain, RollupLedger rollup) {
+    var last = fullDrafts.get(chain);
+    return last != null && rollup.outstanding().containsKey(last);
+  }
+
+  boolean hasConflicted(XtId xt) {
+    return conflicted.contains(xt);
+  }
+
+  void started(InstanceId instance, Instant now) {
+    starts.put(instance, now);
+  }
+
+  void decided(StartSc start, Decision decision, LedgerState ledger, Instant now) {
+    var startedAt = starts.remove(start.instance());
+    noteConflicts(start.bundle(), decision);
+    if (startedAt == null || notesFullDraft(decision, ledger) || start.bundle().inTurn()) {
+      return;
+    }
+    var group = start.bundle().chains();
+    var known = limits.getOrDefault(group, BundleLimit.UNKNOWN);
+    var size = start.bundle().size();
+    limits.putLast(
+        group,
+        switch (decision) {
+          case Decision.Commit _ -> afterCommit(known, size, Duration.between(startedAt, now), now);
+          case Decision.Abort abort -> afterAbort(known, size, abort, now);
+        });
+    if (limits.size() > GROUPS_KEPT) {
+      limits.pollFirstEntry();
+    }
+  }
+
+  /** Marks conflicting xTs to run in turn. One that fails in turn too is unmarked again. */
+  private void noteConflicts(Bundle bundle, Decision decision) {
+    if (decision instanceof Decision.Abort(AbortReason.CutOff _, _)) {
+      return;
+    }
+    if (!conflicted.isEmpty()) {
+      bundle.ids().forEach(conflicted::remove);
+    }
+    if (!bundle.inTurn()
+        && decision instanceof Decision.Abort(AbortReason.VotedDown(_, var why), var blamed)
+        && why.cause() == VoteRefusal.Cause.HEAD_MOVED) {
+      conflicted.addAll(blamed);
+    }
+    while (conflicted.size() > CONFLICTS_KEPT) {
+      conflicted.removeFirst();
+    }
+  }
+
+  private boolean notesFullDraft(Decision decision, LedgerState ledger) {
+    if (!(decision instanceof Decision.Abort(AbortReason.VotedDown(var chain, var why), _))
+        || why.cause() != VoteRefusal.Cause.BLOCK_FULL) {
+      return false;
+    }
+    var draft = requireNonNull(ledger.rollups().get(chain)).outstanding();
+    if (!draft.isEmpty()) {
+      fullDrafts.put(chain, draft.lastKey());
+    }
+    return !draft.isEmpty();
+  }
+
+  private BundleLimit afterCommit(BundleLimit known, int size, Duration took, Instant now) {
+    var timer = rules.schedule().scpTimer();
+    var limit = Math.min(known.limit(), rules.maxBundleSize());
+    if (took.compareTo(timer.dividedBy(2)) < 0 && !now.isBefore(known.growsFrom())) {
+      limit = Math.max(limit, size + Math.ceilDiv(size, 2));
+    }
+    if (took.compareTo(timer.multipliedBy(3).dividedBy(4)) > 0 && size > 1) {
+      limit = Math.max(size * 3 / 4, limit / 2);
+    }
+    // A small bundle spends most of its time on round trips, so it says little about a large one.
+    if (size < FIRST_SIZE) {
+      return known.limitedTo(limit);
+    }
+    return new BundleLimit(limit, known.growsFrom(), size, took.dividedBy(size));
+  }
+
+  private static BundleLimit afterAbort(
+      BundleLimit known, int size, Decision.Abort abort, Instant now) {
+    if (abort.reason() instanceof AbortReason.CutOff || !abort.blamed().isEmpty() || size == 1) {
+      return known;
+    }
+    var committed = known.committed();
+    if (abort.reason() instanceof AbortReason.VotedDown(_, var why)
+        && why.cause() == VoteRefusal.Cause.BLOCK_FULL
+        && committed >= size / 2
+        && committed < size) {
+      return new BundleLimit(committed, now.plus(GROWTH_PAUSE), committed, known.timePerXt());
+    }
+    // Halving also finds an xT that spoils bundles without being blamed: in the end it runs alone.
+    return known.limitedTo(size / 2);
+  }
+}

@@ -1,0 +1,192 @@
+package network.superblock.protocol.slot;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.RollupLedger.Membership;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.RequestLimits;
+import network.superblock.protocol.slot.SlotState.Building;
+
+/** Chooses the bundles that start now. See docs/protocol.md, P2 and "Bundles". */
+final class BundleScheduler {
+
+  /** Every StartSlot lists the unsettled xTs, and must fit into one record. */
+  private static final int LEDGER_CAPACITY = 100_000;
+
+  /** A bundle ends at this size, so that its start, votes and decision each fit into a record. */
+  private static final int FULL_BYTES = 512 * 1024;
+
+  private static final int DIGEST_BYTES = 80;
+
+  /** Bounds the work for an xT with very many signers. */
+  private static final int SIGNERS_ORDERED = 8;
+
+  /** Each xT that runs in turn needs its own round of messages within the SCP timer. */
+  private static final int TURNS = 8;
+
+  private enum Mode {
+    TOGETHER,
+    IN_TURN,
+    ALONE
+  }
+
+  private record WalletOnChain(ChainId chain, Address signer) {}
+
+  private final SlotRules rules;
+  private final BundleHistory pastBundles;
+
+  BundleScheduler(SlotRules rules, BundleHistory pastBundles) {
+    this.rules = rules;
+    this.pastBundles = pastBundles;
+  }
+
+  /** Returns the bundles to start, in this order. */
+  List<Bundle> startable(Building s, Instant now) {
+    var starting = new ArrayList<Bundle>();
+    var taken = new TreeSet<>(s.busyChains());
+    // A rollup with a full draft only counts as busy, so old xTs keep reserving their chains.
+    s.ledger()
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (pastBundles.isFull(chain, rollup)) {
+            taken.add(chain);
+          }
+        });
+    var room =
+        LEDGER_CAPACITY
+            - s.ledger().unsettled().values().stream().mapToInt(BundleScheduler::weightOf).sum();
+    for (var instance : s.running().values()) {
+      room -= instance.start().bundle().size();
+    }
+    var offers = readyOffers(s.run(), now);
+    var passedOver = new HashSet<WalletOnChain>();
+    for (var i = 0; i < offers.size() && room > 0; i++) {
+      if (s.running().size() + starting.size() >= rules.maxConcurrentInstances()) {
+        break;
+      }
+      var offer = offers.get(i);
+      var chains = offer.xt().chains();
+      if (Collections.disjoint(taken, chains)
+          && Collections.disjoint(passedOver, accountsOf(offer))) {
+        starting.add(fill(offers.subList(i, offers.size()), passedOver, s.run(), now));
+        room -= starting.getLast().size();
+        taken.addAll(chains);
+      } else {
+        passedOver.addAll(accountsOf(offer));
+        if (isReserving(offer, now)) {
+          taken.addAll(chains);
+        }
+      }
+    }
+    return starting;
+  }
+
+  /** The bundle's own fields and its rollups' ids take room in the record too. */
+  private static int weightOf(CommittedBundle bundle) {
+    return bundle.ids().size() + 1 + bundle.participants().size() / 4;
+  }
+
+  private static List<WalletOnChain> accountsOf(XtOffer offer) {
+    return offer.xt().chains().stream()
+        .flatMap(chain ->
+            offer.signers().stream()
+                .limit(SIGNERS_ORDERED)
+                .map(signer -> new WalletOnChain(chain, signer)))
+        .toList();
+  }
+
+  /** An offer that waits for a rollup to catch up must not hold the others meanwhile. */
+  private List<XtOffer> readyOffers(OpenSlotState run, Instant now) {
+    var known = new HashMap<ChainId, Boolean>();
+    Predicate<ChainId> ready = chain -> known.computeIfAbsent(chain, _ -> keepsUp(run, chain, now));
+    return run.offers().byRank().stream()
+        .filter(offer -> now.isBefore(offer.expiresAt()))
+        .filter(offer -> offer.xt().chains().stream().allMatch(ready))
+        .toList();
+  }
+
+  /**
+   * Bundles the first offer with later ones for the same rollups, and keeps each wallet's order.
+   */
+  private Bundle fill(
+      List<XtOffer> offers, Set<WalletOnChain> earlier, OpenSlotState run, Instant now) {
+    var history = run.offers();
+
+    var first = offers.getFirst();
+    var mode = modeOf(first, history);
+    if (mode == Mode.ALONE) {
+      return Bundle.of(first.xt());
+    }
+    var chains = first.xt().chains();
+    // A retried bundle takes no xT with fewer put-offs, and halves with each further retry.
+    // Otherwise a stream of bad xTs could make it fail for ever.
+    var putOffs = history.putOffsOf(first);
+    var largest =
+        mode == Mode.IN_TURN
+            ? Math.min(TURNS, rules.maxBundleSize())
+            : pastBundles.limitOf(chains, run.slot(), now);
+    var limit = Math.max(1, largest >> Math.clamp(putOffs - 1, 0, 10));
+    var xts = new ArrayList<XtRequest>();
+    var passedOver = new HashSet<>(earlier);
+    var bytes = 0L;
+    for (var offer : offers) {
+      if (xts.size() == limit || bytes >= FULL_BYTES) {
+        break;
+      }
+      var named = offer.xt().chains();
+      if (named.equals(chains)
+          && modeOf(offer, history) == mode
+          && history.putOffsOf(offer) >= putOffs
+          && Collections.disjoint(passedOver, accountsOf(offer))) {
+        xts.add(offer.xt());
+        bytes +=
+            RequestLimits.sizeOf(offer.xt()) + (long) DIGEST_BYTES * named.size() * named.size();
+      } else {
+        passedOver.addAll(accountsOf(offer));
+      }
+    }
+    return new Bundle(xts, mode == Mode.IN_TURN && xts.size() > 1);
+  }
+
+  private Mode modeOf(XtOffer offer, WaitingOffers history) {
+    if (pastBundles.hasConflicted(offer.id())) {
+      return Mode.IN_TURN;
+    }
+    return history.runsAlone(offer) ? Mode.ALONE : Mode.TOGETHER;
+  }
+
+  /** Whether xTs may start with the rollup. */
+  boolean isReady(OpenSlotState run, ChainId chain, Instant now) {
+    return keepsUp(run, chain, now)
+        && !pastBundles.isFull(chain, requireNonNull(run.ledger().rollups().get(chain)));
+  }
+
+  private boolean keepsUp(OpenSlotState run, ChainId chain, Instant now) {
+    var ledger = run.ledger();
+    var rollup = ledger.rollups().get(chain);
+    return rollup != null
+        && rollup.membership() == Membership.ACTIVE
+        && !RollupLedgers.owes(rollup, ledger.sealed())
+        && rollup.head().timestamp().plus(rules.schedule().duration()).isAfter(now)
+        && (!run.leftOut().contains(chain) || ledger.countUnsettledXts() < rules.maxUnsettled());
+  }
+
+  /** An old xT reserves its chains until it can start, so one with many chains cannot starve. */
+  private boolean isReserving(XtOffer offer, Instant now) {
+    return !now.isBefore(offer.queuedAt().plus(rules.reserveAfter()));
+  }
+}

@@ -1,0 +1,316 @@
+package network.superblock.protocol.slot;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.RollupLedger.Membership;
+import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import org.pcollections.TreePMap;
+
+/**
+ * The ledger between two StartSlots. It uses persistent maps instead of copies, so that a decision
+ * or a verdict costs the same with thousands of rollups and unsettled xTs. Accepted blocks and
+ * rollbacks come from the publisher's inputs; all the rest follows from the log.
+ *
+ * @param superblocks whether L1 has rolled back superblocks that the ledger builds on
+ */
+public record LedgerState(
+    SuperblockNumber number,
+    Hash32 hash,
+    Slot built,
+    Slot sealed,
+    Slot closed,
+    TreePMap<ChainId, RollupLedger> rollups,
+    TreePMap<InstanceId, CommittedBundle> unsettled,
+    long rollBacks,
+    Superblocks superblocks) {
+
+  /** Says whether L1 has rolled back superblocks that the ledger builds on. */
+  public sealed interface Superblocks {
+
+    /** No superblock was rolled back. */
+    record Valid() implements Superblocks {}
+
+    /** Some superblocks are void. Nothing settles until the next slot applies the rollback. */
+    record RolledBack(RollBackFinalized by) implements Superblocks {}
+  }
+
+  public static LedgerState of(Ledger ledger) {
+    return new LedgerState(
+        ledger.number(),
+        ledger.hash(),
+        ledger.built(),
+        ledger.sealed(),
+        ledger.closed(),
+        TreePMap.from(ledger.rollups()),
+        TreePMap.from(ledger.unsettled()),
+        ledger.rollBacks(),
+        new Superblocks.Valid());
+  }
+
+  /** Returns the ledger in the form that a StartSlot carries. */
+  public Ledger toLedger() {
+    return new Ledger(number, hash, built, sealed, closed, rollups, unsettled, rollBacks);
+  }
+
+  /** Says whether the last sealed slot is closed. */
+  boolean isClosed() {
+    return closed.equals(sealed);
+  }
+
+  /** Whether some rollup has not delivered every xT of the last sealed slot. */
+  boolean isSealedSlotOwed() {
+    return rollups.values().stream()
+        .flatMap(rollup -> rollup.outstanding().keySet().stream())
+        .anyMatch(xt -> xt.slot().equals(sealed));
+  }
+
+  /** The xTs decided 1 in a slot that is not closed, in sequence order. */
+  List<XtId> committedIn(Slot slot) {
+    var committed = new TreeMap<InstanceId, CommittedBundle>();
+    unsettled.forEach((instance, xt) -> {
+      if (instance.slot().equals(slot)) {
+        committed.put(instance, xt);
+      }
+    });
+    return CommittedBundle.idsOf(committed);
+  }
+
+  int countUnsettledXts() {
+    return unsettled.values().stream().mapToInt(bundle -> bundle.ids().size()).sum();
+  }
+
+  /** The rollups that closed slots have left out: those with an unsettled xT from one of them. */
+  SortedSet<ChainId> leftOut() {
+    var leftOut = new TreeSet<ChainId>();
+    unsettled.forEach((instance, xt) -> {
+      if (!instance.slot().isAfter(closed)) {
+        leftOut.addAll(xt.participants());
+      }
+    });
+    return Collections.unmodifiableSortedSet(leftOut);
+  }
+
+  /** The last accepted block of each rollup that takes part in the next slot. */
+  SortedMap<ChainId, BlockRef> heads() {
+    var heads = new TreeMap<ChainId, BlockRef>();
+    rollups.forEach((chain, rollup) -> {
+      if (takesPart(rollup)) {
+        heads.put(chain, rollup.head().ref());
+      }
+    });
+    return heads;
+  }
+
+  LedgerState committed(InstanceId instance, List<XtId> xts, Decision.Commit decision) {
+    var next = rollups;
+    for (var vote : decision.votes().entrySet()) {
+      var candidate = vote.getValue().ballot().candidate().hash();
+      var rollup = next.get(vote.getKey());
+      if (rollup != null) {
+        next = next.plus(vote.getKey(), RollupLedgers.owing(rollup, instance, candidate));
+      }
+    }
+    return with(
+        next,
+        unsettled.plus(
+            instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))));
+  }
+
+  /** Notes an accepted block. It ignores a rollup that has left and owes nothing. */
+  LedgerState accepted(BlockVerdict.Accepted block) {
+    var rollup = rollups.get(block.chain());
+    return rollup != null && takesPart(rollup)
+        ? with(
+            rollups.plus(block.chain(), RollupLedgers.accepting(rollup, block, closed)), unsettled)
+        : this;
+  }
+
+  LedgerState sealed(Slot slot) {
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        slot,
+        closed,
+        each(rollups, rollup -> RollupLedgers.sealed(rollup, sealed)),
+        unsettled,
+        rollBacks,
+        superblocks);
+  }
+
+  LedgerState closed(SlotClosed end) {
+    var slot = end.slot();
+    return switch (end.outcome()) {
+      case Outcome.Built b -> {
+        var settled = rollups;
+        for (var head : b.heads().entrySet()) {
+          settled =
+              settled.plus(
+                  head.getKey(),
+                  RollupLedgers.settling(
+                      requireNonNull(settled.get(head.getKey())),
+                      head.getValue(),
+                      b.xts().keySet()));
+        }
+        yield new LedgerState(
+            b.number(),
+            b.hash(),
+            slot,
+            sealed,
+            slot,
+            each(settled, rollup -> RollupLedgers.closed(rollup, slot)),
+            unsettled.minusAll(b.xts().keySet()),
+            rollBacks,
+            superblocks);
+      }
+      case Outcome.NothingToSettle _ ->
+          new LedgerState(
+              number,
+              hash,
+              built,
+              sealed,
+              slot,
+              each(rollups, rollup -> RollupLedgers.closed(rollup, slot)),
+              unsettled,
+              rollBacks,
+              superblocks);
+    };
+  }
+
+  /**
+   * Applies the registry. A returning rollup starts at its new anchor if that is ahead of its last
+   * accepted block and all its earlier xTs are settled. A retired rollup never returns.
+   */
+  LedgerState registered(SortedMap<ChainId, BlockRef> anchors) {
+    var next = each(rollups, LedgerState::leaving);
+    var unsettling = new TreeSet<ChainId>();
+    unsettled.forEach((_, xt) -> unsettling.addAll(xt.participants()));
+    for (var anchor : anchors.entrySet()) {
+      var chain = anchor.getKey();
+      var known = next.get(chain);
+      next =
+          next.plus(
+              chain,
+              known == null
+                  ? RollupLedgers.joining(anchor.getValue())
+                  : named(known, anchor.getValue(), unsettling.contains(chain)));
+    }
+    return with(next, unsettled);
+  }
+
+  private static RollupLedger leaving(RollupLedger rollup) {
+    return rollup.membership() == Membership.ACTIVE
+        ? RollupLedgers.with(rollup, Membership.LEFT)
+        : rollup;
+  }
+
+  private static RollupLedger named(RollupLedger rollup, BlockRef anchor, boolean isUnsettled) {
+    if (rollup.membership() == Membership.RETIRED) {
+      return rollup;
+    }
+    return isUnsettled || anchor.number().compareTo(rollup.head().number()) <= 0
+        ? RollupLedgers.with(rollup, Membership.ACTIVE)
+        : RollupLedgers.returning(rollup, anchor);
+  }
+
+  LedgerState rolledBack(RollBackFinalized by) {
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        rollBacks,
+        new Superblocks.RolledBack(by));
+  }
+
+  /**
+   * Makes everything after the last valid superblock unsettled again. An affected rollup that has
+   * left is retired, because its blocks may have caused the rollback. Its unsettled xTs are
+   * forgotten, so that its partners can settle. See docs/protocol.md, P10.
+   */
+  LedgerState afterRollBack(RollBackFinalized by) {
+    var last = by.lastValid();
+    var open = unsettled.plusAll(by.xts());
+    var retired = new TreeSet<ChainId>();
+    rollups.forEach((chain, rollup) -> {
+      var isTouched =
+          !rollup.settled().equals(last.heads().get(chain))
+              || open.values().stream().anyMatch(xt -> xt.participants().contains(chain));
+      if (rollup.membership() != Membership.ACTIVE && isTouched) {
+        retired.add(chain);
+      }
+    });
+    var forgotten = new TreeSet<InstanceId>();
+    open.forEach((instance, xt) -> {
+      if (!Collections.disjoint(xt.participants(), retired)) {
+        forgotten.add(instance);
+      }
+    });
+    var next = new TreeMap<>(rollups);
+    next.replaceAll((chain, rollup) -> {
+      if (retired.contains(chain)) {
+        return RollupLedgers.retired(rollup);
+      }
+      var valid = last.heads().get(chain);
+      if (valid == null) {
+        valid = RollupLedgers.headAt(rollup.anchor(), MailboxRoots.EMPTY);
+      }
+      return RollupLedgers.rolledBack(rollup, valid, forgotten);
+    });
+    return new LedgerState(
+        last.number(),
+        last.hash(),
+        last.slot(),
+        sealed,
+        closed,
+        TreePMap.from(next),
+        open.minusAll(forgotten),
+        by.ordinal(),
+        new Superblocks.Valid());
+  }
+
+  private LedgerState with(
+      TreePMap<ChainId, RollupLedger> nextRollups,
+      TreePMap<InstanceId, CommittedBundle> nextUnsettled) {
+    return new LedgerState(
+        number, hash, built, sealed, closed, nextRollups, nextUnsettled, rollBacks, superblocks);
+  }
+
+  private static boolean takesPart(RollupLedger rollup) {
+    return rollup.membership() == Membership.ACTIVE || !rollup.outstanding().isEmpty();
+  }
+
+  private static TreePMap<ChainId, RollupLedger> each(
+      TreePMap<ChainId, RollupLedger> rollups, UnaryOperator<RollupLedger> change) {
+    var changed = rollups;
+    for (var rollup : rollups.entrySet()) {
+      changed = changed.plus(rollup.getKey(), change.apply(rollup.getValue()));
+    }
+    return changed;
+  }
+}

@@ -1,0 +1,255 @@
+package network.superblock.protocol.slot;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Step;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.StartSlot;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.scp.ScpLeader;
+import network.superblock.protocol.slot.LedgerState.Superblocks;
+import network.superblock.protocol.slot.SlotEvent.CutoverNear;
+import network.superblock.protocol.slot.SlotEvent.CutoverReached;
+import network.superblock.protocol.slot.SlotEvent.Received;
+import network.superblock.protocol.slot.SlotEvent.SlotDue;
+import network.superblock.protocol.slot.SlotEvent.TookLead;
+import network.superblock.protocol.slot.SlotEvent.VotingTimedOut;
+import network.superblock.protocol.slot.SlotState.Building;
+import network.superblock.protocol.slot.SlotState.InSlot;
+import network.superblock.protocol.slot.SlotState.Sealing;
+import network.superblock.protocol.slot.SlotState.StartingSlot;
+
+/**
+ * The leader's table. Each row bears its number from docs/protocol.md, "The publisher". The records
+ * of a step go to the slot topic in their order; any prefix of them folds correctly.
+ */
+final class SlotProtocol {
+
+  private final SlotRules rules;
+  private final BundleHistory pastBundles;
+  private final BundleScheduler scheduler;
+
+  SlotProtocol(SlotRules rules) {
+    this.rules = rules;
+    this.pastBundles = new BundleHistory(rules);
+    this.scheduler = new BundleScheduler(rules, pastBundles);
+  }
+
+  private record When(SlotState state, SlotEvent event) {}
+
+  Step<SlotState, SlotRecord> on(SlotState state, SlotEvent event, Instant now) {
+    return switch (new When(state, event)) {
+      // P0
+      case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged(), now);
+      // P1, P10
+      case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
+      // P2
+      case When(InSlot s, Received(XtOffer offer)) when offer.slot().equals(s.run().slot()) ->
+          offer(s, offer, now);
+      case When(InSlot s, Received(XtWithdrawal e)) when e.slot().equals(s.run().slot()) ->
+          Step.to(s.with(s.run().with(s.run().offers().without(e.xt()))));
+      // P3
+      case When(InSlot s, Received(Vote vote)) when s.running().containsKey(vote.instance()) ->
+          count(s, vote.instance(), voting -> voting.voted(vote), now);
+      case When(InSlot s, Received(CandidateAccepted e))
+          when s.running().containsKey(e.instance()) ->
+          count(s, e.instance(), voting -> voting.accepted(e), now);
+      case When(InSlot s, Received(Rejected e)) when s.runningOn(e.chain()).isPresent() ->
+          count(s, s.runningOn(e.chain()).orElseThrow(), voting -> voting.rejected(e), now);
+      // P4
+      case When(InSlot s, Received(VoteWithdrawn e)) when isNew(s, e) -> release(s, e);
+      // P5
+      case When(InSlot s, VotingTimedOut(var instance)) when s.running().containsKey(instance) ->
+          goOn(timeOut(s, instance, now), now);
+      // P6
+      case When(Building s, CutoverNear(var slot)) when slot.equals(s.run().slot()) ->
+          goOn(Step.to(new Sealing(s.run(), s.running())), now);
+      // P7
+      case When(InSlot s, CutoverReached(var slot)) when slot.equals(s.run().slot()) ->
+          abortRunning(s, new AbortReason.CutOff(), now).then(next -> seal((InSlot) next));
+      // P8
+      case When(SlotState s, Received(Accepted block)) -> accept(s, block, now);
+      // P10
+      case When(SlotState s, Received(RollBackFinalized e)) when isNew(s.ledger(), e) ->
+          Step.to(s.with(s.ledger().rolledBack(e)));
+
+      // A late, early or repeated event changes nothing.
+      case When(_, TookLead _),
+          When(_, SlotDue _),
+          When(_, Received _),
+          When(_, VotingTimedOut _),
+          When(_, CutoverNear _),
+          When(_, CutoverReached _) ->
+          Step.to(state);
+    };
+  }
+
+  private static Step<SlotState, SlotRecord> open(StartingSlot s, SlotDue e) {
+    var registered = s.ledger().registered(e.rollups().anchors());
+    return switch (registered.superblocks()) {
+      case Superblocks.Valid _ -> write(Step.to(s), new StartSlot(opening(registered, e)));
+      case Superblocks.RolledBack(var by) ->
+          write(
+              Step.to(s),
+              new RollBackAndStartSlot(
+                  opening(registered.afterRollBack(by), e),
+                  by.last(),
+                  new TreeSet<>(CommittedBundle.idsOf(by.xts()))));
+    };
+  }
+
+  private static SlotOpening opening(LedgerState ledger, SlotDue e) {
+    return new SlotOpening(
+        e.slot(),
+        SlotOpening.VERSION,
+        ledger.heads(),
+        e.rollups().at(),
+        e.inputs(),
+        ledger.toLedger());
+  }
+
+  private Step<SlotState, SlotRecord> offer(InSlot s, XtOffer offer, Instant now) {
+    var offers = s.run().offers().with(offer, rules.maxWaiting());
+    var step = Step.<SlotState, SlotRecord>to(s.with(s.run().with(offers)));
+    return Collections.disjoint(s.busyChains(), offer.xt().chains()) ? goOn(step, now) : step;
+  }
+
+  /** Starts what can start now. A slot that is being sealed needs only its last decision. */
+  private Step<SlotState, SlotRecord> goOn(Step<SlotState, SlotRecord> step, Instant now) {
+    return switch (step.state()) {
+      case Building s -> {
+        var next = step;
+        var instance = s.run().nextInstance();
+        for (var bundle : scheduler.startable(s, now)) {
+          next = write(next, new StartSc(instance, bundle));
+          pastBundles.started(instance, now);
+          instance = new InstanceId(instance.slot(), instance.sequence().next());
+        }
+        yield next;
+      }
+      case Sealing s when s.running().isEmpty() -> step.then(_ -> seal(s));
+      case Sealing _, StartingSlot _ -> step;
+    };
+  }
+
+  /** Applies a vote or verdict to an instance, and decides it if nothing else is missing. */
+  private Step<SlotState, SlotRecord> count(
+      InSlot s, InstanceId id, UnaryOperator<ScpLeader> reading, Instant now) {
+    var next = s.with(id, reading);
+    return next.instance(id)
+        .voting()
+        .decision()
+        .map(decision -> goOn(decide(Step.to(next), id, decision, now), now))
+        .orElseGet(() -> Step.to(next));
+  }
+
+  private static boolean isNew(InSlot s, VoteWithdrawn e) {
+    return s.running().containsKey(e.instance()) && s.instance(e.instance()).voting().isNew(e);
+  }
+
+  private static Step<SlotState, SlotRecord> release(InSlot s, VoteWithdrawn e) {
+    return write(
+        Step.to(s.with(e.instance(), voting -> voting.withdrawn(e))),
+        new VoteReleased(e.instance(), e.from(), e.number()));
+  }
+
+  private Step<SlotState, SlotRecord> timeOut(InSlot s, InstanceId id, Instant now) {
+    var reason = new AbortReason.TimedOut(s.instance(id).voting().silent());
+    return decide(Step.to(s), id, Decision.abort(reason), now);
+  }
+
+  private Step<SlotState, SlotRecord> abortRunning(InSlot s, AbortReason reason, Instant now) {
+    Step<SlotState, SlotRecord> step = Step.to(s);
+    for (var id : s.running().keySet()) {
+      step = decide(step, id, Decision.abort(reason), now);
+    }
+    return step;
+  }
+
+  private Step<SlotState, SlotRecord> decide(
+      Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
+    var instance = ((InSlot) step.state()).instance(id);
+    pastBundles.decided(instance.start(), decision, step.state().ledger(), now);
+    return write(step, new Decided(id, instance.voting().xts(), decision));
+  }
+
+  /** Seals the slot, in which no instance runs any more. */
+  private Step<SlotState, SlotRecord> seal(InSlot s) {
+    var slot = s.run().slot();
+    // P9
+    var before = s.ledger().isClosed() ? Step.<SlotState, SlotRecord>to(s) : close(Step.to(s));
+    var sealed = write(before, new RequestSeal(slot, before.state().ledger().committedIn(slot)));
+    var ledger = sealed.state().ledger();
+    for (var adopt : overdueCandidates(ledger)) {
+      sealed = write(sealed, adopt);
+    }
+    return ledger.isSealedSlotOwed() ? sealed : close(sealed);
+  }
+
+  /** See docs/protocol.md, "A rollup that stays away with outstanding xTs". */
+  private List<AdoptCandidate> overdueCandidates(LedgerState ledger) {
+    var overdue = new ArrayList<AdoptCandidate>();
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (rollup.missedSeals() < rules.patience()) {
+            return;
+          }
+          var last = rollup.outstanding().lastEntry();
+          overdue.add(new AdoptCandidate(last.getKey(), chain, last.getValue()));
+        });
+    return overdue;
+  }
+
+  private Step<SlotState, SlotRecord> accept(SlotState s, Accepted block, Instant now) {
+    var next = s.with(s.ledger().accepted(block));
+    var ledger = next.ledger();
+    var isLast =
+        !ledger.isClosed()
+            && block.xts().stream().anyMatch(xt -> xt.slot().equals(ledger.sealed()))
+            && !ledger.isSealedSlotOwed();
+    Step<SlotState, SlotRecord> step = isLast ? close(Step.to(next)) : Step.to(next);
+    return s instanceof InSlot before
+            && next instanceof InSlot after
+            && !scheduler.isReady(before.run(), block.chain(), now)
+            && scheduler.isReady(after.run(), block.chain(), now)
+        ? goOn(step, now)
+        : step;
+  }
+
+  private Step<SlotState, SlotRecord> close(Step<SlotState, SlotRecord> step) {
+    return write(step, SettlementCut.close(step.state().ledger(), rules.settleAfterSlots()));
+  }
+
+  /** Says whether the rollback is not applied yet and covers the ledger's last superblock. */
+  private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
+    return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;
+  }
+
+  private static Step<SlotState, SlotRecord> write(
+      Step<SlotState, SlotRecord> step, SlotRecord record) {
+    return step.then(state -> Step.to(SlotLogApplier.fold(state, record), record));
+  }
+}

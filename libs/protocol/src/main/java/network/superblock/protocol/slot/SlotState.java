@@ -1,0 +1,124 @@
+package network.superblock.protocol.slot;
+
+import static java.util.stream.Collectors.toCollection;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.scp.ScpLeader;
+
+/** The publisher's place in a slot. Each state holds exactly the data that exists in it. */
+public sealed interface SlotState {
+
+  LedgerState ledger();
+
+  SlotState with(LedgerState ledger);
+
+  /** One slot is sealed and the next has not started. Usually one batch holds both records. */
+  record StartingSlot(LedgerState ledger) implements SlotState {
+    @Override
+    public StartingSlot with(LedgerState next) {
+      return new StartingSlot(next);
+    }
+  }
+
+  sealed interface InSlot extends SlotState {
+    OpenSlotState run();
+
+    SortedMap<InstanceId, Instance> running();
+
+    InSlot with(OpenSlotState run, SortedMap<InstanceId, Instance> running);
+
+    @Override
+    default LedgerState ledger() {
+      return run().ledger();
+    }
+
+    @Override
+    default InSlot with(LedgerState next) {
+      return with(run().with(next));
+    }
+
+    default InSlot with(OpenSlotState next) {
+      return with(next, running());
+    }
+
+    /** Returns a running instance, which must exist. */
+    default Instance instance(InstanceId id) {
+      return Objects.requireNonNull(running().get(id), "not being voted on");
+    }
+
+    /** Returns this state with the voting of a running instance updated. */
+    default InSlot with(InstanceId id, UnaryOperator<ScpLeader> reading) {
+      var next = new TreeMap<>(running());
+      next.put(id, new Instance(instance(id).start(), reading.apply(instance(id).voting())));
+      return with(run(), next);
+    }
+
+    /** The instance that the chain takes part in; it is one at most. */
+    default Optional<InstanceId> runningOn(ChainId chain) {
+      return running().entrySet().stream()
+          .filter(each -> each.getValue().start().bundle().concerns(chain))
+          .map(Map.Entry::getKey)
+          .findFirst();
+    }
+
+    /** The chains that take part in a running instance. */
+    default SortedSet<ChainId> busyChains() {
+      return running().values().stream()
+          .flatMap(instance -> instance.voting().participants().keySet().stream())
+          .collect(toCollection(TreeSet::new));
+    }
+  }
+
+  sealed interface Building extends InSlot {
+
+    @Override
+    default Building with(OpenSlotState run, SortedMap<InstanceId, Instance> running) {
+      return running.isEmpty() ? new Free(run) : new Locked(run, running);
+    }
+  }
+
+  record Free(OpenSlotState run) implements Building {
+    @Override
+    public SortedMap<InstanceId, Instance> running() {
+      return Collections.emptySortedMap();
+    }
+  }
+
+  record Locked(OpenSlotState run, SortedMap<InstanceId, Instance> running) implements Building {
+    public Locked {
+      if (running.isEmpty()) {
+        throw new IllegalArgumentException("nothing is being voted on");
+      }
+      running = Collections.unmodifiableSortedMap(new TreeMap<>(running));
+    }
+  }
+
+  /**
+   * The cutover is near, so no xT starts, but running ones are still decided. Only the leader has
+   * this state. Readers of the log see Free or Locked until the seal.
+   */
+  record Sealing(OpenSlotState run, SortedMap<InstanceId, Instance> running) implements InSlot {
+    public Sealing {
+      running = Collections.unmodifiableSortedMap(new TreeMap<>(running));
+    }
+
+    @Override
+    public Sealing with(OpenSlotState nextRun, SortedMap<InstanceId, Instance> nextRunning) {
+      return new Sealing(nextRun, nextRunning);
+    }
+  }
+
+  /** A bundle that is being voted on. */
+  record Instance(StartSc start, ScpLeader voting) {}
+}

@@ -1,0 +1,172 @@
+package network.superblock.protocol.sequencer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.message.BlockEvidence;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.ClientOrder.Pool;
+
+/**
+ * An execution client whose blocks are what they were built from: their hash is that of their
+ * parent, their time and the names of their transactions. What a leg comes to is told by the test.
+ */
+final class TestClient {
+
+  static final SimulationResult SUCCESS = new SimulationResult.Succeeded(List.of(), 0, 100);
+
+  private final Map<Hash32, BuiltBlock> blocks = new HashMap<>();
+  private final Set<Bytes> mempool = new LinkedHashSet<>();
+  private BuiltBlock head;
+
+  Function<TopXt, SimulationResult> execution = _ -> SUCCESS;
+
+  TestClient(Instant genesis) {
+    head = block(new BlockRef(new BlockNumber(0), Hash32.ZERO), 0, genesis, "");
+  }
+
+  BuiltBlock head() {
+    return head;
+  }
+
+  void offer(String transaction) {
+    mempool.add(Bytes.of(transaction.getBytes(UTF_8)));
+  }
+
+  /**
+   * The text of the block with this number: the xTs of its top and the transactions of its pool.
+   */
+  String contentOf(long number) {
+    var block = head;
+    while (block.ref().number().value() > number) {
+      block = parentOf(block);
+    }
+    return new String(block.rlp().toArray(), UTF_8);
+  }
+
+  /** Forgets its last blocks, as a hard kill can make it. */
+  void lose(int count) {
+    for (var i = 0; i < count; i++) {
+      blocks.remove(head.ref().hash());
+      head = parentOf(head);
+    }
+  }
+
+  /** Begins anew, with the genesis block alone. */
+  void loseAll() {
+    lose(Math.toIntExact(head.ref().number().value()));
+  }
+
+  ClientAnswer answer(ClientOrder order) {
+    return switch (order) {
+      case ClientOrder.Build build when !build.attributes().parent().equals(head.ref()) -> headIs();
+      case ClientOrder.Build build -> build(build);
+      case ClientOrder.Adopt(var block) when !blocks.containsKey(block.parentHash()) ->
+          new ClientAnswer.ParentMissing(head.ref(), head.timestamp());
+      case ClientOrder.Adopt(var block) -> adopt(block);
+      case ClientOrder.GoBack(var block) -> {
+        head = requireNonNull(blocks.get(block.hash()));
+        yield headIs();
+      }
+      case ClientOrder.ReadBlock(var number) -> read(number);
+    };
+  }
+
+  private ClientAnswer headIs() {
+    return new ClientAnswer.HeadIs(head.ref(), head.timestamp());
+  }
+
+  private ClientAnswer build(ClientOrder.Build build) {
+    var parts = new ArrayList<String>();
+    for (var xt : build.top()) {
+      parts.add(nameOf(xt.leg().transactions().getFirst()));
+    }
+    if (build.pool() instanceof Pool.Mempool(var withheld)) {
+      for (var transaction : mempool) {
+        if (!withheld.contains(transaction) && !isIncluded(transaction)) {
+          parts.add(nameOf(transaction));
+        }
+      }
+    }
+    var attributes = build.attributes();
+    return new ClientAnswer.Built(
+        block(
+            attributes.parent(),
+            attributes.number().value(),
+            attributes.timestamp(),
+            String.join(" ", parts)),
+        build.top().stream().map(execution).toList());
+  }
+
+  private BuiltBlock parentOf(BuiltBlock block) {
+    return requireNonNull(blocks.get(block.parentHash()));
+  }
+
+  private boolean isIncluded(Bytes transaction) {
+    for (var block = head; block.ref().number().value() > 0; block = parentOf(block)) {
+      if (List.of(nameOf(block.rlp()).split(" ")).contains(nameOf(transaction))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private ClientAnswer adopt(L2Block sent) {
+    var ref = new BlockRef(sent.number(), sent.hash());
+    var time = Instant.parse(nameOf(sent.requests().getFirst()));
+    head =
+        new BuiltBlock(
+            ref, sent.parentHash(), time, sent.block(), sent.requests(), BlockEvidence.NONE);
+    blocks.put(sent.hash(), head);
+    return headIs();
+  }
+
+  private ClientAnswer read(BlockNumber number) {
+    if (number.compareTo(head.ref().number()) > 0) {
+      return new ClientAnswer.NoBlock();
+    }
+    var block = head;
+    while (!block.ref().number().equals(number)) {
+      block = parentOf(block);
+    }
+    return new ClientAnswer.BlockRead(block);
+  }
+
+  private BuiltBlock block(BlockRef parent, long number, Instant time, String content) {
+    var hash = Keccak256.hash(bytes(parent.hash() + "|" + time + "|" + content));
+    var block =
+        new BuiltBlock(
+            new BlockRef(new BlockNumber(number), hash),
+            parent.hash(),
+            time,
+            bytes(content),
+            List.of(bytes(time.toString())),
+            BlockEvidence.NONE);
+    if (number == 0) {
+      blocks.put(hash, block);
+    }
+    return block;
+  }
+
+  private static Bytes bytes(String text) {
+    return Bytes.of(text.getBytes(UTF_8));
+  }
+
+  private static String nameOf(Bytes text) {
+    return new String(text.toArray(), UTF_8);
+  }
+}

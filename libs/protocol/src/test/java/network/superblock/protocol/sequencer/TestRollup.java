@@ -1,0 +1,467 @@
+package network.superblock.protocol.sequencer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RollupLedger;
+import network.superblock.protocol.message.RollupLedger.Membership;
+import network.superblock.protocol.message.SequencerClaim;
+import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
+import network.superblock.protocol.sequencer.SequencerInput.OwnRecordRead;
+
+/**
+ * One rollup with its topics. The test speaks for the publisher and the block store; the execution
+ * client answers at once unless it is held.
+ */
+final class TestRollup {
+
+  static final ChainId US = new ChainId(1);
+  static final ChainId PEER = new ChainId(2);
+  static final Instant GENESIS = Instant.parse("2026-01-01T00:00:00Z");
+
+  private static final SlotSchedule SCHEDULE =
+      new SlotSchedule(
+          GENESIS, Duration.ofSeconds(12), Duration.ofSeconds(8), Duration.ofSeconds(3));
+  private static final BlockClock CLOCK =
+      new BlockClock(Duration.ofSeconds(1), Address.of(new byte[20]));
+
+  final TestClient client = new TestClient(GENESIS);
+  final List<SequencerAlert> alarms = new ArrayList<>();
+
+  /** All that the rollup has sent, in order. */
+  final List<ProtocolMessage> sent = new ArrayList<>();
+
+  private final List<SlotRecord> log = new ArrayList<>();
+  private final List<SequencerInput> ownTopics = new ArrayList<>();
+  private final Map<Hash32, L2Block> store = new HashMap<>();
+  private final Deque<SequencerInput> inputs = new ArrayDeque<>();
+  private final Map<XtId, InstanceId> instances = new HashMap<>();
+  private final TreeMap<InstanceId, CommittedBundle> unsettled = new TreeMap<>();
+  private final TreeMap<InstanceId, Hash32> outstanding = new TreeMap<>();
+
+  private Sequencer sequencer;
+  private Optional<BlockAttributes> next = Optional.empty();
+  private BlockRef accepted = client.head().ref();
+  private Instant acceptedAt = GENESIS;
+  private int processes;
+  private int sequence;
+  private long slot;
+  private boolean isStoreAway;
+
+  private boolean isClientHeld;
+  private Optional<SequencerEffect.GiveOrder> order = Optional.empty();
+  Instant now = GENESIS;
+
+  private TestRollup() {
+    sequencer = process();
+    plan();
+  }
+
+  /** A rollup that has started and that slot 1 names. */
+  static TestRollup inStep() {
+    var rollup = new TestRollup();
+    rollup.startSlot();
+    rollup.readTopics();
+    return rollup;
+  }
+
+  /** A rollup that has not read its topics yet. */
+  static TestRollup started() {
+    return new TestRollup();
+  }
+
+  private Sequencer process() {
+    return new Sequencer(
+        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true),
+        client.head().ref(),
+        client.head().timestamp());
+  }
+
+  private void plan() {
+    next = Optional.of(CLOCK.after(client.head().ref(), client.head().timestamp(), now));
+    on(new SequencerInput.NextBlockPlanned(next.get()));
+    if (!next.get().timestamp().isAfter(now)) {
+      on(new SequencerInput.BlockDue(next.get()));
+    }
+  }
+
+  // The rollup's own faults
+
+  /** The process ends and another one starts, which has not read the topics yet. */
+  void restart() {
+    order = Optional.empty();
+    isClientHeld = false;
+    inputs.clear();
+    sequencer = process();
+    plan();
+  }
+
+  /** The process reads the topics from the last StartSlot and claims the rollup. */
+  void readTopics() {
+    var first = log.size();
+    while (first > 0 && !(log.get(--first) instanceof SlotRecord.Opens)) {}
+    for (var record : log.subList(first, log.size())) {
+      on(new SequencerInput.SlotRecordRead(record));
+    }
+    for (var own : List.copyOf(ownTopics)) {
+      on(own);
+    }
+    on(new SequencerInput.HistoryRead());
+  }
+
+  void holdClient() {
+    isClientHeld = true;
+  }
+
+  void releaseClient() {
+    isClientHeld = false;
+    order.ifPresent(this::carryOut);
+  }
+
+  /** Answers the order that the client has; it stays held. */
+  void answerHeld(ClientAnswer answer) {
+    var answered = order.orElseThrow().number();
+    order = Optional.empty();
+    on(new SequencerInput.ClientAnswered(answered, answer));
+  }
+
+  ClientOrder heldOrder() {
+    return order.orElseThrow().order();
+  }
+
+  /** The topics keep no record that is older. */
+  void forgetOwnTopics() {
+    ownTopics.clear();
+  }
+
+  void loseStore() {
+    isStoreAway = true;
+  }
+
+  void findStore() {
+    isStoreAway = false;
+    advance(Duration.ofSeconds(1));
+  }
+
+  // Time
+
+  /** The clock reaches the next block's timestamp. */
+  void blockDue() {
+    now = next.orElseThrow().timestamp();
+    on(new SequencerInput.BlockDue(next.get()));
+  }
+
+  void blocksDue(int count) {
+    for (var i = 0; i < count; i++) {
+      blockDue();
+      advance(SequencerRules.ANSWER_PATIENCE);
+    }
+  }
+
+  /** Time passes, with the ticks and the blocks that fall into it. */
+  void advance(Duration duration) {
+    var end = now.plus(duration);
+    for (; ; ) {
+      var wake = sequencer.wakeAt().filter(at -> !at.isAfter(end));
+      if (wake.isEmpty()) {
+        break;
+      }
+      assertThat(wake.get()).as("a tick that was not had yet").isAfter(now);
+      now = wake.get();
+      on(new SequencerInput.Ticked());
+    }
+    now = end;
+  }
+
+  // The publisher
+
+  void startSlot() {
+    startSlot(SlotOpening.VERSION, US, PEER);
+  }
+
+  void startSlot(int version, ChainId... named) {
+    slot++;
+    var heads = new TreeMap<ChainId, BlockRef>();
+    for (var chain : named) {
+      heads.put(chain, accepted);
+    }
+    var head = new ChainHead(accepted.number(), accepted.hash(), acceptedAt, MailboxRoots.EMPTY);
+    var ledger = Ledger.genesis(Hash32.ZERO);
+    var rollup =
+        new RollupLedger(accepted, Membership.ACTIVE, head, new TreeMap<>(), outstanding, 0);
+    read(
+        new SlotRecord.StartSlot(
+            new SlotOpening(
+                new Slot(slot),
+                version,
+                heads,
+                new L1BlockRef(0, Hash32.ZERO),
+                InputOffsets.NONE,
+                new Ledger(
+                    ledger.number(),
+                    ledger.hash(),
+                    new Slot(0),
+                    new Slot(slot - 1),
+                    new Slot(slot - 1),
+                    new TreeMap<>(Map.of(US, rollup)),
+                    unsettled,
+                    0))));
+  }
+
+  /** The registry names the client's head as the rollup's new anchor. */
+  void anchorAtHead() {
+    accepted = client.head().ref();
+  }
+
+  void seal() {
+    read(new SlotRecord.RequestSeal(new Slot(slot), List.of()));
+  }
+
+  static XtRequest xt(String name) {
+    var leg = Bytes.of(name.getBytes(UTF_8));
+    return new XtRequest(
+        List.of(
+            new TransactionRequest(US, List.of(leg)), new TransactionRequest(PEER, List.of(leg))));
+  }
+
+  void start(String name) {
+    var xt = xt(name);
+    var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
+    instances.put(xt.id(), instance);
+    read(new SlotRecord.StartSc(instance, Bundle.of(xt)));
+  }
+
+  void startBundle(boolean inTurn, String... names) {
+    var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
+    read(
+        new SlotRecord.StartSc(
+            instance, new Bundle(Stream.of(names).map(TestRollup::xt).toList(), inTurn)));
+  }
+
+  InstanceId instanceOf(String name) {
+    return requireNonNull(instances.get(xt(name).id()));
+  }
+
+  /** Decided 1, on the rollup's last vote. */
+  void commit(String name) {
+    var instance = instanceOf(name);
+    var vote =
+        sent.stream()
+            .filter(Vote.class::isInstance)
+            .map(Vote.class::cast)
+            .filter(cast -> cast.instance().equals(instance))
+            .reduce((_, last) -> last)
+            .orElseThrow();
+    var ballot = (Vote.Ballot.Commit) vote.ballot();
+    var votes = new TreeMap<ChainId, Decision.CountedVote>();
+    votes.put(US, new Decision.CountedVote(vote.number(), ballot));
+    var id = xt(name).id();
+    unsettled.put(instance, new CommittedBundle(List.of(id), xt(name).chains()));
+    outstanding.put(instance, ballot.candidate().hash());
+    read(new SlotRecord.Decided(instance, List.of(id), new Decision.Commit(votes)));
+  }
+
+  void abort(String name) {
+    read(
+        new SlotRecord.Decided(
+            instanceOf(name),
+            List.of(xt(name).id()),
+            Decision.abort(new Decision.AbortReason.LeaderChanged())));
+  }
+
+  /** Answers the last withdrawal. */
+  void release() {
+    var last = lastSent(VoteWithdrawn.class);
+    read(new SlotRecord.VoteReleased(last.instance(), US, last.number()));
+  }
+
+  void read(SlotRecord record) {
+    log.add(record);
+    on(new SequencerInput.SlotRecordRead(record));
+  }
+
+  // The block store
+
+  /** Accepts all sent blocks. */
+  void acceptAll() {
+    for (var block : blocksSent()) {
+      if (block.parentHash().equals(accepted.hash())) {
+        accept(block);
+      }
+    }
+  }
+
+  private void accept(L2Block block) {
+    accepted = new BlockRef(block.number(), block.hash());
+    acceptedAt = client.head().timestamp();
+    var xts = block.includedXts().stream().map(instances::get).toList();
+    outstanding.keySet().removeAll(xts);
+    var head = new ChainHead(block.number(), block.hash(), acceptedAt, MailboxRoots.EMPTY);
+    own(
+        new SequencerInput.VerdictRead(
+            new BlockVerdict.Accepted(US, head, block.parentHash(), xts, CheckedBy.EVIDENCE)));
+  }
+
+  /** Takes the candidate block of an xT for the block that does not come. */
+  void acceptCandidate(String name) {
+    accept(
+        sent.stream()
+            .filter(CandidateBlock.class::isInstance)
+            .map(CandidateBlock.class::cast)
+            .filter(candidate -> candidate.instance().equals(instanceOf(name)))
+            .reduce((_, last) -> last)
+            .orElseThrow()
+            .block());
+  }
+
+  void reject(L2Block block) {
+    own(rejection(block));
+  }
+
+  /** The verdict is read before the block: topics keep no order among each other. */
+  void rejectUnread(L2Block block) {
+    ownTopics.addFirst(rejection(block));
+  }
+
+  private static SequencerInput rejection(L2Block block) {
+    return new SequencerInput.VerdictRead(
+        new BlockVerdict.Rejected(US, block.ref(), "wrong_mailbox", ""));
+  }
+
+  // What came of it
+
+  SequencerStatus status() {
+    return sequencer.status(now);
+  }
+
+  List<L2Block> blocksSent() {
+    return sent.stream().filter(L2Block.class::isInstance).map(L2Block.class::cast).toList();
+  }
+
+  <M extends ProtocolMessage> M lastSent(Class<M> type) {
+    return sent.stream()
+        .filter(type::isInstance)
+        .map(type::cast)
+        .reduce((_, last) -> last)
+        .orElseThrow();
+  }
+
+  /** The client's chain up to {@code number} is what was sent, each block once and in order. */
+  void assertSentUpTo(long number) {
+    var byParent = new HashMap<Hash32, L2Block>();
+    for (var block : blocksSent()) {
+      byParent.put(block.parentHash(), block);
+    }
+    for (long n = 1; n <= number; n++) {
+      var block = ((ClientAnswer.BlockRead) client.answer(readOf(n))).block();
+      assertThat(requireNonNull(byParent.get(block.parentHash())).hash())
+          .as("block " + n)
+          .isEqualTo(block.ref().hash());
+    }
+  }
+
+  private static ClientOrder readOf(long number) {
+    return new ClientOrder.ReadBlock(new BlockNumber(number));
+  }
+
+  // The loop around the sequencer
+
+  void on(SequencerInput input) {
+    inputs.add(input);
+    if (inputs.size() > 1) {
+      return;
+    }
+    while (!inputs.isEmpty()) {
+      for (var effect : sequencer.on(inputs.getFirst(), now)) {
+        carryOut(effect);
+      }
+      inputs.pollFirst();
+    }
+  }
+
+  private void carryOut(SequencerEffect effect) {
+    switch (effect) {
+      case SequencerEffect.GiveOrder given when isClientHeld -> order = Optional.of(given);
+      case SequencerEffect.GiveOrder(var number, var wanted) -> {
+        order = Optional.empty();
+        on(new SequencerInput.ClientAnswered(number, client.answer(wanted)));
+      }
+      case SequencerEffect.Claim(var topic, var claim) -> own(new ClaimRead(topic, claim));
+      case SequencerEffect.Send(var term, var message) -> send(term, message);
+      case SequencerEffect.HeadMoved _ -> plan();
+      case SequencerEffect.Report(var alarm) -> alarms.add(alarm);
+    }
+  }
+
+  private void send(Term term, ProtocolMessage message) {
+    if (message instanceof BlockRequest(var _, var block)) {
+      if (!isStoreAway && store.containsKey(block.hash())) {
+        on(new SequencerInput.BlockFetched(store.get(block.hash())));
+      }
+      return;
+    }
+    sent.add(message);
+    if (message instanceof L2Block block) {
+      store.put(block.hash(), block);
+    }
+    if (message instanceof CandidateBlock candidate) {
+      store.put(candidate.block().hash(), candidate.block());
+    }
+    own(new OwnRecordRead(term, message));
+  }
+
+  private void own(SequencerInput input) {
+    ownTopics.add(input);
+    on(input);
+  }
+
+  /** Another process claims the rollup. */
+  void claimByAnother() {
+    var term = new Term(now.toEpochMilli() + 1_000);
+    own(new ClaimRead(OwnTopic.VOTES, new SequencerClaim(US, term, "another")));
+  }
+}

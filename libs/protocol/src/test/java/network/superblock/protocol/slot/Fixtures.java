@@ -1,0 +1,207 @@
+package network.superblock.protocol.slot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.CandidateRef;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.Decision.CountedVote;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.Vote.Ballot;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtRequest;
+
+/** Three rollups, a 12 s slot and what can be said about them. */
+final class Fixtures {
+
+  static final Instant GENESIS = Instant.parse("2026-01-01T00:00:00Z");
+  static final SlotSchedule SCHEDULE =
+      new SlotSchedule(
+          GENESIS, Duration.ofSeconds(12), Duration.ofSeconds(8), Duration.ofSeconds(3));
+  static final SlotRules RULES = rules(64, 20_000);
+
+  static final ChainId A = new ChainId(77777);
+  static final ChainId B = new ChainId(88888);
+  static final ChainId C = new ChainId(99999);
+  static final Slot SLOT = new Slot(5);
+  static final Ledger GENESIS_LEDGER = Ledger.genesis(hash("genesis superblock"));
+  static final VoteRefusal REVERTED =
+      new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "execution reverted");
+
+  private Fixtures() {}
+
+  static SlotRules rules(int maxConcurrentInstances, int maxUnsettled) {
+    return new SlotRules(
+        SCHEDULE,
+        /* sealGrace= */ Duration.ofMillis(250),
+        maxConcurrentInstances,
+        /* maxBundleSize= */ 32,
+        /* reserveAfter= */ Duration.ofSeconds(30),
+        /* maxWaiting= */ 100,
+        maxUnsettled,
+        /* settleAfter= */ Duration.ofMinutes(10),
+        /* patience= */ 25);
+  }
+
+  static ActiveRollups rollups(ChainId... chains) {
+    var anchors = new TreeMap<ChainId, BlockRef>();
+    for (var chain : chains) {
+      anchors.put(chain, block(chain, 0));
+    }
+    return new ActiveRollups(new L1BlockRef(1, hash("l1")), anchors);
+  }
+
+  static BlockRef block(ChainId chain, long number) {
+    return new BlockRef(new BlockNumber(number), hash("block " + number + " of " + chain));
+  }
+
+  static ChainHead head(ChainId chain, long number, Instant at, MailboxRoots changed) {
+    return new ChainHead(new BlockNumber(number), block(chain, number).hash(), at, changed);
+  }
+
+  static XtRequest xt(String salt, ChainId... chains) {
+    return new XtRequest(
+        Stream.of(chains)
+            .map(c -> new TransactionRequest(c, List.of(Bytes.of((salt + c).getBytes(UTF_8)))))
+            .toList());
+  }
+
+  static XtOffer offer(Slot slot, XtRequest xt, int attempt) {
+    return offer(slot, xt, attempt, 0, SCHEDULE.startOf(slot));
+  }
+
+  static XtOffer offer(Slot slot, XtRequest xt, int attempt, long rank, Instant queuedAt) {
+    return new XtOffer(slot, attempt, xt, xt.id(), rank, queuedAt, SCHEDULE.endOf(slot), List.of());
+  }
+
+  static InstanceId instance(Slot slot, int sequence) {
+    return new InstanceId(slot, new SequenceNumber(sequence));
+  }
+
+  static StartSc startSc(InstanceId instance, XtRequest xt) {
+    return new StartSc(instance, Bundle.of(xt));
+  }
+
+  static Vote votesFor(InstanceId instance, XtRequest xt, ChainId from, int number) {
+    return new Vote(instance, xt.id(), from, new VoteNumber(number), ballot(from, number));
+  }
+
+  static Vote votesAgainst(InstanceId instance, XtRequest xt, ChainId from, VoteRefusal refusal) {
+    return new Vote(instance, xt.id(), from, new VoteNumber(1), new Ballot.Abort(refusal));
+  }
+
+  /** The same vote of a chain that sent {@code peer} something. */
+  static Vote votesHavingSent(InstanceId instance, XtRequest xt, ChainId from, ChainId peer) {
+    var ballot = new Ballot.Commit(ballot(from, 1).candidate(), digests(peer));
+    return new Vote(instance, xt.id(), from, new VoteNumber(1), ballot);
+  }
+
+  static VoteWithdrawn withdraws(InstanceId instance, ChainId from, int number) {
+    return new VoteWithdrawn(instance, from, new VoteNumber(number));
+  }
+
+  static CandidateAccepted accepts(InstanceId instance, ChainId chain, int number) {
+    return accepts(instance, chain, number, Digests.NONE);
+  }
+
+  /** A valid candidate block that shows messages to {@code peer}. */
+  static CandidateAccepted acceptsHavingSent(InstanceId instance, ChainId chain, ChainId peer) {
+    return accepts(instance, chain, 1, digests(peer));
+  }
+
+  private static CandidateAccepted accepts(
+      InstanceId instance, ChainId chain, int number, Digests digests) {
+    return new CandidateAccepted(
+        chain,
+        instance,
+        new VoteNumber(number),
+        candidate(chain, number),
+        digests,
+        CheckedBy.EVIDENCE);
+  }
+
+  private static Digests digests(ChainId peer) {
+    return new Digests(
+        new TreeMap<>(Map.of(peer, List.of(new MailboxDigest(hash("sent"), Hash32.ZERO)))));
+  }
+
+  static Rejected rejects(ChainId chain, int number) {
+    return new Rejected(
+        chain, new BlockRef(new BlockNumber(2), candidate(chain, number)), "STATE_ROOT", "");
+  }
+
+  static Decided commits(InstanceId instance, XtRequest xt) {
+    return commits(instance, xt, 1);
+  }
+
+  static Decided commits(InstanceId instance, XtRequest xt, int number) {
+    SortedMap<ChainId, CountedVote> votes = new TreeMap<>();
+    for (var chain : xt.chains()) {
+      votes.put(chain, new CountedVote(new VoteNumber(number), ballot(chain, number)));
+    }
+    return new Decided(instance, List.of(xt.id()), new Decision.Commit(votes));
+  }
+
+  static Decided aborts(InstanceId instance, XtRequest xt, AbortReason reason) {
+    return new Decided(instance, List.of(xt.id()), Decision.abort(reason));
+  }
+
+  /** An accepted block of a chain, whose mailbox it changed if it holds an xT. */
+  static Accepted accepted(ChainId chain, long number, Instant at, InstanceId... xts) {
+    return new Accepted(
+        chain,
+        head(chain, number, at, MailboxRoots.EMPTY),
+        block(chain, number - 1).hash(),
+        Arrays.asList(xts),
+        CheckedBy.EVIDENCE);
+  }
+
+  static Hash32 candidate(ChainId chain, int number) {
+    return hash("candidate " + number + " of " + chain);
+  }
+
+  static Hash32 hash(String of) {
+    return Hash32.of(Keccak256.hash(of.getBytes(UTF_8)));
+  }
+
+  private static Ballot.Commit ballot(ChainId chain, int number) {
+    return new Ballot.Commit(
+        new CandidateRef(new BlockNumber(2), candidate(chain, number), block(chain, 1).hash()),
+        Digests.NONE);
+  }
+}

@@ -1,0 +1,117 @@
+package network.superblock.protocol.slot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.slot.SlotEvent.Received;
+import network.superblock.protocol.slot.SlotEvent.SlotDue;
+
+/** A story of the leader's table. A follower reads its records along and must agree. */
+final class SlotScenario {
+
+  private final SlotProtocol protocol;
+  private SlotState state = SlotLogApplier.beforeFirst(Fixtures.GENESIS_LEDGER);
+  private SlotState followed = state;
+  private List<SlotRecord> written = List.of();
+  private Instant now = Fixtures.SCHEDULE.startOf(Fixtures.SLOT);
+
+  SlotScenario(SlotRules rules) {
+    protocol = new SlotProtocol(rules);
+  }
+
+  /** {@link Fixtures#SLOT} is open, and each rollup has an accepted block of this moment. */
+  static SlotScenario opened(SlotRules rules, ChainId... chains) {
+    var scenario = new SlotScenario(rules).opens(Fixtures.SLOT, chains);
+    for (var chain : chains) {
+      scenario.when(Fixtures.accepted(chain, 1, scenario.now));
+    }
+    return scenario;
+  }
+
+  SlotScenario opens(Slot slot, ChainId... chains) {
+    return when(new SlotDue(slot, Fixtures.rollups(chains), InputOffsets.NONE));
+  }
+
+  SlotScenario at(Instant next) {
+    now = next;
+    return this;
+  }
+
+  SlotScenario when(ProtocolMessage message) {
+    return when(new Received(message));
+  }
+
+  SlotScenario when(SlotEvent event) {
+    var step = protocol.on(state, event, now);
+    state = step.state();
+    written = step.effects();
+    for (var record : written) {
+      followed = SlotLogApplier.fold(followed, record);
+    }
+    assertThat(logged(followed)).as("the fold of the records").isEqualTo(logged(state));
+    return this;
+  }
+
+  SlotScenario then(SlotRecord... expected) {
+    assertThat(written).containsExactly(expected);
+    return this;
+  }
+
+  SlotScenario thenNothing() {
+    return then();
+  }
+
+  <S extends SlotState> S endsIn(Class<S> expected) {
+    assertThat(state).isInstanceOf(expected);
+    return expected.cast(state);
+  }
+
+  List<SlotRecord> written() {
+    return written;
+  }
+
+  /** The only record of a kind among the last ones. */
+  <R extends SlotRecord> R written(Class<R> kind) {
+    assertThat(written).filteredOn(kind::isInstance).hasSize(1);
+    return written.stream().filter(kind::isInstance).map(kind::cast).findFirst().orElseThrow();
+  }
+
+  SlotState state() {
+    return state;
+  }
+
+  Instant now() {
+    return now;
+  }
+
+  /** What of a state the log keeps: not the votes, the offers, the verdicts or what L1 said. */
+  static List<Object> logged(SlotState state) {
+    var ledger = state.ledger();
+    var settled =
+        ledger.rollups().values().stream().map(rollup -> (Object) rollup.settled()).toList();
+    var common =
+        List.of(
+            ledger.number(),
+            ledger.hash(),
+            ledger.sealed(),
+            ledger.closed(),
+            ledger.unsettled(),
+            settled);
+    return switch (state) {
+      case SlotState.StartingSlot _ -> common;
+      case SlotState.InSlot s ->
+          List.of(
+              common,
+              s.run().nextInstance(),
+              s.run().offers().decisions(),
+              s.run().offers().blamed(),
+              s.running().keySet());
+    };
+  }
+}

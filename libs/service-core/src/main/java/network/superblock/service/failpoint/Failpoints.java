@@ -1,0 +1,92 @@
+package network.superblock.service.failpoint;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Named points at which crash tests stop a process. A test writes {@code halt} or {@code pause}
+ * into a file with the point's name. The process renames it to {@code <point>.reached}, and a pause
+ * lasts until the test deletes that file. Only both system properties together turn this on.
+ */
+public final class Failpoints {
+
+  /** The directory in which a test arms points: {@code -Dsuperblock.failpoints.directory=...}. */
+  public static final String DIRECTORY = "superblock.failpoints.directory";
+
+  /** Says that the process is a test's: {@code -Dsuperblock.failpoints.test-only=true}. */
+  public static final String TEST_ONLY = "superblock.failpoints.test-only";
+
+  private static final int SIGKILL_EXIT_CODE = 137;
+  private static final @Nullable String ARMED =
+      Boolean.getBoolean(TEST_ONLY) ? System.getProperty(DIRECTORY) : null;
+
+  /** A test in the same JVM sets this to hold threads at a point. */
+  static volatile @Nullable Consumer<String> observer;
+
+  private Failpoints() {}
+
+  /** Ends or holds the process if a test armed this point. */
+  public static void reach(String point) {
+    if (ARMED != null) {
+      obey(Path.of(ARMED, point));
+    }
+    if (observer != null) {
+      observer.accept(point);
+    }
+  }
+
+  /** Reaches {@code <point>.<class name>} for each of the objects. */
+  public static void reach(String point, Collection<?> underWay) {
+    if (ARMED == null && observer == null) {
+      return;
+    }
+    for (var each : underWay) {
+      reach(point + "." + each.getClass().getSimpleName());
+    }
+  }
+
+  /**
+   * Checks the system properties when a process starts.
+   *
+   * @throws IllegalStateException if a directory is named in a process that is no test's
+   */
+  public static void requireAllowed() {
+    if (System.getProperty(DIRECTORY) != null && !Boolean.getBoolean(TEST_ONLY)) {
+      throw new IllegalStateException(
+          DIRECTORY + " is set: failpoints are for tests, which say so with " + TEST_ONLY);
+    }
+  }
+
+  private static void obey(Path armed) {
+    if (!Files.exists(armed)) {
+      return;
+    }
+    try {
+      var action = Files.readString(armed).strip();
+      var reached = Files.move(armed, Path.of(armed + ".reached"), ATOMIC_MOVE);
+      if (action.equals("halt")) {
+        Runtime.getRuntime().halt(SIGKILL_EXIT_CODE);
+      }
+      if (!action.equals("pause")) {
+        throw new IllegalStateException("unknown action: " + action);
+      }
+      while (Files.exists(reached) && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+      }
+    } catch (NoSuchFileException _) {
+      // Another thread was faster.
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read failpoint " + armed, e);
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package network.superblock.service.http;
+
+import java.time.Duration;
+import java.util.List;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.cors.CorsConfiguration;
+import org.springframework.web.cors.reactive.CorsConfigurationSource;
+import org.springframework.web.cors.reactive.CorsWebFilter;
+import org.springframework.web.cors.reactive.DefaultCorsProcessor;
+import org.springframework.web.cors.reactive.UrlBasedCorsConfigurationSource;
+import org.springframework.web.server.WebFilter;
+import reactor.core.publisher.Mono;
+
+/** Sets up error responses, event streams, body limits, CORS and JSON formats. */
+@AutoConfiguration
+@Import({ProtocolJson.class, ProblemResponder.class, KeepAliveReads.class, EventStreams.class})
+@EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
+public class HttpAutoConfiguration {
+
+  /** Refuses a body by its announced length, before reading it. */
+  @Bean
+  WebFilter bodyLimit(HttpProperties properties) {
+    var limit = properties.maxBody().toBytes();
+    return (exchange, chain) -> {
+      var length = exchange.getRequest().getHeaders().getContentLength();
+      if (length <= limit) {
+        return chain.filter(exchange);
+      }
+      var detail = "The body has " + length + " bytes; the limit is " + limit;
+      return Mono.error(ProblemType.BODY_TOO_LARGE.exception(detail));
+    };
+  }
+
+  // This filter runs first, because a page can read a refusal only if it carries these headers too.
+  @Bean
+  @Order(Ordered.HIGHEST_PRECEDENCE)
+  CorsWebFilter corsFilter(CorsProperties properties) {
+    var named = allowing(properties.allowedOrigins(), "GET", "HEAD", "POST", "DELETE");
+    var others = new UrlBasedCorsConfigurationSource();
+    if (properties.anyOrigin()) {
+      others.registerCorsConfiguration("/api/**", allowing(List.of("*"), "GET", "HEAD"));
+      // The console serves JSON-RPC here. A WebSocket begins with a GET.
+      others.registerCorsConfiguration("/rpc/*", allowing(List.of("*"), "GET", "POST"));
+      // A sequencer serves JSON-RPC at the root. No other service takes a POST there.
+      others.registerCorsConfiguration("/", allowing(List.of("*"), "GET", "POST"));
+    }
+    CorsConfigurationSource source =
+        exchange -> {
+          // Behind a proxy that ends TLS, only the browser knows that the page is our own.
+          if ("same-origin".equals(exchange.getRequest().getHeaders().getFirst("Sec-Fetch-Site"))) {
+            return null;
+          }
+          var origin = exchange.getRequest().getHeaders().getOrigin();
+          var open = others.getCorsConfiguration(exchange);
+          return open == null || named.checkOrigin(origin) != null ? named : open;
+        };
+    return new CorsWebFilter(source, new ExplainingCorsProcessor());
+  }
+
+  /** Spring's own refusal has no body. */
+  private static final class ExplainingCorsProcessor extends DefaultCorsProcessor {
+    @Override
+    protected void rejectRequest(ServerHttpResponse response) {
+      throw ProblemType.ORIGIN_NOT_ALLOWED.exception(
+          "Ask the operator to add the page's origin to superblock.cors.allowed-origins");
+    }
+  }
+
+  private static CorsConfiguration allowing(List<String> origins, String... methods) {
+    var allowed = new CorsConfiguration();
+    allowed.setAllowedOrigins(origins);
+    allowed.setAllowedMethods(List.of(methods));
+    allowed.setAllowedHeaders(List.of("*"));
+    allowed.setExposedHeaders(List.of("Location", "Retry-After"));
+    allowed.setMaxAge(Duration.ofHours(1));
+    return allowed;
+  }
+}

@@ -1,0 +1,21 @@
+package network.superblock.service.http;
+
+import java.time.Duration;
+import org.hibernate.validator.constraints.time.DurationMin;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
+import org.springframework.validation.annotation.Validated;
+
+/**
+ * Limits of the REST surface.
+ *
+ * @param maxBody the largest request body that is read
+ * @param keepAlive how often a silent event stream gets a comment, and looks for events that
+ *     another replica recorded
+ */
+@Validated
+@ConfigurationProperties("superblock.http")
+public record HttpProperties(
+    @DefaultValue("1MB") DataSize maxBody,
+    @DefaultValue("10s") @DurationMin(nanos = 1) Duration keepAlive) {}

@@ -1,0 +1,88 @@
+package network.superblock.service.http;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.UUID;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.Outage;
+import network.superblock.service.lifecycle.OutageLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
+import org.springframework.web.server.MethodNotAllowedException;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebExceptionHandler;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Answers every failed request with a problem detail (RFC 9457). The service's own faults are
+ * logged under a reference, and the reference is all that the caller gets.
+ */
+@Order(-2) // Spring Boot's own handler has -1.
+final class ProblemResponder implements WebExceptionHandler {
+
+  private static final Logger log = LoggerFactory.getLogger(ProblemResponder.class);
+
+  private final JsonMapper json;
+  private final OutageLog outage = new OutageLog(log, "no request has failed for a minute");
+  private final Disposable.Swap allClear = Disposables.swap();
+
+  ProblemResponder(JsonMapper json) {
+    this.json = json;
+  }
+
+  @Override
+  public Mono<Void> handle(ServerWebExchange exchange, Throwable failure) {
+    var response = exchange.getResponse();
+    if (response.isCommitted()) {
+      return Mono.error(failure);
+    }
+    var problem = Problems.of(failure).orElseGet(() -> internal(exchange, failure));
+    if (Outage.is(failure)) {
+      logOutage(failure);
+    }
+    if (problem.getInstance() == null) {
+      problem.setInstance(URI.create(exchange.getRequest().getURI().getRawPath()));
+    }
+    response.setStatusCode(HttpStatusCode.valueOf(problem.getStatus()));
+    var headers = response.getHeaders();
+    headers.setContentType(MediaType.APPLICATION_PROBLEM_JSON);
+    if (mayPass(problem) && !headers.containsHeader(HttpHeaders.RETRY_AFTER)) {
+      headers.set(HttpHeaders.RETRY_AFTER, "1");
+    }
+    if (failure instanceof MethodNotAllowedException method) {
+      headers.setAllow(method.getSupportedMethods());
+    }
+    var body = response.bufferFactory().wrap(json.writeValueAsBytes(problem));
+    return response.writeWith(Mono.just(body));
+  }
+
+  /** Health checks miss some outages, such as a full disk. Some requests succeed during one. */
+  private void logOutage(Throwable failure) {
+    allClear.update(Mono.delay(Duration.ofMinutes(1)).subscribe(_ -> outage.worked()));
+    outage.failed("a request cannot be served: " + Failures.describe(failure));
+  }
+
+  private static boolean mayPass(ProblemDetail problem) {
+    return problem.getStatus() == HttpStatus.SERVICE_UNAVAILABLE.value()
+        || problem.getStatus() == HttpStatus.TOO_MANY_REQUESTS.value();
+  }
+
+  private static ProblemDetail internal(ServerWebExchange exchange, Throwable failure) {
+    var reference = UUID.randomUUID().toString();
+    var request = exchange.getRequest();
+    log.error(
+        "{} {} failed, reference {}", request.getMethod(), request.getPath(), reference, failure);
+    var problem = ProblemType.INTERNAL.detail("Give the reference to the network's operator");
+    problem.setProperty("reference", reference);
+    return problem;
+  }
+}

@@ -1,0 +1,106 @@
+package network.superblock.service.http;
+
+import io.swagger.v3.oas.models.media.IntegerSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.XtId;
+import org.springdoc.core.utils.SpringDocUtils;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
+
+/** Writes the protocol's byte strings as 0x-hex and its numbers as numbers, and tells OpenAPI. */
+public final class ProtocolJson extends SimpleModule {
+
+  public ProtocolJson() {
+    super("protocol");
+    hex(Bytes.class, "([0-9a-fA-F]{2})*", Bytes::fromHex);
+    hex(Hash32.class, "[0-9a-fA-F]{64}", Hash32::fromHex);
+    hex(Address.class, "[0-9a-fA-F]{40}", Address::fromHex);
+    hex(XtId.class, "[0-9a-fA-F]{64}", XtId::fromHex);
+    number(ChainId.class, ChainId::value, ChainId::new);
+    number(Slot.class, Slot::value, Slot::new);
+    number(BlockNumber.class, BlockNumber::value, BlockNumber::new);
+    number(SuperblockNumber.class, SuperblockNumber::value, SuperblockNumber::new);
+    number(SequenceNumber.class, SequenceNumber::value, SequenceNumber::new);
+    number(Term.class, Term::value, Term::new);
+  }
+
+  private <T> void hex(Class<T> type, String digits, Function<String, T> parse) {
+    describe(type, new StringSchema().pattern("^0x" + digits + "$"));
+    addSerializer(type, ToStringSerializer.instance);
+    readWith(type, in -> parse.apply(readHex(in)));
+  }
+
+  private <T> void number(Class<T> type, ToLongFunction<T> value, LongFunction<T> make) {
+    describe(type, new IntegerSchema().format("int64"));
+    addSerializer(
+        type,
+        new ValueSerializer<T>() {
+          @Override
+          public void serialize(T number, JsonGenerator out, SerializationContext context) {
+            out.writeNumber(value.applyAsLong(number));
+          }
+        });
+    readWith(type, in -> make.apply(readLong(in)));
+  }
+
+  /** The services in one JVM share springdoc's table, which is not thread-safe. */
+  private static synchronized void describe(Class<?> type, Schema<?> schema) {
+    SpringDocUtils.getConfig().replaceWithSchema(type, schema);
+  }
+
+  private <T> void readWith(Class<T> type, Function<JsonParser, T> read) {
+    addDeserializer(
+        type,
+        new ValueDeserializer<T>() {
+          @Override
+          public T deserialize(JsonParser in, DeserializationContext context) {
+            try {
+              return read.apply(in);
+            } catch (IllegalArgumentException e) {
+              throw context.instantiationException(type, e);
+            }
+          }
+        });
+  }
+
+  private static String readHex(JsonParser in) {
+    if (in.currentToken() != JsonToken.VALUE_STRING) {
+      throw new IllegalArgumentException("must be 0x-hex in a string");
+    }
+    var text = in.getString();
+    if (!text.startsWith("0x")) {
+      throw new IllegalArgumentException("hex must start with 0x");
+    }
+    return text;
+  }
+
+  private static long readLong(JsonParser in) {
+    if (in.currentToken() != JsonToken.VALUE_NUMBER_INT) {
+      throw new IllegalArgumentException("must be a whole number");
+    }
+    if (in.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
+      throw new IllegalArgumentException("must fit 63 bits");
+    }
+    return in.getLongValue();
+  }
+}

@@ -1,0 +1,187 @@
+package network.superblock.service.inbox;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import network.superblock.service.clock.ObservableClock;
+
+/**
+ * A bounded queue of messages and timers, with one thread that handles them in the order in which
+ * they arrived or fell due. A timer never overtakes a message that arrived in time. Producers block
+ * while the inbox is full. A failed batch stops the inbox for good.
+ */
+public final class Inbox<E> implements AutoCloseable {
+
+  // The machine's clock may be set while the inbox waits for a timer.
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+  private static final Comparator<Entry<?>> BY_DUE =
+      Comparator.<Entry<?>, Instant>comparing(Entry::due).thenComparingLong(Entry::order);
+
+  /** Handles events on the inbox's thread. */
+  public interface BatchConsumer<E> {
+    /** Takes one or more events, and blocks until their effects are durable. */
+    void accept(List<E> events) throws Exception;
+  }
+
+  private record Entry<E>(Instant due, long order, E event) {}
+
+  private final InboxOptions options;
+  private final InstantSource clock;
+  private final Queue<Entry<E>> messages = new ArrayDeque<>();
+  private final Queue<Entry<E>> timers = new PriorityQueue<>(BY_DUE);
+  private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
+  private final Thread thread;
+  private long order;
+  private boolean closed;
+
+  private Inbox(InboxOptions options, InstantSource clock, BatchConsumer<E> consumer) {
+    this.options = options;
+    this.clock = clock;
+    this.thread =
+        Thread.ofPlatform().daemon().name(options.name() + "-inbox").unstarted(() -> run(consumer));
+  }
+
+  /** Starts the inbox's thread. */
+  public static <E> Inbox<E> start(
+      InboxOptions options, InstantSource clock, BatchConsumer<E> consumer) {
+    var inbox = new Inbox<>(options, clock, consumer);
+    if (clock instanceof ObservableClock announced) {
+      announced.onMove(inbox::wake);
+    }
+    inbox.thread.start();
+    return inbox;
+  }
+
+  /**
+   * Adds a message, and blocks while the inbox is full.
+   *
+   * @throws InboxStoppedException if the inbox is closed or has failed, also while waiting
+   */
+  public synchronized void put(E message) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    while (!offer(message)) {
+      wait();
+    }
+  }
+
+  /**
+   * Adds a message unless the inbox is full. The inbox's own thread may always add one.
+   *
+   * @throws InboxStoppedException if the inbox is closed or has failed
+   */
+  public synchronized boolean offer(E message) {
+    if (!Thread.currentThread().equals(thread)) {
+      if (closed) {
+        throw new InboxStoppedException(options.name());
+      }
+      if (messages.size() >= options.capacity()) {
+        return false;
+      }
+    }
+    messages.add(new Entry<>(clock.instant(), order++, message));
+    notifyAll();
+    return true;
+  }
+
+  /**
+   * Adds an event when its time has come. A timer cannot be cancelled, so the event must say what
+   * it was set for. A closed inbox ignores the call.
+   */
+  public synchronized void at(Instant instant, E event) {
+    if (closed) {
+      return;
+    }
+    timers.add(new Entry<>(instant, order++, event));
+    notifyAll();
+  }
+
+  public synchronized int depth() {
+    return messages.size();
+  }
+
+  /** Completes when the inbox has ended, with the failure if there was one. */
+  public CompletionStage<Optional<Throwable>> ended() {
+    return ended.minimalCompletionStage();
+  }
+
+  /** Refuses new messages, drops the timers, and waits until the other messages are handled. */
+  @Override
+  public void close() {
+    refuseMore();
+    if (!Thread.currentThread().equals(thread)) {
+      ended.join();
+    }
+  }
+
+  private synchronized void refuseMore() {
+    closed = true;
+    timers.clear();
+    notifyAll();
+  }
+
+  private synchronized void wake() {
+    notifyAll();
+  }
+
+  private void run(BatchConsumer<E> consumer) {
+    try {
+      for (var batch = awaitBatch(); !batch.isEmpty(); batch = awaitBatch()) {
+        consumer.accept(batch);
+      }
+      ended.complete(Optional.empty());
+    } catch (Exception | Error failure) {
+      refuseMore();
+      ended.complete(Optional.of(failure));
+    }
+  }
+
+  /** Returns no events only when the inbox is closed and empty. */
+  private synchronized List<E> awaitBatch() throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    while (true) {
+      var now = clock.instant();
+      var batch = new ArrayList<E>();
+      while (batch.size() < options.maxBatch()) {
+        var next = (isTimerNext(now) ? timers : messages).poll();
+        if (next == null) {
+          break;
+        }
+        batch.add(next.event());
+      }
+      if (!batch.isEmpty() || closed) {
+        notifyAll();
+        return batch;
+      }
+      var timer = timers.peek();
+      if (timer == null) {
+        wait();
+      } else if (timer.due().isAfter(now.plus(LONGEST_WAIT))) {
+        wait(LONGEST_WAIT.toMillis());
+      } else {
+        TimeUnit.NANOSECONDS.timedWait(this, Duration.between(now, timer.due()).toNanos());
+      }
+    }
+  }
+
+  private boolean isTimerNext(Instant now) {
+    var timer = timers.peek();
+    if (timer == null || timer.due().isAfter(now)) {
+      return false;
+    }
+    return messages.isEmpty() || BY_DUE.compare(timer, messages.element()) < 0;
+  }
+}

@@ -1,0 +1,2 @@
+/** Processes a service's messages and timers in order, on one thread. */
+package network.superblock.service.inbox;

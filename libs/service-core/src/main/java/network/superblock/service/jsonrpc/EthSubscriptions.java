@@ -1,0 +1,133 @@
+package network.superblock.service.jsonrpc;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Answers one WebSocket connection, with {@code eth_subscribe}. Each subscription is a filter at
+ * the execution client, so the client needs no WebSocket of its own.
+ */
+final class EthSubscriptions {
+
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  private static final Duration POLL = Duration.ofMillis(100);
+  static final int PER_CONNECTION = 16;
+  private static final String HEADS = "newHeads";
+  private static final String PENDING = "newPendingTransactions";
+
+  private final BiFunction<String, ArrayNode, Mono<JsonNode>> methods;
+  private final Supplier<?> head;
+  private final Semaphore room;
+  private final Set<JsonNode> ids = ConcurrentHashMap.newKeySet();
+  private final Queue<Flux<JsonNode>> unstarted = new ConcurrentLinkedQueue<>();
+  private boolean closed;
+
+  EthSubscriptions(
+      BiFunction<String, ArrayNode, Mono<JsonNode>> methods, Supplier<?> head, Semaphore room) {
+    this.methods = methods;
+    this.head = head;
+    this.room = room;
+  }
+
+  Mono<JsonNode> call(String method, ArrayNode parameters) {
+    return switch (method) {
+      case "eth_subscribe" -> subscribe(parameters);
+      case "eth_unsubscribe" -> Mono.just(NODES.booleanNode(remove(parameters.path(0))));
+      default -> methods.apply(method, parameters);
+    };
+  }
+
+  /** Gives an answer, and then the notifications of the subscriptions whose ids it holds. */
+  Flux<JsonNode> withNotifications(JsonNode answer) {
+    var started = List.copyOf(unstarted);
+    unstarted.clear();
+    return Mono.just(answer).concatWith(Flux.merge(started));
+  }
+
+  synchronized void close() {
+    closed = true;
+    List.copyOf(ids).forEach(this::remove);
+  }
+
+  private Mono<JsonNode> subscribe(ArrayNode parameters) {
+    var kind = parameters.path(0).isString() ? parameters.remove(0).stringValue() : "";
+    var filter =
+        switch (kind) {
+          case HEADS -> ask("eth_newBlockFilter");
+          case PENDING -> methods.apply("eth_newPendingTransactionFilter", parameters);
+          case "logs" ->
+              ask(
+                  "eth_newFilter",
+                  parameters.hasNonNull(0) ? parameters.get(0) : NODES.objectNode());
+          default ->
+              throw JsonRpcException.invalidParams(
+                  "subscribe to newHeads, logs or newPendingTransactions");
+        };
+    return filter.doOnNext(id -> add(id, kind));
+  }
+
+  private synchronized void add(JsonNode id, String kind) {
+    if (closed || ids.size() >= PER_CONNECTION || !room.tryAcquire()) {
+      uninstall(id);
+      throw JsonRpcException.limitExceeded("there are too many subscriptions");
+    }
+    ids.add(id);
+    unstarted.add(notifications(id, kind));
+  }
+
+  private synchronized boolean remove(JsonNode id) {
+    if (!ids.remove(id)) {
+      return false;
+    }
+    room.release();
+    uninstall(id);
+    return true;
+  }
+
+  private void uninstall(JsonNode id) {
+    // If this fails, the client drops the filter later by itself.
+    var _ = ask("eth_uninstallFilter", id).onErrorComplete().subscribe();
+  }
+
+  /** A failure closes the connection: the wallet must know that it may have missed something. */
+  private Flux<JsonNode> notifications(JsonNode id, String kind) {
+    return Flux.interval(POLL)
+        .takeWhile(_ -> ids.contains(id))
+        // Blocks and logs come only with a new head. The mempool is asked twice a second.
+        .distinctUntilChanged(tick -> kind.equals(PENDING) ? tick / 5 : head.get())
+        .onBackpressureLatest()
+        .concatMap(_ -> ask("eth_getFilterChanges", id).flatMapIterable(JsonNode::values))
+        .concatMap(change -> kind.equals(HEADS) ? header(change) : Mono.just(change))
+        .map(result -> notification(id, result))
+        .onErrorComplete(_ -> !ids.contains(id));
+  }
+
+  private Mono<JsonNode> header(JsonNode hash) {
+    return ask("eth_getBlockByHash", hash, NODES.booleanNode(false))
+        .ofType(ObjectNode.class)
+        .map(block -> block.remove(List.of("transactions", "uncles", "withdrawals")));
+  }
+
+  private static JsonNode notification(JsonNode id, JsonNode result) {
+    var message = NODES.objectNode().put("jsonrpc", "2.0").put("method", "eth_subscription");
+    message.putObject("params").set("subscription", id).set("result", result);
+    return message;
+  }
+
+  private Mono<JsonNode> ask(String method, JsonNode... parameters) {
+    return Mono.defer(() -> methods.apply(method, NODES.arrayNode().addAll(List.of(parameters))));
+  }
+}

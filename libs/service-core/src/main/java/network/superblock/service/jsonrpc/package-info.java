@@ -1,0 +1,2 @@
+/** Serves JSON-RPC over HTTP and WebSocket. */
+package network.superblock.service.jsonrpc;

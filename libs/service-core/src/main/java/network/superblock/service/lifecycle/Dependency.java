@@ -1,0 +1,16 @@
+package network.superblock.service.lifecycle;
+
+/** An outside system that a service needs. One thread calls it, and may block. */
+public interface Dependency {
+
+  String name();
+
+  /**
+   * Prepares the dependency: creates topics, migrates a schema or reads a contract. It is retried
+   * until it succeeds, so it must be idempotent.
+   */
+  void open() throws Exception;
+
+  /** Throws if the dependency does not answer. */
+  void probe() throws Exception;
+}

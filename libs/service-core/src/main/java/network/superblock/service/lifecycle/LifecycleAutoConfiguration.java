@@ -1,0 +1,62 @@
+package network.superblock.service.lifecycle;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.client.ReactorResourceFactory;
+
+/** Starts a service's work when its dependencies are there, and stops it in order. */
+@AutoConfiguration(
+    beforeName = {
+      "org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration",
+      "org.springframework.boot.http.client.autoconfigure.reactive.ReactiveHttpClientAutoConfiguration"
+    })
+@Import(ServiceTasks.class)
+public class LifecycleAutoConfiguration {
+
+  private static final Logger log = LoggerFactory.getLogger(ServiceStop.class);
+
+  /** Closing one service must not close the connections of others in the same JVM. */
+  @Bean
+  ReactorResourceFactory reactorResourceFactory() {
+    var resources = new ReactorResourceFactory();
+    resources.setUseGlobalResources(false);
+    // The HTTP server has already shut down gracefully, so there is nothing to wait for.
+    resources.setShutdownQuietPeriod(Duration.ZERO);
+    return resources;
+  }
+
+  @Bean
+  ServiceStop serviceStop(
+      ConfigurableApplicationContext context,
+      @Value("${superblock.own-process:false}") boolean ownProcess) {
+    var stopped = new AtomicBoolean();
+    Runnable stop =
+        () -> {
+          if (context.isActive()) {
+            AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+          }
+          var code = SpringApplication.exit(context, () -> 1);
+          if (ownProcess) {
+            System.exit(code);
+          }
+        };
+    return (what, failure) -> {
+      if (stopped.getAndSet(true)) {
+        return;
+      }
+      log.error("{}: the service stops", what, failure);
+      // The closing context may wait for the caller's thread.
+      Thread.ofPlatform().name("service-stop").start(stop);
+    };
+  }
+}

@@ -1,0 +1,20 @@
+package network.superblock.service.lifecycle;
+
+import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
+import java.util.concurrent.TimeoutException;
+
+/** Tells temporary failures from permanent ones. */
+public final class Outage {
+
+  private Outage() {}
+
+  /** Says whether a dependency did not answer, so that the same call may succeed later. */
+  public static boolean is(Throwable failure) {
+    return switch (failure) {
+      case UnavailableException _, CallNotPermittedException _, TimeoutException _ -> true;
+      default ->
+          Failures.CLASSIFIERS.stream().anyMatch(known -> known.isOutage(failure))
+              || (failure.getCause() != null && is(failure.getCause()));
+    };
+  }
+}

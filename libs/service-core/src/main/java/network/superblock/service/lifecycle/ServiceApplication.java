@@ -1,0 +1,46 @@
+package network.superblock.service.lifecycle;
+
+import java.util.Map;
+import network.superblock.service.failpoint.Failpoints;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Starts a service, alone in its process or beside others in one JVM. Its settings are in {@code
+ * <name>.yml} on the class path, so that services side by side do not read each other's.
+ */
+public final class ServiceApplication {
+
+  private ServiceApplication() {}
+
+  /** Runs a service as the process itself, which ends when the service must stop. */
+  public static ConfigurableApplicationContext run(Class<?> main, String name, String... args) {
+    return application(main, name, true).run(args);
+  }
+
+  /**
+   * Starts a service beside others; close the context to stop it.
+   *
+   * @param settings override those of the service's file
+   */
+  public static ConfigurableApplicationContext start(
+      Class<?> main, String name, Map<String, ?> settings) {
+    var args =
+        settings.entrySet().stream()
+            .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
+            .toArray(String[]::new);
+    return application(main, name, false).run(args);
+  }
+
+  private static SpringApplicationBuilder application(Class<?> main, String name, boolean alone) {
+    Failpoints.requireAllowed();
+    return new SpringApplicationBuilder(main)
+        .main(main)
+        .web(WebApplicationType.REACTIVE)
+        // In a shared JVM, one hook stops all services in order.
+        .registerShutdownHook(alone)
+        .properties("spring.config.name=" + name, "spring.application.name=" + name)
+        .properties("superblock.own-process=" + alone);
+  }
+}

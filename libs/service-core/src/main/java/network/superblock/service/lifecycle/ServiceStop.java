@@ -1,0 +1,13 @@
+package network.superblock.service.lifecycle;
+
+/** Stops a service after a failure from which it cannot recover. */
+@FunctionalInterface
+public interface ServiceStop {
+
+  /**
+   * Logs why and stops the service, in another thread; returns at once.
+   *
+   * @param what what could not be done, as the start of a sentence
+   */
+  void because(String what, Throwable failure);
+}

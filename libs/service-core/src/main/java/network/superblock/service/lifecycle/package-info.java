@@ -1,0 +1,2 @@
+/** Starts a service, waits for its dependencies and stops it. */
+package network.superblock.service.lifecycle;

@@ -1,0 +1,2 @@
+/** Holds the Spring Boot code that all services share. */
+package network.superblock.service;

@@ -1,0 +1,27 @@
+package network.superblock.service.security;
+
+import java.util.function.Predicate;
+import org.springframework.http.HttpMethod;
+
+/**
+ * Says which API key a writing request needs.
+ *
+ * @param path a pattern as in Spring's mappings
+ * @param isOpen whether the settings allow the request without a key
+ */
+public record AccessRule(
+    HttpMethod method, String path, ApiRole role, Predicate<SecurityProperties> isOpen) {
+
+  public static AccessRule open(HttpMethod method, String path) {
+    return new AccessRule(method, path, ApiRole.ADMIN, _ -> true);
+  }
+
+  public static AccessRule needs(ApiRole role, HttpMethod method, String path) {
+    return new AccessRule(method, path, role, _ -> false);
+  }
+
+  /** Needs a key that may submit, unless the operator lets everybody submit. */
+  public static AccessRule submission(HttpMethod method, String path) {
+    return new AccessRule(method, path, ApiRole.SUBMIT, SecurityProperties::publicSubmission);
+  }
+}

@@ -1,0 +1,29 @@
+package network.superblock.service.security;
+
+import java.util.Locale;
+
+/** A permission of an API key. Reading needs no key. */
+public enum ApiRole {
+  /** Submits, simulates and withdraws xTs. */
+  SUBMIT,
+  /** Publishes preconfirmations. */
+  PUBLISH,
+  /** Pauses, drains and resumes. */
+  OPERATE,
+  ADMIN;
+
+  /** Finds a role by its lower-case name, or throws an {@link IllegalArgumentException}. */
+  static ApiRole of(String name) {
+    for (var role : values()) {
+      if (role.label().equals(name)) {
+        return role;
+      }
+    }
+    throw new IllegalArgumentException(
+        "there is no role " + name + "; the roles are submit, publish, operate and admin");
+  }
+
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

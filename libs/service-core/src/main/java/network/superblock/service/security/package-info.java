@@ -1,0 +1,2 @@
+/** Checks API keys, their roles and rate limits. */
+package network.superblock.service.security;

@@ -1,0 +1,71 @@
+package network.superblock.service.settings;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.ethereum.signature.SigningKey;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ConcurrentLruCache;
+
+/**
+ * Finds the key of an account that sends transactions: in a setting, a file or an outside signer.
+ */
+public final class AccountKey {
+  private static final int SIGNATURES_KEPT = 1024;
+
+  private AccountKey() {}
+
+  /**
+   * Opens the one source that is set. A blank one counts as not set.
+   *
+   * @param prefix begins the names of the three settings
+   * @throws IllegalArgumentException unless exactly one is set, and it can be read
+   */
+  public static Signer of(
+      String prefix, @Nullable String key, @Nullable Path file, @Nullable SignerProperties signer) {
+    if (Stream.of(isSet(key), isSet(file), signer != null).filter(set -> set).count() != 1) {
+      throw new IllegalArgumentException(
+          "set exactly one of %1$skey, %1$skey-file and %1$ssigner".formatted(prefix));
+    }
+    if (signer != null) {
+      var remote = new RemoteSigner(signer);
+      return new CachingSigner(
+          remote.address(), new ConcurrentLruCache<>(SIGNATURES_KEPT, remote::signHashOf));
+    }
+    try {
+      return file != null && isSet(file)
+          ? SigningKey.read(file)
+          : SigningKey.fromHex(String.valueOf(key));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("the key file cannot be read: " + file, e);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(prefix + "key: " + e.getMessage(), e);
+    }
+  }
+
+  private static boolean isSet(@Nullable Object setting) {
+    return setting != null && !setting.toString().isBlank();
+  }
+
+  /**
+   * A sequencer signs the same transactions again for each vote and for the block. A KMS would
+   * answer differently each time, and it may be away when the block is due.
+   */
+  private record CachingSigner(Address address, ConcurrentLruCache<Bytes, Signature> signatures)
+      implements Signer {
+    @Override
+    public Signature sign(Hash32 digest) {
+      return signHashOf(digest.bytes());
+    }
+
+    @Override
+    public Signature signHashOf(Bytes content) {
+      return signatures.get(content);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package network.superblock.service.settings;
+
+import static java.util.Objects.requireNonNull;
+
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.Sender;
+import org.hibernate.validator.constraints.time.DurationMin;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.StringUtils;
+import org.springframework.validation.annotation.Validated;
+
+/**
+ * Gives the service's name and signing key.
+ *
+ * @param sender its role and name, as {@code slot-service/a} or {@code sequencer/77777}
+ * @param key its private key in hex, from the environment alone; else {@code keyFile}
+ * @param keyFile a file that holds the private key in hex; read again while the service runs
+ * @param reload how often the file is looked at
+ * @param signer who holds the key outside this process; else {@code key} or {@code keyFile}
+ */
+@Validated
+@ConfigurationProperties("superblock.identity")
+public record IdentityProperties(
+    @NotBlank String sender,
+    @Nullable String key,
+    @Nullable Path keyFile,
+    @DefaultValue("5s") @DurationMin(nanos = 1) Duration reload,
+    @Valid @Nullable SignerProperties signer) {
+
+  public IdentityProperties {
+    if (StringUtils.hasText(sender)) {
+      var _ = Sender.parse(sender);
+    }
+
+    // An environment variable that is not set may come as an empty text.
+    key = key == null || key.isBlank() ? null : key;
+    keyFile = keyFile == null || keyFile.toString().isBlank() ? null : keyFile;
+
+    if (Stream.of(key == null, keyFile == null, signer == null).filter(no -> !no).count() != 1) {
+      throw new IllegalArgumentException(
+          "superblock.identity needs either key or key-file, and not both; or a signer");
+    }
+  }
+
+  /**
+   * Opens the signer of the service's records.
+   *
+   * @throws IllegalArgumentException if it is not a private key or cannot be read
+   */
+  Signer identitySigner() {
+    if (signer != null) {
+      return new RemoteSigner(signer);
+    }
+    if (key != null) {
+      return SigningKey.fromHex(key);
+    }
+    return SigningKeyFile.open(requireNonNull(keyFile), reload);
+  }
+
+  @Override
+  public String toString() {
+    return "IdentityProperties[" + sender + "]";
+  }
+}

@@ -1,0 +1,64 @@
+package network.superblock.service.settings;
+
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.SettlementEvent.SettledState;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
+
+/**
+ * The network that a service belongs to. Every service of one network must agree on all of it.
+ *
+ * @param id names the network; part of what is signed, so that no message counts in another one
+ * @param genesis when slot 1 starts; aligned with an Ethereum slot, never the time of a start
+ * @param genesisHash the parent of the first superblock; not zero
+ * @param slotDuration a slot's length
+ * @param sealCutover how far into the slot it stops taking xTs
+ * @param scpTimer how long the participants of an xT have to vote
+ */
+@Validated
+@ConfigurationProperties("superblock.network")
+public record NetworkProperties(
+    @NotBlank String id,
+    @NotNull Instant genesis,
+    @NotNull
+        @Pattern(
+            regexp = "(0x)?(?!0{64})\\p{XDigit}{64}",
+            message = "must be 32 bytes in hex, and not zero")
+        String genesisHash,
+    @DefaultValue("12s") Duration slotDuration,
+    @DefaultValue("8s") Duration sealCutover,
+    @DefaultValue("3s") Duration scpTimer) {
+
+  public NetworkProperties {
+    var _ = new SlotSchedule(genesis, slotDuration, sealCutover, scpTimer);
+  }
+
+  public SlotSchedule schedule() {
+    return new SlotSchedule(genesis, slotDuration, sealCutover, scpTimer);
+  }
+
+  /** Returns the ledger before the first superblock. */
+  public Ledger genesisLedger() {
+    return Ledger.genesis(Hash32.fromHex(genesisHash));
+  }
+
+  /** Returns the state on L1 before the first superblock. */
+  public SettledState genesisState() {
+    return new SettledState(
+        new SuperblockNumber(0),
+        Hash32.fromHex(genesisHash),
+        new Slot(0),
+        Collections.emptySortedMap());
+  }
+}

@@ -1,0 +1,19 @@
+package network.superblock.service.settings;
+
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/**
+ * Matches if a service sets its network or its identity. The settings check then reports what is
+ * missing.
+ */
+public final class OnNetwork implements Condition {
+
+  @Override
+  public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+    var environment = context.getEnvironment();
+    return environment.containsProperty("superblock.network.id")
+        || environment.containsProperty("superblock.identity.sender");
+  }
+}

@@ -1,0 +1,106 @@
+package network.superblock.service.settings;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Arrays;
+import java.util.HexFormat;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.springframework.web.util.UriComponentsBuilder;
+
+/** Asks a signer outside for each signature, by Web3Signer's {@code eth1/sign}. Blocks. */
+final class RemoteSigner implements Signer {
+
+  private static final int SIGNATURE = 65;
+
+  private final SignerProperties properties;
+  private final URI endpoint;
+  private final Address address;
+  private final HttpClient http;
+
+  RemoteSigner(SignerProperties properties) {
+    this.properties = properties;
+    var base = properties.url().toString().replaceFirst("/+$", "");
+    this.endpoint = URI.create(base + "/api/v1/eth1/sign/0x" + properties.publicKey());
+    var hash = Keccak256.hash(HexFormat.of().parseHex(properties.publicKey()));
+    this.address = Address.of(Arrays.copyOfRange(hash, 12, 32));
+    this.http = HttpClient.newBuilder().connectTimeout(properties.timeout()).build();
+  }
+
+  @Override
+  public Address address() {
+    return address;
+  }
+
+  @Override
+  public Signature sign(Hash32 digest) {
+    return signHashOf(digest.bytes());
+  }
+
+  /**
+   * Sends the content itself: the signer hashes what it is sent.
+   *
+   * @throws UnavailableException if the signer does not answer, or not with this key's signature
+   */
+  @Override
+  public Signature signHashOf(Bytes content) {
+    var signed = Hash32.of(Keccak256.hash(content.toArray()));
+    var rsv = ask(content);
+    for (var odd : new boolean[] {false, true}) {
+      var signature = Signature.ofParts(Arrays.copyOf(rsv, Signature.SIZE), odd);
+      if (signature.signerOf(signed).filter(address::equals).isPresent()) {
+        return signature;
+      }
+    }
+    throw unavailable("signs with another key than " + address);
+  }
+
+  private byte[] ask(Bytes content) {
+    var request =
+        HttpRequest.newBuilder(endpoint)
+            .timeout(properties.timeout())
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString("{\"data\":\"" + content + "\"}"))
+            .build();
+    try {
+      var answer = http.send(request, BodyHandlers.ofString());
+      if (answer.statusCode() == 404) {
+        throw unavailable("has no key of " + address);
+      }
+      if (answer.statusCode() != 200) {
+        throw unavailable("answers " + answer.statusCode() + " instead of a signature");
+      }
+      var text = answer.body().strip().replace("\"", "");
+      var bytes = Bytes.fromHex(text.startsWith("0x") ? text.substring(2) : text).toArray();
+      if (bytes.length == SIGNATURE) {
+        return bytes;
+      }
+      throw unavailable("answers with " + bytes.length + " bytes instead of a signature");
+    } catch (IllegalArgumentException e) {
+      throw unavailable("answers with something else than a signature");
+    } catch (IOException e) {
+      throw unavailable("does not answer: " + Failures.describe(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unavailable("was not waited for");
+    }
+  }
+
+  /** The exception has no cause, because logs show only the innermost one. */
+  private UnavailableException unavailable(String what) {
+    // The rest of the URL may hold a token.
+    var origin =
+        UriComponentsBuilder.fromUri(endpoint).userInfo(null).replacePath("").replaceQuery("");
+    return new UnavailableException("the signer at " + origin.toUriString() + " " + what);
+  }
+}

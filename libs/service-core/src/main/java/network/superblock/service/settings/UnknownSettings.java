@@ -1,0 +1,119 @@
+package network.superblock.service.settings;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.origin.Origin;
+import org.springframework.context.ApplicationListener;
+
+/**
+ * Warns of unused settings, because a misspelt one leaves its default in force. Boot's own check
+ * would stop the service, and it skips environment variables.
+ */
+public final class UnknownSettings
+    implements ConfigurationPropertiesBindHandlerAdvisor,
+        ApplicationListener<ApplicationReadyEvent> {
+
+  private static final Logger log = LoggerFactory.getLogger(UnknownSettings.class);
+  private static final String OURS = "network.superblock.";
+
+  /** These settings are read without {@code @ConfigurationProperties}. */
+  private static final List<String> OTHERS =
+      List.of(
+          "superblock.logs",
+          "superblock.own-process",
+          "superblock.postgres.migrations",
+          "superblock.postgres.password",
+          "superblock.postgres.pool",
+          "superblock.postgres.schema",
+          "superblock.postgres.url",
+          "superblock.postgres.username");
+
+  private final Set<String> roots = ConcurrentHashMap.newKeySet();
+  private final Set<ConfigurationPropertyName> maps = ConcurrentHashMap.newKeySet();
+
+  /** The keys hold only letters, so that SLOT_DURATION and slot-duration are the same. */
+  private final Map<String, ConfigurationPropertyName> known = new ConcurrentHashMap<>();
+
+  UnknownSettings() {
+    OTHERS.stream().map(ConfigurationPropertyName::of).forEach(this::know);
+  }
+
+  @Override
+  public BindHandler apply(BindHandler handler) {
+    return new AbstractBindHandler(handler) {
+      @Override
+      public <T> @Nullable Bindable<T> onStart(
+          ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+        var type = target.getType().toClass();
+        if (type.getName().startsWith(OURS)) {
+          roots.add(name.getElement(0, Form.UNIFORM));
+        }
+        if (Map.class.isAssignableFrom(type)) {
+          maps.add(name);
+        }
+        know(name);
+        return super.onStart(name, target, context);
+      }
+    };
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationReadyEvent event) {
+    var environment = event.getApplicationContext().getEnvironment();
+    for (var source : ConfigurationPropertySources.get(environment)) {
+      if (source instanceof IterableConfigurationPropertySource named) {
+        named.stream()
+            .filter(this::isUnknown)
+            .forEach(name -> warn(name, named.getConfigurationProperty(name)));
+      }
+    }
+  }
+
+  private void know(ConfigurationPropertyName name) {
+    known.put(letters(name), name);
+  }
+
+  private boolean isUnknown(ConfigurationPropertyName name) {
+    return name.getNumberOfElements() > 1
+        && roots.contains(name.getElement(0, Form.UNIFORM))
+        && !known.containsKey(letters(name))
+        && maps.stream().noneMatch(map -> map.isAncestorOf(name));
+  }
+
+  /** Never shows the value, which may be a secret. */
+  private void warn(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
+    var parent = name.getParent();
+    var others =
+        known.values().stream()
+            .filter(parent::isParentOf)
+            .map(other -> other.getLastElement(Form.DASHED))
+            .sorted()
+            .collect(Collectors.joining(", "));
+    log.warn(
+        "nothing reads the setting {} ({}){}",
+        name,
+        Origin.from(property),
+        others.isEmpty() ? "" : "; in " + parent + " there are " + others);
+  }
+
+  private static String letters(ConfigurationPropertyName name) {
+    return name.toString().replaceAll("[^a-z0-9]", "");
+  }
+}

@@ -1,0 +1,92 @@
+package network.superblock.service.tracing;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PreconfirmationRecord;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SequencerClaim;
+import network.superblock.protocol.message.SettlementEvent;
+import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.LeaderClaim;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.XtWithdrawal;
+
+/**
+ * Finds the xTs that a message is about. Verdicts and superblock statuses name only a hash, so it
+ * remembers the xTs of recent blocks and superblocks. Safe for many threads.
+ */
+final class MessageXts {
+
+  // This covers a slot's blocks of a hundred rollups, and many pending superblocks.
+  private static final int REMEMBERED = 1024;
+
+  private final Map<Hash32, List<XtId>> behind =
+      new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Hash32, List<XtId>> eldest) {
+          return size() > REMEMBERED;
+        }
+      };
+
+  List<XtId> of(ProtocolMessage message) {
+    return switch (message) {
+      case XtRequest request -> List.of(request.id());
+      case XtOffer offer -> List.of(offer.id());
+      case XtWithdrawal withdrawal -> List.of(withdrawal.xt());
+      case StartSc start -> start.bundle().ids();
+      case CircBatch circ -> circ.messages().stream().map(each -> each.xt()).distinct().toList();
+      case Vote vote -> List.of(vote.xt());
+      case Decided decided -> decided.xts();
+      case RequestSeal seal -> seal.includedXts();
+      case L2Block block -> remembered(block.hash(), block.includedXts());
+      case CandidateBlock candidate -> of(candidate.block());
+      case BlockVerdict verdict -> recall(verdict.hash());
+      case SlotClosed(_, Outcome.Built built, _) ->
+          remembered(built.hash(), CommittedBundle.idsOf(built.xts()));
+      case SuperblockStatus status -> recall(status.hash());
+      // These messages name only an instance, or concern no xT.
+      case VoteWithdrawn _,
+          VoteReleased _,
+          AdoptCandidate _,
+          SlotClosed _,
+          Opens _,
+          LeaderClaim _,
+          SequencerClaim _,
+          BlockRequest _,
+          SettlementEvent _,
+          PreconfirmationRecord _ ->
+          List.of();
+    };
+  }
+
+  private synchronized List<XtId> remembered(Hash32 hash, List<XtId> xts) {
+    if (!xts.isEmpty()) {
+      behind.put(hash, xts);
+    }
+    return xts;
+  }
+
+  private synchronized List<XtId> recall(Hash32 hash) {
+    return behind.getOrDefault(hash, List.of());
+  }
+}

@@ -1,0 +1,53 @@
+package network.superblock.service.tracing;
+
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
+import java.util.Collection;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import network.superblock.service.lifecycle.OutageLog;
+import org.slf4j.LoggerFactory;
+
+/** Logs a collector's outage once. OpenTelemetry would log a stack trace for every batch. */
+final class OutageLoggingExporter implements SpanExporter {
+
+  private static final org.slf4j.Logger log = LoggerFactory.getLogger(OutageLoggingExporter.class);
+
+  // The field keeps the logger, and so its level, from being garbage-collected.
+  private static final Logger WORDY = Logger.getLogger("io.opentelemetry.exporter");
+
+  private final SpanExporter exporter;
+  private final String place;
+  private final OutageLog outage;
+
+  OutageLoggingExporter(SpanExporter exporter, String place) {
+    this.exporter = exporter;
+    this.place = place;
+    this.outage = new OutageLog(log, "traces are taken again at " + place);
+    WORDY.setLevel(Level.OFF);
+  }
+
+  @Override
+  public CompletableResultCode export(Collection<SpanData> spans) {
+    var result = exporter.export(spans);
+    var advice = "; superblock.tracing.endpoint names a collector";
+    return result.whenComplete(() -> {
+      if (result.isSuccess()) {
+        outage.worked();
+      } else {
+        outage.failed("traces are lost: nobody takes them at " + place + advice);
+      }
+    });
+  }
+
+  @Override
+  public CompletableResultCode flush() {
+    return exporter.flush();
+  }
+
+  @Override
+  public CompletableResultCode shutdown() {
+    return exporter.shutdown();
+  }
+}

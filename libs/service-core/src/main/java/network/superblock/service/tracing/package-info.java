@@ -1,0 +1,2 @@
+/** Records one trace for each xT across all services. */
+package network.superblock.service.tracing;

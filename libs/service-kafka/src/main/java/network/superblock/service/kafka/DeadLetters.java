@@ -1,0 +1,84 @@
+package network.superblock.service.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Objects;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeHeader;
+import network.superblock.messages.envelope.Verification;
+import network.superblock.service.lifecycle.Failures;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.util.StringUtils;
+import reactor.core.publisher.Mono;
+
+/**
+ * Copies refused records to their dead-letter topics, with the reason. All readers use the same key
+ * for a record, so compaction keeps one copy.
+ */
+final class DeadLetters implements AutoCloseable {
+
+  /** A dead letter may be larger than its record by this many bytes. */
+  static final int OVERHEAD = 64 << 10;
+
+  private static final Logger log = LoggerFactory.getLogger(DeadLetters.class);
+  private static final int LONGEST_DETAIL = 1024;
+
+  private final KafkaTemplate<byte[], byte[]> template;
+  private final MeterRegistry meters;
+
+  DeadLetters(ClientSettings settings, MeterRegistry meters) {
+    var producer = settings.producer("dead-letters", Duration.ofSeconds(30), 5);
+    this.template = new KafkaTemplate<>(new DefaultKafkaProducerFactory<>(producer));
+    this.meters = meters;
+    template.setProducerListener(null);
+    // They start at 0, so that Prometheus sees the first dead letter as an increase.
+    for (var topic : Topic.values()) {
+      for (var reason : Verification.Fault.values()) {
+        counter(topic, reason);
+      }
+    }
+  }
+
+  /** Does not wait for Kafka, because the next reader of the record writes the letter again. */
+  void put(Topic topic, ConsumerRecord<byte[], byte[]> record, Verification.Refused why) {
+    var origin = record.topic() + "-" + record.partition() + "-" + record.offset();
+    log.warn("refused {}: {}, {}", origin, why.reason(), why.detail());
+    counter(topic, why.reason()).increment();
+    // Compaction would take a null value for a deletion.
+    var value = Objects.requireNonNullElse(record.value(), new byte[0]);
+    var content = Arrays.copyOf(value, Math.min(value.length, topic.maxMessageBytes()));
+    var refusal = StringUtils.truncate(why.reason() + ": " + why.detail(), LONGEST_DETAIL);
+    var letter = new ProducerRecord<>(topic.deadLetterTopicName(), origin.getBytes(UTF_8), content);
+    record.headers().forEach(letter.headers()::add);
+    if (record.key() != null) {
+      letter.headers().add("sbcp-original-key", record.key());
+    }
+    letter.headers().add("sbcp-origin", origin.getBytes(UTF_8));
+    letter.headers().add(EnvelopeHeader.REFUSAL.key(), refusal.getBytes(UTF_8));
+    Mono.fromFuture(() -> template.send(letter))
+        .subscribe(
+            null,
+            e ->
+                log.error("cannot write the dead letter for {}: {}", origin, Failures.describe(e)));
+  }
+
+  @Override
+  public void close() {
+    template.getProducerFactory().reset();
+  }
+
+  private Counter counter(Topic topic, Verification.Fault reason) {
+    var name = reason.name().toLowerCase(Locale.ROOT);
+    return meters.counter("superblock.dead.letters", "topic", topic.topicName(), "reason", name);
+  }
+}

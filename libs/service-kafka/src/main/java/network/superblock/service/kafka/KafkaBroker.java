@@ -1,0 +1,229 @@
+package network.superblock.service.kafka;
+
+import static java.util.stream.Collectors.toMap;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.SlotLogPosition;
+import network.superblock.service.lifecycle.Dependency;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.kafka.config.TopicBuilder;
+
+/** Creates the network's topics and looks up their partitions and offsets. All calls block. */
+final class KafkaBroker implements Dependency, AutoCloseable {
+
+  static final TopicPartition SLOTS = new TopicPartition(Topic.SLOT.topicName(), 0);
+
+  private static final Logger log = LoggerFactory.getLogger(KafkaBroker.class);
+  private static final int PROBE_SECONDS = 3;
+  private static final Duration RECENTLY = Duration.ofSeconds(1);
+
+  private final ClientSettings settings;
+  private final TopicProperties topics;
+  private @Nullable Admin admin;
+  private boolean closed;
+  private volatile long recordReadAt = System.nanoTime() - RECENTLY.toNanos();
+
+  KafkaBroker(ClientSettings settings, TopicProperties topics) {
+    this.settings = settings;
+    this.topics = topics;
+  }
+
+  @Override
+  public String name() {
+    return "kafka";
+  }
+
+  @Override
+  public void open() throws Exception {
+    var present = admin().listTopics().names().get();
+    var missing =
+        Arrays.stream(Topic.values())
+            .flatMap(this::definitions)
+            .filter(topic -> !present.contains(topic.name()))
+            .toList();
+    if (missing.isEmpty()) {
+      return;
+    }
+    if (!topics.create()) {
+      throw new IllegalStateException(
+          "topics are missing, or its Kafka user may not see them: "
+              + missing.stream().map(NewTopic::name).toList()
+              + "; create them as helm/superblock/files/topics.yaml says, and let the user describe"
+              + " them");
+    }
+    create(missing);
+  }
+
+  @Override
+  public void probe() throws Exception {
+    if (System.nanoTime() - recordReadAt < RECENTLY.toNanos()) {
+      return;
+    }
+    admin().describeCluster().clusterId().get(PROBE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** A record that was just read shows that Kafka answers, which saves the next probe. */
+  void noteRecordRead() {
+    recordReadAt = System.nanoTime();
+  }
+
+  List<TopicPartition> partitionsOf(Collection<Topic> wanted) {
+    var names = wanted.stream().map(Topic::topicName).toList();
+    var partitions = new ArrayList<TopicPartition>();
+    for (var topic : ask(kafka -> kafka.describeTopics(names).allTopicNames()).values()) {
+      for (var each : topic.partitions()) {
+        partitions.add(new TopicPartition(topic.name(), each.partition()));
+      }
+    }
+    return partitions;
+  }
+
+  /** Returns the offsets under the names {@code topic-partition}. */
+  SortedMap<String, Long> offsets(List<TopicPartition> partitions, OffsetSpec spec) {
+    var query = partitions.stream().collect(toMap(partition -> partition, _ -> spec));
+    var offsets = new TreeMap<String, Long>();
+    ask(kafka -> kafka.listOffsets(query).all())
+        .forEach((each, at) -> offsets.put(each.topic() + "-" + each.partition(), at.offset()));
+    return offsets;
+  }
+
+  TopicReader.OffsetRange range(List<TopicPartition> partitions, ReadFrom from) {
+    var ends = offsets(partitions, OffsetSpec.latest());
+    var starts = offsets(partitions, from.start());
+    // Kafka answers -1 for a time after the last record.
+    starts.replaceAll((name, offset) -> offset < 0 ? ends.getOrDefault(name, 0L) : offset);
+    starts.replaceAll(
+        (name, offset) -> Math.max(offset, from.next().next().getOrDefault(name, 0L)));
+    return new TopicReader.OffsetRange(starts, ends);
+  }
+
+  TopicReader.OffsetRange slotRange(SlotLogPosition from) {
+    requireSlotsUpTo(from.next());
+    var all = range(List.of(SLOTS), ReadFrom.beginning());
+    if (from.equals(SlotLogPosition.BEGINNING)) {
+      return all;
+    }
+    var oldest = all.from().firstEntry();
+    if (from.next() < oldest.getValue()) {
+      throw new IllegalArgumentException(
+          "the slot topic begins at %d: no %d any more".formatted(oldest.getValue(), from.next()));
+    }
+    all.from().put(oldest.getKey(), from.next());
+    return all;
+  }
+
+  /** Lost records count as an outage, because an operator can put them back. */
+  void requireSlotsUpTo(long next) {
+    var end = offsets(List.of(SLOTS), OffsetSpec.latest()).lastEntry().getValue();
+    if (next > end) {
+      throw new UnavailableException(
+          "sbcp.slot has lost its last records: it ends at %d, and was read up to %d. ./superblock"
+                  .formatted(end, next)
+              + " doctor says what to do");
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (admin != null) {
+      admin.close(Duration.ZERO);
+    }
+  }
+
+  private void create(List<NewTopic> missing) throws Exception {
+    for (var created : admin().createTopics(missing).values().values()) {
+      try {
+        created.get();
+      } catch (ExecutionException e) {
+        // Another service was faster.
+        if (!(e.getCause() instanceof TopicExistsException)) {
+          throw e;
+        }
+      }
+    }
+    // A partition without a leader may refuse a producer's first request for good, and accept
+    // later ones. Asking for the offsets waits for the leaders.
+    var _ = offsets(partitionsOf(List.of(Topic.values())), OffsetSpec.latest());
+    log.info("created {} topics", missing.size());
+  }
+
+  private Stream<NewTopic> definitions(Topic topic) {
+    var records =
+        definition(topic.topicName(), topic.maxMessageBytes(), topics.retention())
+            .partitions(topics.partitionsOf(topic))
+            .config(TopicConfig.CLEANUP_POLICY_CONFIG, "delete")
+            .config(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG, "false");
+    // A limit by age would delete the last slot during a long outage.
+    if (topic == Topic.SLOT) {
+      records
+          .config(TopicConfig.RETENTION_MS_CONFIG, "-1")
+          .config(
+              TopicConfig.RETENTION_BYTES_CONFIG, Long.toString(topics.slotRetention().toBytes()));
+    }
+    // Readers unpack Kafka's compression before any check, and only restore-log uses it.
+    else {
+      records.config(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG, "1024");
+    }
+    var letterBytes = topic.maxMessageBytes() + DeadLetters.OVERHEAD;
+    var deadLetters =
+        definition(topic.deadLetterTopicName(), letterBytes, topics.deadLetterRetention())
+            .partitions(1)
+            .config(TopicConfig.CLEANUP_POLICY_CONFIG, "compact,delete");
+    return Stream.of(records.build(), deadLetters.build());
+  }
+
+  private TopicBuilder definition(String name, int maxBytes, Duration retention) {
+    return TopicBuilder.name(name)
+        .replicas(topics.replicationFactor())
+        .config(TopicConfig.RETENTION_MS_CONFIG, Long.toString(retention.toMillis()))
+        .config(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(maxBytes))
+        .config(
+            TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(topics.minInsyncReplicas()));
+  }
+
+  private <T> T ask(Function<Admin, KafkaFuture<T>> question) {
+    try {
+      return question.apply(admin()).get();
+    } catch (InterruptedException | ExecutionException | RuntimeException e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw new UnavailableException(
+          "Kafka does not answer: " + Failures.describe(e), Failures.unwrapped(e));
+    }
+  }
+
+  /** Creates the client on first use, because that fails while no broker's name resolves. */
+  synchronized Admin admin() {
+    if (closed) {
+      throw new IllegalStateException("closed");
+    }
+    if (admin == null) {
+      admin = Admin.create(settings.admin());
+    }
+    return admin;
+  }
+}

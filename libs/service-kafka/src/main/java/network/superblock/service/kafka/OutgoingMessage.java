@@ -1,0 +1,20 @@
+package network.superblock.service.kafka;
+
+import network.superblock.messages.Topic;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.ProtocolMessage;
+
+/**
+ * A message on its way into a topic. The record's key is derived from the message.
+ *
+ * @param term the leader's own on the slot topic, the sequencer's own on the topics in which it
+ *     speaks for its rollup, 0 elsewhere
+ */
+public record OutgoingMessage(Topic topic, Term term, ProtocolMessage message) {
+
+  private static final Term NO_TERM = new Term(0);
+
+  public static OutgoingMessage of(Topic topic, ProtocolMessage message) {
+    return new OutgoingMessage(topic, NO_TERM, message);
+  }
+}

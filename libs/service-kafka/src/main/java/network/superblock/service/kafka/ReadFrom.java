@@ -1,0 +1,28 @@
+package network.superblock.service.kafka;
+
+import java.time.Instant;
+import network.superblock.protocol.message.InputOffsets;
+import org.apache.kafka.clients.admin.OffsetSpec;
+
+/** A reader starts each partition at {@code start}, or at its offset in {@code next} if later. */
+public record ReadFrom(OffsetSpec start, InputOffsets next) {
+
+  /** Starts at the first record that was written at this time or later. */
+  public static ReadFrom since(Instant time) {
+    // Kafka gives negative times a special meaning.
+    var millis = Math.max(0, time.toEpochMilli());
+    return new ReadFrom(OffsetSpec.forTimestamp(millis), InputOffsets.NONE);
+  }
+
+  public static ReadFrom beginning() {
+    return offsets(InputOffsets.NONE);
+  }
+
+  public static ReadFrom end() {
+    return new ReadFrom(OffsetSpec.latest(), InputOffsets.NONE);
+  }
+
+  public static ReadFrom offsets(InputOffsets next) {
+    return new ReadFrom(OffsetSpec.earliest(), next);
+  }
+}

@@ -1,0 +1,106 @@
+package network.superblock.service.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeHeader;
+import network.superblock.messages.envelope.EnvelopeVerifier;
+import network.superblock.messages.envelope.KeyRing;
+import network.superblock.messages.envelope.NetworkId;
+import network.superblock.messages.envelope.SenderKeys;
+import network.superblock.messages.envelope.SignedRecord;
+import network.superblock.messages.envelope.Verification;
+import network.superblock.messages.envelope.Verification.Refused;
+import network.superblock.messages.envelope.Verification.Verified;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.tracing.XtTracer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies and decodes records. A refused record becomes a dead letter. */
+final class RecordDecoder {
+
+  private final NetworkId network;
+  private final KeyRing ring;
+  private final DeadLetters deadLetters;
+  private final XtTracer tracer;
+  private final SenderClocks clocks;
+
+  RecordDecoder(
+      NetworkId network,
+      KeyRing ring,
+      DeadLetters deadLetters,
+      XtTracer tracer,
+      SenderClocks clocks) {
+    this.network = network;
+    this.ring = ring;
+    this.deadLetters = deadLetters;
+    this.tracer = tracer;
+    this.clocks = clocks;
+  }
+
+  /**
+   * Returns the record unless it is refused.
+   *
+   * @throws UnavailableException if a record of the slot topic cannot be verified without L1
+   */
+  Optional<ReceivedRecord> decode(ConsumerRecord<byte[], byte[]> record, SenderKeys keys) {
+    var topic = Topic.named(record.topic()).orElseThrow();
+    var time = Instant.ofEpochMilli(record.timestamp());
+    return switch (verify(topic, record, new EnvelopeVerifier(network, keys))) {
+      case Verified valid -> {
+        var sender = valid.sender();
+        var message = valid.message();
+        tracer.received(topic, message, time, header(record, EnvelopeHeader.TRACE_PARENT));
+        clocks.read(sender, time);
+        yield Optional.of(
+            new ReceivedRecord(
+                topic, record.partition(), record.offset(), time, sender, valid.term(), message));
+      }
+      case Refused refused -> {
+        deadLetters.put(topic, record, refused);
+        yield Optional.empty();
+      }
+    };
+  }
+
+  static Optional<String> header(ConsumerRecord<?, ?> record, EnvelopeHeader name) {
+    var header = Optional.ofNullable(record.headers().lastHeader(name.key()));
+    return header.map(Header::value).map(value -> new String(value, UTF_8));
+  }
+
+  private Verification verify(
+      Topic topic, ConsumerRecord<byte[], byte[]> record, EnvelopeVerifier verifier) {
+    if (record.value() == null) {
+      return new Refused(Verification.Fault.MALFORMED, "no value");
+    }
+    var headers = new ArrayList<SignedRecord.Header>();
+    for (var header : record.headers()) {
+      headers.add(new SignedRecord.Header(header.key(), bytes(header.value())));
+    }
+    var signed = new SignedRecord(topic, bytes(record.key()), headers, bytes(record.value()));
+    var first = verifier.verify(signed);
+    if (!(first instanceof Refused(var reason, _)) || reason != Verification.Fault.UNKNOWN_KEY) {
+      return first;
+    }
+    try {
+      ring.refresh();
+    } catch (UnavailableException e) {
+      // All readers must agree on the slot topic. Elsewhere, one sender must not hold up the rest.
+      if (topic == Topic.SLOT) {
+        throw e;
+      }
+    }
+    return verifier.verify(signed);
+  }
+
+  private static Bytes bytes(byte @Nullable [] value) {
+    return value == null ? Bytes.EMPTY : Bytes.of(value);
+  }
+}

@@ -1,0 +1,82 @@
+package network.superblock.service.kafka;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import network.superblock.messages.log.SlotLogPosition;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.leadership.Leader;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores a place in the slot topic for services without a database, as the offset of a consumer
+ * group without members. A replica that does not find it reads from the oldest record.
+ */
+public final class SharedSlotLogPosition {
+
+  private static final Logger log = LoggerFactory.getLogger(SharedSlotLogPosition.class);
+
+  private final KafkaBroker broker;
+  private final String group;
+  private final OutageLog outage = new OutageLog(log, "the place in the slot topic is kept again");
+
+  SharedSlotLogPosition(KafkaBroker broker, String group) {
+    this.broker = broker;
+    this.group = group;
+  }
+
+  /**
+   * Reads the stored place; empty if there is none or Kafka does not answer. Blocks.
+   *
+   * @throws UnavailableException if the topic has lost records that were read when it was kept
+   */
+  public Optional<SlotLogPosition> read() {
+    try {
+      var all =
+          broker.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get();
+      var kept = all.get(KafkaBroker.SLOTS);
+      if (kept == null) {
+        return Optional.empty();
+      }
+      var words = kept.metadata().split(" ", 4);
+      if (words.length < 4) {
+        return Optional.empty();
+      }
+      broker.requireSlotsUpTo(Long.parseLong(words[0]));
+      var leader = new Leader(new Term(Long.parseLong(words[1])), words[3]);
+      return Optional.of(
+          new SlotLogPosition(kept.offset(), Optional.of(leader), Long.parseLong(words[2])));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnavailableException("interrupted while Kafka was asked", e);
+    } catch (ExecutionException e) {
+      log.warn("the place of the group {} is not known: {}", group, Failures.describe(e));
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Stores the place, which must be after an accepted record. Does not wait for it.
+   *
+   * @param read the offset after the last record that was read, which reveals lost records
+   */
+  public void keep(SlotLogPosition place, long read) {
+    var leader = place.leader().orElseThrow();
+    var metadata = read + " " + leader.term() + " " + place.l1Block() + " " + leader.replica();
+    var offsets = Map.of(KafkaBroker.SLOTS, new OffsetAndMetadata(place.next(), metadata));
+    var stored = broker.admin().alterConsumerGroupOffsets(group, offsets).all();
+    var _ =
+        stored.whenComplete((_, e) -> {
+          if (e == null) {
+            outage.worked();
+          } else {
+            outage.failed("the group " + group + " cannot keep its place: " + Failures.describe(e));
+          }
+        });
+  }
+}

@@ -1,0 +1,243 @@
+package network.superblock.service.kafka;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.RecordKey;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeSigner;
+import network.superblock.messages.envelope.KeyRing;
+import network.superblock.messages.envelope.NetworkId;
+import network.superblock.messages.envelope.SenderKeys;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.messages.log.SlotLogPosition;
+import network.superblock.protocol.message.InputOffsets;
+import network.superblock.service.kafka.TopicReader.OffsetRange;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.tracing.XtTracer;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
+import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.core.MicrometerConsumerListener;
+
+/**
+ * Opens writers and readers of the network's topics, which the caller must close. Methods that ask
+ * Kafka block, and throw an {@link UnavailableException} if it does not answer.
+ */
+public final class TopicClients {
+
+  private static final int PIPELINED = 5;
+  private static final Map<String, ?> NO_RESET = Map.of("auto.offset.reset", "none");
+  private static final Map<String, ?> FROM_OLDEST = Map.of("auto.offset.reset", "earliest");
+
+  private static final Map<String, ?> FROM_NEWEST = Map.of("auto.offset.reset", "latest");
+
+  private final EnvelopeSigner signer;
+  private final ClientSettings settings;
+  private final KafkaBroker broker;
+  private final RecordDecoder decoder;
+  private final NetworkId network;
+  private final KeyRing ring;
+  private final XtTracer tracer;
+  private final MeterRegistry meters;
+  private final InstantSource clock;
+  private final ServiceStop serviceStop;
+  // These are the keys of the newest slot, or of the last final L1 block before any slot is read.
+  private volatile SenderKeys keys;
+
+  TopicClients(
+      EnvelopeSigner signer,
+      ClientSettings settings,
+      KafkaBroker broker,
+      RecordDecoder decoder,
+      NetworkId network,
+      KeyRing ring,
+      XtTracer tracer,
+      MeterRegistry meters,
+      InstantSource clock,
+      ServiceStop serviceStop) {
+    this.signer = signer;
+    this.settings = settings;
+    this.broker = broker;
+    this.decoder = decoder;
+    this.network = network;
+    this.ring = ring;
+    this.tracer = tracer;
+    this.meters = meters;
+    this.clock = clock;
+    this.serviceStop = serviceStop;
+    this.keys = ring.since(Long.MAX_VALUE);
+  }
+
+  /** Opens a writer that tries each record for half a minute. */
+  public TopicWriter writer(String purpose) {
+    return writer(purpose, Duration.ofSeconds(30));
+  }
+
+  public TopicWriter writer(String purpose, Duration deliveryTimeout) {
+    var producer = settings.producer(purpose, deliveryTimeout, PIPELINED);
+    return new TopicWriter(signer, clock, tracer, meters, producer, false);
+  }
+
+  /** Opens a writer that leaves no gap: after one record fails, all later ones fail too. */
+  public TopicWriter logWriter(String purpose, Duration deliveryTimeout) {
+    var producer = settings.producer(purpose, deliveryTimeout, 1);
+    return new TopicWriter(signer, clock, tracer, meters, producer, true);
+  }
+
+  /** Reads all partitions of topics other than the slot topic. */
+  public TopicReader read(String purpose, Set<Topic> topics, ReadFrom from, Receiver receiver) {
+    requireReadable(topics);
+    return read(purpose, broker.range(broker.partitionsOf(topics), from), receiver);
+  }
+
+  /** Reads the heartbeats from now on. It does not wait for Kafka, so it works in an outage too. */
+  public TopicReader readHeartbeats(Receiver receiver) {
+    // Kafka moves a reader that is beyond the end to the end.
+    var beyond = new TreeMap<>(Map.of(Topic.HEARTBEAT.topicName() + "-0", Long.MAX_VALUE));
+    var range = new OffsetRange(beyond, new TreeMap<>());
+    return start(
+        "heartbeats", range, FROM_NEWEST, record -> decoder.decode(record, keys), receiver);
+  }
+
+  TopicReader read(String purpose, OffsetRange range, Receiver receiver) {
+    return start(purpose, range, FROM_OLDEST, record -> decoder.decode(record, keys), receiver);
+  }
+
+  /** Reads only a chain's partition of each topic. It may hold records of other chains too. */
+  public TopicReader readOf(
+      ChainId chain, String purpose, Set<Topic> topics, ReadFrom from, Receiver receiver) {
+    if (topics.contains(Topic.XT)) {
+      throw new IllegalArgumentException("xTs are not keyed by their chains");
+    }
+    requireReadable(topics);
+    var partitions = new ArrayList<TopicPartition>();
+    for (var topic : topics) {
+      var count = broker.partitionsOf(Set.of(topic)).size();
+      // Kafka's producers choose the partition of a key in the same way.
+      var partition = Utils.toPositive(Utils.murmur2(RecordKey.of(chain).toArray())) % count;
+      partitions.add(new TopicPartition(topic.topicName(), partition));
+    }
+    return read(purpose, broker.range(partitions, from), receiver);
+  }
+
+  /**
+   * Reads the slot topic.
+   *
+   * @throws UnavailableException if the topic has lost records and now ends before {@code from}
+   * @throws IllegalArgumentException if retention has deleted the record at {@code from}
+   */
+  public TopicReader readSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
+    var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, false);
+    return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
+  }
+
+  /**
+   * Works like {@link #readSlots}, but stops the service if the topic holds slots and none of them
+   * can be verified. A publisher would take such a log for empty or lost.
+   */
+  public TopicReader readOwnSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
+    var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, true);
+    return start(purpose, broker.slotRange(from), NO_RESET, filter::decode, filter);
+  }
+
+  /** Opens a plain consumer of the slot topic, which neither verifies nor drops records. */
+  public Consumer<byte[], byte[]> openSlotTopic(String purpose) {
+    var raw = settings.consumer(purpose, 1);
+    raw.putAll(NO_RESET);
+    var consumer = new QuickClosingConsumers(raw).createConsumer();
+    consumer.assign(List.of(KafkaBroker.SLOTS));
+    return consumer;
+  }
+
+  /** Throws an {@link UnavailableException} if the slot topic ends before {@code next}. */
+  public void requireSlotsUpTo(long next) {
+    broker.requireSlotsUpTo(next);
+  }
+
+  /** Returns the place in the slot topic where this service's replicas resume. */
+  public SharedSlotLogPosition sharedSlotPlace(String purpose) {
+    var owner =
+        switch (signer.sender()) {
+          case Sender.Sequencer sequencer -> sequencer.id().replace('/', '-');
+          case Sender.Publisher publisher -> publisher.role().wireName();
+        };
+    return new SharedSlotLogPosition(broker, network + "-" + owner + "-" + purpose);
+  }
+
+  /** Returns the offset after the last record of each partition. */
+  public InputOffsets ends(Set<Topic> topics) {
+    return new InputOffsets(broker.offsets(broker.partitionsOf(topics), OffsetSpec.latest()));
+  }
+
+  /** Returns the offset of the oldest record of each partition. */
+  public InputOffsets starts(Set<Topic> topics) {
+    return new InputOffsets(broker.offsets(broker.partitionsOf(topics), OffsetSpec.earliest()));
+  }
+
+  private TopicReader start(
+      String purpose,
+      OffsetRange range,
+      Map<String, ?> overrides,
+      Function<ConsumerRecord<byte[], byte[]>, Optional<ReceivedRecord>> decode,
+      Receiver receiver) {
+    var consumer = settings.consumer(purpose, range.from().size());
+    consumer.putAll(overrides);
+    var consumers = new QuickClosingConsumers(consumer);
+    consumers.addListener(new MicrometerConsumerListener<>(meters));
+    var name = settings.clientId(purpose);
+    var noting =
+        decode.andThen(received -> {
+          broker.noteRecordRead();
+          return received;
+        });
+    return new TopicReader(name, range, consumers, noting, receiver, serviceStop).start();
+  }
+
+  /** Kafka's ACLs follow the same table. This check finds a mistake in tests, which have none. */
+  private void requireReadable(Set<Topic> topics) {
+    if (topics.contains(Topic.SLOT)) {
+      throw new IllegalArgumentException("the slot topic is read through its leader filter");
+    }
+    var role = signer.sender().role();
+    for (var topic : topics) {
+      if (!topic.readers().contains(role)) {
+        throw new IllegalArgumentException(
+            topic.topicName() + " is not read by " + role.wireName() + ": see Topic.readers()");
+      }
+    }
+  }
+
+  /** Kafka's consumer would wait for its last fetch when it closes, although it commits nothing. */
+  private static final class QuickClosingConsumers
+      extends DefaultKafkaConsumerFactory<byte[], byte[]> {
+
+    QuickClosingConsumers(Map<String, Object> settings) {
+      super(settings);
+    }
+
+    @Override
+    protected Consumer<byte[], byte[]> createRawConsumer(Map<String, Object> settings) {
+      return new ExtendedKafkaConsumer(settings) {
+        @Override
+        public void close() {
+          close(CloseOptions.timeout(Duration.ZERO));
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package network.superblock.service.kafka;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import network.superblock.messages.envelope.EnvelopeSigner;
+import network.superblock.messages.envelope.SignedRecord;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.tracing.XtTracer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.jspecify.annotations.Nullable;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.MicrometerProducerListener;
+import org.springframework.kafka.support.ProducerListener;
+
+/**
+ * Signs messages and appends them, in order, to their topics. A record counts when all in-sync
+ * replicas have it. Safe for many threads; the records of one call stay together in their order.
+ */
+public final class TopicWriter implements AutoCloseable {
+
+  private final EnvelopeSigner signer;
+  private final InstantSource clock;
+  private final XtTracer tracer;
+  private final DefaultKafkaProducerFactory<byte[], byte[]> producers;
+  private final KafkaTemplate<byte[], byte[]> template;
+  private final boolean stopsAtFailure;
+  private volatile @Nullable Producer<byte[], byte[]> producer;
+  private volatile @Nullable Exception failure;
+
+  /**
+   * Opens a writer.
+   *
+   * @param stopsAtFailure whether nothing is appended any more after a record that was not
+   *     acknowledged, so that the topic holds a prefix of what was appended
+   */
+  TopicWriter(
+      EnvelopeSigner signer,
+      InstantSource clock,
+      XtTracer tracer,
+      MeterRegistry meters,
+      Map<String, Object> settings,
+      boolean stopsAtFailure) {
+    this.signer = signer;
+    this.clock = clock;
+    this.tracer = tracer;
+    this.stopsAtFailure = stopsAtFailure;
+    this.producers = new DefaultKafkaProducerFactory<>(settings);
+    producers.addPostProcessor(made -> {
+      producer = made;
+      return made;
+    });
+    producers.addListener(new MicrometerProducerListener<>(meters));
+    producers.setPhysicalCloseTimeout(stopsAtFailure ? 0 : 5);
+    this.template = new KafkaTemplate<>(producers);
+    template.setProducerListener(new FailureListener());
+  }
+
+  public CompletableFuture<AppendedRecord> append(OutgoingMessage message) {
+    return append(List.of(message)).thenApply(List::getFirst);
+  }
+
+  public CompletableFuture<List<AppendedRecord>> append(List<OutgoingMessage> messages) {
+    return append(messages, clock.instant());
+  }
+
+  /**
+   * Appends the messages in order, and completes with their positions when Kafka has acknowledged
+   * all. After an {@link AppendFailedException} each of them may or may not be in the topic.
+   *
+   * @param at the records' time, to the millisecond
+   * @throws IllegalArgumentException if readers would refuse one of them; nothing is appended
+   */
+  public CompletableFuture<List<AppendedRecord>> append(
+      List<OutgoingMessage> messages, Instant at) {
+    var signed =
+        messages.stream()
+            .map(message -> signer.sign(message.topic(), message.term(), message.message()))
+            .toList();
+    var traced =
+        messages.stream()
+            .map(message -> tracer.sending(message.topic(), message.message()))
+            .toList();
+    var sent = new ArrayList<CompletableFuture<AppendedRecord>>(signed.size());
+    synchronized (this) {
+      for (var i = 0; i < signed.size(); i++) {
+        var one = send(signed.get(i), traced.get(i), at);
+        sent.add(one);
+        // Later records must not follow one that may be missing.
+        if (stopsAtFailure && one.isCompletedExceptionally()) {
+          break;
+        }
+      }
+    }
+    return CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new))
+        .handle((_, failed) -> {
+          if (failed != null) {
+            throw failed(failed);
+          }
+          return sent.stream().map(CompletableFuture::join).toList();
+        });
+  }
+
+  /** Waits a few seconds for pending records, unless the writer stops at a failure. */
+  @Override
+  public void close() {
+    producers.destroy();
+  }
+
+  private CompletableFuture<AppendedRecord> send(
+      SignedRecord signed, XtTracer.SendSpans traced, Instant at) {
+    var earlier = failure;
+    if (stopsAtFailure && earlier != null) {
+      return CompletableFuture.failedFuture(earlier);
+    }
+    try {
+      return template
+          .send(toKafka(traced.traceParent().map(signed::tracedBy).orElse(signed), at))
+          .thenApply(result -> appended(signed, result.getRecordMetadata()))
+          .whenComplete((_, failed) -> traced.ended(failed));
+    } catch (RuntimeException e) {
+      stop(e);
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private void stop(Exception cause) {
+    if (!stopsAtFailure) {
+      return;
+    }
+    if (failure == null) {
+      failure = cause;
+    }
+    var open = producer;
+    // This runs on the producer's thread, so it drops the rest before they are sent.
+    if (open != null) {
+      open.close(Duration.ZERO);
+    }
+  }
+
+  private static AppendFailedException failed(Throwable failure) {
+    var cause = Failures.unwrapped(failure);
+    return new AppendFailedException(
+        "Kafka did not acknowledge: " + Failures.describe(cause), cause);
+  }
+
+  /** Converts a signed record for Kafka's producer. */
+  public static ProducerRecord<byte[], byte[]> toKafka(SignedRecord signed, Instant at) {
+    var record =
+        new ProducerRecord<byte[], byte[]>(
+            signed.topic().topicName(),
+            null,
+            at.toEpochMilli(),
+            signed.key().isEmpty() ? null : signed.key().toArray(),
+            signed.value().toArray());
+    for (var header : signed.headers()) {
+      record.headers().add(header.key(), header.value().toArray());
+    }
+    return record;
+  }
+
+  private static AppendedRecord appended(SignedRecord signed, RecordMetadata where) {
+    return new AppendedRecord(
+        signed.topic(), where.partition(), where.offset(), Instant.ofEpochMilli(where.timestamp()));
+  }
+
+  private final class FailureListener implements ProducerListener<byte[], byte[]> {
+
+    @Override
+    public void onError(
+        ProducerRecord<byte[], byte[]> sent, @Nullable RecordMetadata where, Exception cause) {
+      stop(cause);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package network.superblock.service.kafka;
+
+import network.superblock.service.lifecycle.DependencyMonitor;
+import network.superblock.service.settings.OnNetwork;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
+
+/** Sets up the Kafka clients of a service that has an identity. */
+@AutoConfiguration
+@Conditional(OnNetwork.class)
+@EnableConfigurationProperties(TopicProperties.class)
+@Import({
+  ClientSettings.class,
+  KafkaBroker.class,
+  DeadLetters.class,
+  SenderClocks.class,
+  RecordDecoder.class,
+  TopicClients.class
+})
+public class TopicsAutoConfiguration {
+
+  @Bean
+  DependencyMonitor kafkaHealthIndicator(KafkaBroker broker) {
+    return DependencyMonitor.of(broker);
+  }
+}

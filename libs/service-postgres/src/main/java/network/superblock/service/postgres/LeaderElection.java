@@ -1,0 +1,192 @@
+package network.superblock.service.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.postgresql.api.PostgresqlConnection;
+import io.r2dbc.spi.ConnectionFactory;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import network.superblock.service.http.NewEventSignal;
+import network.superblock.service.lifecycle.BackOff;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.Outage;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.ServiceStop;
+import network.superblock.service.lifecycle.ServiceTask;
+import network.superblock.service.lifecycle.Threads;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import reactor.core.Exceptions;
+import reactor.core.publisher.Mono;
+
+/**
+ * Runs the service's {@link LeaderLoop} while this replica's session holds an advisory lock.
+ * Postgres ends the session of a silent replica, and {@link TopicPositions} then refuses its
+ * writes. The session also hears the channel {@code <schema>_news}, which wakes the event streams.
+ */
+public final class LeaderElection implements ServiceTask {
+
+  private static final Logger log = LoggerFactory.getLogger(LeaderElection.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  // No xT is decided until a replica leads, so a follower tries often.
+  private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
+  private static final Duration BETWEEN_PINGS = Duration.ofSeconds(3);
+  private static final String LISTEN =
+      """
+      SET idle_session_timeout = '10s';
+      DO $$ BEGIN EXECUTE format('LISTEN %I', current_schema() || '_news'); END $$
+      """;
+  private static final String TRY_LOCK =
+      "SELECT pg_try_advisory_lock(hashtextextended(current_schema(), 0))";
+
+  private final ConnectionFactory connections;
+  private final ObjectProvider<LeaderLoop<?>> loops;
+  private final NewEventSignal news;
+  private final InstantSource clock;
+  private final ServiceStop serviceStop;
+  private final OutageLog outage = new OutageLog(log, "this replica works again");
+  private volatile @Nullable Thread thread;
+  private volatile @Nullable LeaderLoop<?> leader;
+
+  LeaderElection(
+      ConnectionFactory connections,
+      ObjectProvider<LeaderLoop<?>> loops,
+      NewEventSignal news,
+      InstantSource clock,
+      ServiceStop serviceStop) {
+    this.connections = connections instanceof ConnectionPool pool ? pool.unwrap() : connections;
+    this.loops = loops;
+    this.news = news;
+    this.clock = clock;
+    this.serviceStop = serviceStop;
+  }
+
+  public boolean isLeader() {
+    return leader != null;
+  }
+
+  @Override
+  public void start() {
+    var starting = Thread.ofPlatform().daemon().name("leader-election").unstarted(this::run);
+    thread = starting;
+    starting.start();
+  }
+
+  @Override
+  public void stop() {
+    var running = thread;
+    thread = null;
+    if (running != null) {
+      Threads.stop(running);
+    }
+  }
+
+  private void run() {
+    try {
+      new BackOff(BETWEEN_ATTEMPTS, BETWEEN_ATTEMPTS)
+          .retry("leader-election", this::isTemporary, this::report, this::holdSession);
+    } catch (InterruptedException | RuntimeException | Error e) {
+      if (thread != null) {
+        serviceStop.because("The replica cannot go on", e);
+      }
+    }
+  }
+
+  private boolean isTemporary(Throwable failure) {
+    return thread != null && (failure instanceof DeposedException || Outage.is(failure));
+  }
+
+  private void report(Throwable failure) {
+    outage.failed("this replica cannot work and will try again: " + Failures.describe(failure));
+  }
+
+  /** Follows, then leads, and throws the failure that ended it. */
+  private Void holdSession() throws InterruptedException {
+    try (var session = new LockSession()) {
+      session.listen();
+      while (!session.ask(TRY_LOCK)) {
+        outage.worked();
+        Thread.sleep(BETWEEN_ATTEMPTS);
+      }
+      throw Exceptions.propagate(lead(session));
+    }
+  }
+
+  private Throwable lead(LockSession session) throws InterruptedException {
+    var loop = loops.getObject();
+    loop.start(clock);
+    leader = loop;
+    try {
+      loop.inbox().ended().thenAccept(failure -> failure.ifPresent(session.failures::add));
+      loop.open();
+      log.info("this replica leads");
+      while (true) {
+        var failure = session.failures.poll(BETWEEN_PINGS.toMillis(), TimeUnit.MILLISECONDS);
+        if (failure != null) {
+          return failure;
+        }
+        session.ask("SELECT true");
+        outage.worked();
+      }
+    } finally {
+      leader = null;
+      // An interrupt must not cut the closing of the readers short.
+      var _ = Thread.interrupted();
+      loop.close();
+      log.info("this replica no longer leads");
+    }
+  }
+
+  private void storeChanged() {
+    news.tell();
+    var loop = leader;
+    if (loop != null) {
+      loop.storeChanged();
+    }
+  }
+
+  /** A connection outside the pool, because Postgres ties locks and listening to a session. */
+  private final class LockSession implements AutoCloseable {
+
+    final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
+    private final PostgresqlConnection connection =
+        (PostgresqlConnection) answer(Mono.from(connections.create()));
+
+    void listen() {
+      connection
+          .getNotifications()
+          .subscribe(_ -> storeChanged(), failure -> failures.add(lost(failure)));
+      ask(LISTEN);
+      // Events may have been stored while this replica did not listen.
+      storeChanged();
+    }
+
+    boolean ask(String sql) {
+      var results = connection.createStatement(sql).execute();
+      return answer(
+          results
+              .flatMap(result -> result.map(row -> Boolean.TRUE.equals(row.get(0))))
+              .last(false));
+    }
+
+    @Override
+    public void close() {
+      connection.close().timeout(TIMEOUT).onErrorComplete().subscribe();
+    }
+
+    private static <T> T answer(Mono<T> call) {
+      return requireNonNull(call.timeout(TIMEOUT).onErrorMap(LockSession::lost).block());
+    }
+
+    private static UnavailableException lost(Throwable cause) {
+      return new UnavailableException("there is no session with Postgres", cause);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package network.superblock.service.postgres;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.inbox.InboxOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The work of a service's leading replica, during one leadership. A subclass is a prototype bean
+ * whose constructor takes the store over. It never retries: an outage ends the loop, and {@link
+ * LeaderElection} starts a new one from the stored state.
+ *
+ * @param <E> the inputs of its inbox
+ */
+public abstract class LeaderLoop<E> {
+
+  private final InboxOptions options;
+  private final List<Runnable> closers = new ArrayList<>();
+  private volatile @Nullable Inbox<E> inbox;
+  private volatile boolean closed;
+
+  protected LeaderLoop(InboxOptions options) {
+    this.options = options;
+  }
+
+  /** Opens the readers that fill the inbox. Steps may run before it returns. */
+  protected abstract void open();
+
+  /** Handles a batch of inputs on the inbox's thread. */
+  protected abstract void step(List<E> inputs) throws InterruptedException;
+
+  /** Is called when any replica has stored an event. It must not block. */
+  protected void storeChanged() {}
+
+  protected final Inbox<E> inbox() {
+    return requireNonNull(inbox);
+  }
+
+  /** Runs {@code closer} when the leadership ends, or at once if it has ended. */
+  protected final synchronized void onClose(Runnable closer) {
+    if (closed) {
+      closer.run();
+    } else {
+      closers.add(closer);
+    }
+  }
+
+  final void start(InstantSource clock) {
+    // Closing skips the waiting inputs, because the next leader reads them again.
+    inbox =
+        Inbox.start(
+            options,
+            clock,
+            inputs -> {
+              if (!closed) {
+                step(inputs);
+              }
+            });
+  }
+
+  final void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    inbox().close();
+    closers.forEach(Runnable::run);
+  }
+}

@@ -1,0 +1,19 @@
+package network.superblock.service.postgres;
+
+import io.r2dbc.spi.R2dbcNonTransientResourceException;
+import io.r2dbc.spi.R2dbcTransientException;
+import network.superblock.service.lifecycle.FailureClassifier;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.TransientDataAccessException;
+
+/** Knows which exceptions mean that Postgres is away. */
+final class PostgresFailures implements FailureClassifier {
+
+  @Override
+  public boolean isOutage(Throwable failure) {
+    return failure instanceof DataAccessResourceFailureException
+        || failure instanceof TransientDataAccessException
+        || failure instanceof R2dbcTransientException
+        || failure instanceof R2dbcNonTransientResourceException;
+  }
+}

@@ -1,0 +1,102 @@
+package network.superblock.service.postgres;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.messages.log.SlotLogPosition;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.leadership.Leader;
+import network.superblock.protocol.message.InputOffsets;
+import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
+import reactor.core.publisher.Mono;
+
+/**
+ * Stores how far a reader has come in the topics, and fences off its earlier processes. Call it in
+ * the transaction that stores the records' effects. The service's migrations create the table
+ * {@code topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL)}.
+ */
+public final class TopicPositions {
+
+  private final DatabaseClient database;
+
+  public TopicPositions(DatabaseClient database) {
+    this.database = database;
+  }
+
+  /**
+   * The right to write, which lasts until another process takes over.
+   *
+   * @param position where the reader stood at the takeover
+   */
+  public record Lease(String reader, long epoch, LogPosition position) {}
+
+  /** The column {@code position}. The leader is empty before the first claim. */
+  private record PositionJson(
+      long next, Term term, String leader, long l1Block, SortedMap<String, Long> offsets) {}
+
+  private record Row(long epoch, String position) {}
+
+  /** Begins a new epoch, which ends the previous lease. A new reader starts at the beginning. */
+  public Mono<Lease> takeOver(String reader) {
+    return database
+        .sql(
+            """
+            INSERT INTO topic_position AS p VALUES ($1, 1, $2::jsonb)
+            ON CONFLICT (reader) DO UPDATE SET epoch = p.epoch + 1 RETURNING epoch, position::text
+            """)
+        .bindValues(List.of(reader, write(LogPosition.START)))
+        .mapProperties(Row.class)
+        .one()
+        .map(row -> new Lease(reader, row.epoch(), read(row.position())));
+  }
+
+  /** Stores the position. Fails with a {@link DeposedException} if the lease has ended. */
+  public Mono<Void> save(Lease lease, LogPosition position) {
+    var update =
+        "UPDATE topic_position SET position = $3::jsonb WHERE reader = $1 AND epoch = $2 RETURNING ''";
+    return fenced(lease, database.sql(update).bind(2, write(position))).then();
+  }
+
+  /**
+   * Reads the position, and holds off other writers until the transaction ends. Fails with a {@link
+   * DeposedException} if the lease has ended.
+   */
+  public Mono<LogPosition> lock(Lease lease) {
+    var select =
+        "SELECT position::text FROM topic_position WHERE reader = $1 AND epoch = $2 FOR UPDATE";
+    return fenced(lease, database.sql(select)).map(TopicPositions::read);
+  }
+
+  private static Mono<String> fenced(Lease lease, GenericExecuteSpec statement) {
+    return statement
+        .bind(0, lease.reader())
+        .bind(1, lease.epoch())
+        .mapValue(String.class)
+        .one()
+        .switchIfEmpty(Mono.error(() -> new DeposedException(lease.epoch())));
+  }
+
+  private static String write(LogPosition position) {
+    var slot = position.slot();
+    var leader = slot.leader().orElse(new Leader(new Term(0), ""));
+    return JsonRows.JSON.writeValueAsString(
+        new PositionJson(
+            slot.next(),
+            leader.term(),
+            leader.replica(),
+            slot.l1Block(),
+            position.others().next()));
+  }
+
+  private static LogPosition read(String json) {
+    var stored = JsonRows.JSON.readValue(json, PositionJson.class);
+    var leader =
+        Optional.of(new Leader(stored.term(), stored.leader()))
+            .filter(_ -> !stored.leader().isEmpty());
+    return new LogPosition(
+        new SlotLogPosition(stored.next(), leader, stored.l1Block()),
+        new InputOffsets(stored.offsets()));
+  }
+}

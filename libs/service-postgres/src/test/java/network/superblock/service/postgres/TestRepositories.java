@@ -1,0 +1,84 @@
+package network.superblock.service.postgres;
+
+import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.pool.ConnectionPoolConfiguration;
+import io.r2dbc.postgresql.PostgresqlConnectionConfiguration;
+import io.r2dbc.postgresql.PostgresqlConnectionFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import network.superblock.embedded.postgres.PostgresDatabase;
+import org.flywaydb.core.Flyway;
+import org.springframework.data.r2dbc.convert.MappingR2dbcConverter;
+import org.springframework.data.r2dbc.core.R2dbcEntityTemplate;
+import org.springframework.data.r2dbc.dialect.PostgresDialect;
+import org.springframework.data.r2dbc.mapping.R2dbcMappingContext;
+import org.springframework.data.r2dbc.repository.support.R2dbcRepositoryFactory;
+import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.transaction.reactive.TransactionalOperator;
+
+/** A service's repositories on a new schema, without the rest of the service. */
+public final class TestRepositories implements AutoCloseable {
+
+  private static final AtomicInteger SCHEMAS = new AtomicInteger();
+
+  private final String schema = "test_" + SCHEMAS.incrementAndGet();
+  private final PostgresDatabase database;
+  private final String service;
+  private final ConnectionPool pool;
+
+  public TestRepositories(PostgresDatabase database, String service) {
+    this.database = database;
+    this.service = service;
+    var settings =
+        PostgresqlConnectionConfiguration.builder()
+            .host(database.host())
+            .port(database.port().number())
+            .database(database.name())
+            .username(database.user())
+            .password(database.password())
+            .schema(schema);
+    this.pool =
+        new ConnectionPool(
+            ConnectionPoolConfiguration.builder(new PostgresqlConnectionFactory(settings.build()))
+                .initialSize(1)
+                .maxSize(4)
+                .build());
+  }
+
+  /** Migrates the schema up to a version, or to {@code latest}. */
+  public void migrateTo(String version) {
+    Flyway.configure()
+        .dataSource(database.jdbcUrl(), database.user(), database.password())
+        .schemas(schema)
+        .locations("migration/" + service)
+        .target(version)
+        .load()
+        .migrate();
+  }
+
+  public <T> T of(Class<T> repository) {
+    var conversions = ProtocolConverters.conversions();
+    var mapping = new R2dbcMappingContext();
+    mapping.setSimpleTypeHolder(conversions.getSimpleTypeHolder());
+    var template =
+        new R2dbcEntityTemplate(
+            client(), PostgresDialect.INSTANCE, new MappingR2dbcConverter(mapping, conversions));
+    return new R2dbcRepositoryFactory(template).getRepository(repository);
+  }
+
+  public DatabaseClient client() {
+    return DatabaseClient.create(pool);
+  }
+
+  public TopicPositions positions() {
+    return new TopicPositions(client());
+  }
+
+  public TransactionalOperator transactions() {
+    return TransactionalOperator.create(new PostgresTransactions(pool));
+  }
+
+  @Override
+  public void close() {
+    pool.dispose();
+  }
+}

@@ -1,2 +1,0 @@
-/** Implements the parts of Solidity's ABI encoding that the protocol needs. */
-package network.superblock.protocol.abi;

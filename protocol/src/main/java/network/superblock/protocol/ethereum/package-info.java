@@ -1,2 +1,0 @@
-/** Defines Ethereum's blocks, receipts and call traces. */
-package network.superblock.protocol.ethereum;

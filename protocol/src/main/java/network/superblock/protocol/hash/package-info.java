@@ -1,2 +1,0 @@
-/** Computes Keccak-256 hashes. */
-package network.superblock.protocol.hash;

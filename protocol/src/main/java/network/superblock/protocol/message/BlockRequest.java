@@ -1,9 +1,0 @@
-package network.superblock.protocol.message;
-
-import network.superblock.protocol.ChainId;
-
-/**
- * A sequencer asks the block store for a block, or a candidate block, that its execution client
- * lacks. The answer is an {@link L2Block}.
- */
-public record BlockRequest(ChainId chain, BlockRef block) implements ProtocolMessage {}

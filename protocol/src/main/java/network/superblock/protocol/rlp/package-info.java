@@ -1,2 +1,0 @@
-/** Encodes and strictly decodes Ethereum's RLP. */
-package network.superblock.protocol.rlp;

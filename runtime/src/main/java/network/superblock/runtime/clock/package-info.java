@@ -1,2 +1,0 @@
-/** Provides the services' clock. No other package reads the system time. */
-package network.superblock.runtime.clock;

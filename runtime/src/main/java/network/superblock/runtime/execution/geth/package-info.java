@@ -1,5 +1,0 @@
-/**
- * Drives go-ethereum through the Engine API and {@code testing_buildBlockV1}. See
- * docs/rollups/sequencer.md for the options that geth needs.
- */
-package network.superblock.runtime.execution.geth;

@@ -1,2 +1,0 @@
-/** Defines the interface to an execution client. See docs/protocol.md, "Execution clients". */
-package network.superblock.runtime.execution;

@@ -1,2 +1,0 @@
-/** Gives all REST APIs the same errors, paging, event streams and JSON formats. */
-package network.superblock.runtime.http;

@@ -1,2 +1,0 @@
-/** Processes a service's messages and timers in order, on one thread. */
-package network.superblock.runtime.inbox;

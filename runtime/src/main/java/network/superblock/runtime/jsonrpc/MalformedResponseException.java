@@ -1,9 +1,0 @@
-package network.superblock.runtime.jsonrpc;
-
-/** The node's response is too large, or does not answer the call. */
-public final class MalformedResponseException extends RuntimeException {
-
-  MalformedResponseException(String message) {
-    super(message);
-  }
-}

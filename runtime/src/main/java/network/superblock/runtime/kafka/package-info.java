@@ -1,2 +1,0 @@
-/** Signs and writes Kafka records, and reads and verifies them, in order. */
-package network.superblock.runtime.kafka;

@@ -1,2 +1,0 @@
-/** Connects to L1 and reads the registry at finalized blocks. */
-package network.superblock.runtime.l1;

@@ -1,2 +1,0 @@
-/** Starts a service, waits for its dependencies and stops it. */
-package network.superblock.runtime.lifecycle;

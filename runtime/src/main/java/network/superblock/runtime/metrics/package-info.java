@@ -1,2 +1,0 @@
-/** Sets up the metrics that all services share. */
-package network.superblock.runtime.metrics;

@@ -1,2 +1,0 @@
-/** Holds the Spring Boot code that all services share. */
-package network.superblock.runtime;

@@ -1,9 +1,0 @@
-package network.superblock.runtime.postgres;
-
-/** Another replica leads now; nothing was written. */
-public final class DeposedException extends RuntimeException {
-
-  public DeposedException(long epoch) {
-    super("epoch " + epoch + " is over: another replica leads");
-  }
-}

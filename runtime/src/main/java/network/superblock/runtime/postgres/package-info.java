@@ -1,2 +1,0 @@
-/** Migrates a service's schema with Flyway and connects to it with R2DBC. */
-package network.superblock.runtime.postgres;

@@ -1,2 +1,0 @@
-/** Checks API keys, their roles and rate limits. */
-package network.superblock.runtime.security;

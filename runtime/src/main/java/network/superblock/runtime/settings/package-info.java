@@ -1,2 +1,0 @@
-/** Binds the operator's settings and checks them when a service starts. */
-package network.superblock.runtime.settings;

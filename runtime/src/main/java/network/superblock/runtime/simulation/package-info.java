@@ -1,2 +1,0 @@
-/** Defines the JSON-RPC call that asks a sequencer to simulate one leg of an xT. */
-package network.superblock.runtime.simulation;

@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>network.superblock</groupId>
+    <artifactId>superblock</artifactId>
+    <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>simulator</artifactId>
+  <name>Superblock :: simulator</name>
+  <description>The whole network in one thread under one seed, against a network that fails.</description>
+
+  <properties>
+    <!-- These tests only compute, so the optimizing compiler pays off. -->
+    <test.jit.level>4</test.jit.level>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>protocol</artifactId>
+    </dependency>
+  </dependencies>
+</project>

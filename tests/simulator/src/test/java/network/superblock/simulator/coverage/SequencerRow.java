@@ -1,0 +1,143 @@
+package network.superblock.simulator.coverage;
+
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.Vote.Ballot;
+import network.superblock.protocol.message.VoteRefusal.Cause;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.sequencer.BundleParticipation;
+import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.protocol.sequencer.SequencerEffect;
+import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
+import network.superblock.protocol.sequencer.SequencerState;
+import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.SequencerState.Ready;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.SequencerState.Waiting;
+
+/** The rows of docs/protocol.md, "The sequencer", told apart by how they end. */
+public enum SequencerRow {
+  Q1_IN_STEP,
+  Q1_FETCH_BLOCK,
+  Q1B_NOT_NAMED,
+  Q2_RUN,
+  Q3_VOTE,
+  Q4_EXECUTION_FAILED,
+  Q4_INVALID_TRANSACTION,
+  Q4_WRITE_TO_NON_PARTICIPANT,
+  Q4_LABEL_NOT_UTF8,
+  Q4_RECOVERING,
+  Q4_NODE_UNAVAILABLE,
+  Q4_HEAD_MOVED,
+  Q5_COMMIT,
+  Q5_FORGET,
+  Q6_BLOCK_DUE,
+  Q6_VOTE_AGAIN,
+  Q7_WITHDRAW,
+  Q7_RELEASED,
+  Q7_DECIDED,
+  Q8_KEPT_BACK,
+  Q8_DECIDED_AFTER_ALL,
+  Q9_REJECTED,
+  SUBMISSION,
+  REPLACED_BY_ANOTHER_PROCESS;
+
+  static List<SequencerRow> of(
+      SequencerState before, SequencerInput input, SequencerState after, long keptBack) {
+    var rows = new ArrayList<SequencerRow>();
+    if (input instanceof SequencerInput.BlockDue) {
+      rows.add(Q6_BLOCK_DUE);
+    }
+    if (keptBack > 0) {
+      rows.add(Q8_KEPT_BACK);
+    }
+    if (input instanceof SlotRecordRead(Opens _)) {
+      if (after instanceof Ready) {
+        rows.add(Q1_IN_STEP);
+      }
+      if (after instanceof Waiting(var reason) && reason == WaitReason.NOT_NAMED) {
+        rows.add(Q1B_NOT_NAMED);
+      }
+    }
+    if (before instanceof Ready && after instanceof BuildingLocked) {
+      rows.add(Q2_RUN);
+    }
+    if (!(before instanceof SequencerState.Submission)
+        && after instanceof SequencerState.Submission) {
+      rows.add(SUBMISSION);
+    }
+    if (before instanceof BuildingLocked(var run)) {
+      rows.addAll(answered(run, input, keptBack));
+    }
+    return rows;
+  }
+
+  private static List<SequencerRow> answered(
+      BundleParticipation run, SequencerInput input, long keptBack) {
+    if (!(input instanceof SlotRecordRead(var record))) {
+      return List.of();
+    }
+    return switch (record) {
+      case VoteReleased _ when run instanceof BundleParticipation.Withdrawn -> List.of(Q7_RELEASED);
+      case Decided decided when decided.instance().equals(run.instance()) -> {
+        var isCommit = decided.decision() instanceof Decision.Commit;
+        if (!(run instanceof BundleParticipation.Unanswered)) {
+          yield List.of(isCommit ? Q5_COMMIT : Q5_FORGET);
+        }
+        yield isCommit && keptBack > 0
+            ? List.of(Q7_DECIDED, Q8_DECIDED_AFTER_ALL)
+            : List.of(Q7_DECIDED);
+      }
+      default -> List.of();
+    };
+  }
+
+  static List<SequencerRow> of(SequencerEffect effect) {
+    return switch (effect) {
+      case SequencerEffect.Send(var _, var message) -> of(message);
+      case SequencerEffect.Report(SequencerAlert.Replaced _) ->
+          List.of(REPLACED_BY_ANOTHER_PROCESS);
+      case SequencerEffect.Report(SequencerAlert.BlockRejected _) -> List.of(Q9_REJECTED);
+      case SequencerEffect.Report _,
+          SequencerEffect.GiveOrder _,
+          SequencerEffect.Claim _,
+          SequencerEffect.HeadMoved _ ->
+          List.of();
+    };
+  }
+
+  private static List<SequencerRow> of(ProtocolMessage message) {
+    return switch (message) {
+      case BlockRequest _ -> List.of(Q1_FETCH_BLOCK);
+      case VoteWithdrawn _ -> List.of(Q7_WITHDRAW);
+      case Vote vote ->
+          switch (vote.ballot()) {
+            case Ballot.Abort(var refusal, _) -> of(refusal.cause());
+            case Ballot.Commit _ ->
+                vote.number().value() > 1 ? List.of(Q3_VOTE, Q6_VOTE_AGAIN) : List.of(Q3_VOTE);
+          };
+      default -> List.of();
+    };
+  }
+
+  private static List<SequencerRow> of(Cause cause) {
+    return switch (cause) {
+      case EXECUTION_FAILED -> List.of(Q4_EXECUTION_FAILED);
+      case INVALID_TRANSACTION -> List.of(Q4_INVALID_TRANSACTION);
+      case WRITE_TO_NON_PARTICIPANT -> List.of(Q4_WRITE_TO_NON_PARTICIPANT);
+      case LABEL_NOT_UTF8 -> List.of(Q4_LABEL_NOT_UTF8);
+      case RECOVERING -> List.of(Q4_RECOVERING);
+      case NODE_UNAVAILABLE -> List.of(Q4_NODE_UNAVAILABLE);
+      case HEAD_MOVED -> List.of(Q4_HEAD_MOVED);
+      case MESSAGE_MISSING, BLOCK_FULL, NONCE_TOO_HIGH -> List.of();
+    };
+  }
+}

@@ -1,0 +1,117 @@
+package network.superblock.simulator.ethereum;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.superblock.protocol.sequencer.ClientAnswer;
+import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.simulator.Dice;
+import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.clock.VirtualClock;
+
+/**
+ * The way to an execution client, which takes its time and may be away. It does one thing after the
+ * other, also what nobody waits for any more.
+ */
+public final class ClientConnection {
+
+  /** How long a sequencer waits for an answer, in milliseconds. */
+  private static final int TIMEOUT = 2_000;
+
+  private static final int RETRY = 100;
+
+  private final VirtualClock clock;
+  private final Dice dice;
+  private final ExecutionClient client;
+  private long slowness;
+  private long awayUntil;
+  private Optional<Call> next = Optional.empty();
+  private boolean isBusy;
+
+  public ClientConnection(VirtualClock clock, Dice dice, ExecutionClient client) {
+    this.clock = clock;
+    this.dice = dice;
+    this.client = client;
+  }
+
+  public ExecutionClient client() {
+    return client;
+  }
+
+  /** It refuses every connection for so many milliseconds. */
+  public void goAwayFor(long millis) {
+    awayUntil = clock.millis() + millis;
+  }
+
+  /** For some time everything takes so many milliseconds more. */
+  public void becomeSlowerFor(long duration, long millis) {
+    slowness = millis;
+    clock.after(duration, () -> slowness = 0);
+  }
+
+  public void recover() {
+    awayUntil = 0;
+    slowness = 0;
+  }
+
+  /** Asks for the head until there is an answer. */
+  public void findHead(RunningProcess caller, Consumer<ExecutedBlock> answer) {
+    if (clock.millis() < awayUntil) {
+      caller.after(RETRY, () -> findHead(caller, answer));
+    } else {
+      caller.after(1 + slowness, () -> answer.accept(client.head()));
+    }
+  }
+
+  /**
+   * Hands an order over; the answer comes later, if the caller still runs. An order that the client
+   * has not begun gives way to the next one.
+   */
+  public void give(RunningProcess caller, ClientOrder order, Consumer<ClientAnswer> answer) {
+    if (clock.millis() < awayUntil) {
+      caller.after(1, () -> answer.accept(new ClientAnswer.Failed("connection refused")));
+      return;
+    }
+    var call = new Call(caller, order, answer);
+    clock.after(TIMEOUT, () -> call.answer(new ClientAnswer.Failed("no answer in time")));
+    next = Optional.of(call);
+    if (!isBusy) {
+      begin();
+    }
+  }
+
+  private void begin() {
+    isBusy = next.isPresent();
+    next.ifPresent(call -> clock.after(dice.between(3, 10) + slowness, () -> finish(call)));
+    next = Optional.empty();
+  }
+
+  private void finish(Call call) {
+    call.answer(
+        clock.millis() < awayUntil
+            ? new ClientAnswer.Failed("connection lost")
+            : client.answer(call.order));
+    begin();
+  }
+
+  /** A request that gets one answer, if only that there is none. */
+  private static final class Call {
+    private final RunningProcess caller;
+    private final ClientOrder order;
+    private final Consumer<ClientAnswer> receiver;
+    private boolean isAnswered;
+
+    Call(RunningProcess caller, ClientOrder order, Consumer<ClientAnswer> receiver) {
+      this.caller = caller;
+      this.order = order;
+      this.receiver = receiver;
+    }
+
+    void answer(ClientAnswer answer) {
+      if (isAnswered) {
+        return;
+      }
+      isAnswered = true;
+      caller.run(() -> receiver.accept(answer));
+    }
+  }
+}

@@ -1,0 +1,271 @@
+package network.superblock.simulator.ethereum;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.VoteRefusal.Cause;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.ClientAnswer;
+import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.ClientOrder.Pool;
+import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.simulator.ethereum.ExecutedBlock.ExecutedXt;
+
+/**
+ * A rollup's execution client, with the blocks that it has executed and its mempool. It is a
+ * process of its own and keeps both when the sequencer ends.
+ */
+public final class ExecutionClient {
+
+  public static final Address COORDINATOR = Mailbox.address(0xc0);
+
+  private static final long BEGIN_GAS = 60_000;
+  private static final long MESSAGE_GAS = 20_000;
+
+  private final ChainId chain;
+  private final Transactions transactions;
+  private final Blocks blocks;
+  private final Consumer<ExecutedBlock> watch;
+  private final Set<Hash32> executed = new HashSet<>();
+  private final Set<Bytes> mempool = new LinkedHashSet<>();
+  private ExecutedBlock head;
+  private boolean inventsTokens;
+  private boolean acceptsAnything;
+  private boolean refusesTops;
+
+  /**
+   * A client that has only the genesis block.
+   *
+   * @param watch is told of each new head
+   */
+  public ExecutionClient(
+      ExecutedBlock genesis,
+      Transactions transactions,
+      Blocks blocks,
+      Consumer<ExecutedBlock> watch) {
+    this.watch = watch;
+    this.chain = genesis.chain();
+    this.transactions = transactions;
+    this.blocks = blocks;
+    this.head = genesis;
+    executed.add(genesis.hash());
+  }
+
+  public ExecutedBlock head() {
+    return head;
+  }
+
+  /** Takes a transaction of a user into the mempool. */
+  public void offer(Bytes transaction) {
+    mempool.add(transaction);
+  }
+
+  /**
+   * From now on whoever burns tokens keeps them; no more with {@code false}. It goes on to accept
+   * its own inventions.
+   */
+  public void inventTokens(boolean next) {
+    inventsTokens = next;
+    acceptsAnything = true;
+  }
+
+  /** The coordinator cannot pay: from now on no block with xTs can be built, until it can. */
+  public void refuseTops(boolean next) {
+    refusesTops = next;
+  }
+
+  /** Loses its last blocks, as a hard kill can do it. Their transactions are journalled. */
+  public void loseBlocks(int count) {
+    var kept = head;
+    for (var i = 0; i < count && kept.number().value() > 0; i++) {
+      executed.remove(kept.hash());
+      kept = blocks.parentOf(kept);
+    }
+    moveTo(kept);
+  }
+
+  /** What a healthy client answers at once. */
+  public ClientAnswer answer(ClientOrder order) {
+    return switch (order) {
+      case ClientOrder.Build(var attributes, var top, var pool) ->
+          attributes.parent().equals(head.ref()) ? build(attributes, top, pool) : headIs();
+      case ClientOrder.Adopt(var block) -> adopt(block);
+      case ClientOrder.GoBack(var block) -> {
+        if (executed.contains(block.hash())) {
+          moveTo(blocks.of(block.hash()));
+        }
+        yield headIs();
+      }
+      case ClientOrder.ReadBlock(var number) ->
+          find(number)
+              .<ClientAnswer>map(found -> new ClientAnswer.BlockRead(found.built()))
+              .orElse(new ClientAnswer.NoBlock());
+    };
+  }
+
+  private ClientAnswer headIs() {
+    return new ClientAnswer.HeadIs(head.ref(), head.timestamp());
+  }
+
+  private ClientAnswer adopt(L2Block block) {
+    if (!executed.contains(block.parentHash())) {
+      return new ClientAnswer.ParentMissing(head.ref(), head.timestamp());
+    }
+    var found = blocks.of(block.hash());
+    if (!found.isSound() && !acceptsAnything) {
+      return new ClientAnswer.Failed("INVALID");
+    }
+    executed.add(block.hash());
+    moveTo(found);
+    return headIs();
+  }
+
+  /** The transactions of the blocks that are left behind go back to the mempool. */
+  private void moveTo(ExecutedBlock next) {
+    for (var old = head; !blocks.isInChainOf(next, old); old = blocks.parentOf(old)) {
+      mempool.addAll(old.transactions());
+    }
+    head = next;
+    watch.accept(next);
+  }
+
+  private Optional<ExecutedBlock> find(BlockNumber number) {
+    var block = head;
+    while (block.number().compareTo(number) > 0) {
+      block = blocks.parentOf(block);
+    }
+    return Optional.of(block).filter(found -> found.number().equals(number));
+  }
+
+  private ClientAnswer build(BlockAttributes attributes, List<TopXt> top, Pool pool) {
+    if (refusesTops && !top.isEmpty()) {
+      return new ClientAnswer.Failed("insufficient funds of the coordinator");
+    }
+    var execution = new BlockExecution(chain, attributes.number(), head.after(), inventsTokens);
+    var results = new ArrayList<SimulationResult>();
+    for (var xt : top) {
+      var refusal = run(execution, attributes.number(), xt, results);
+      if (refusal.isEmpty()) {
+        continue;
+      }
+      var blamed =
+          refusal.get().cause() == Cause.BLOCK_FULL ? List.<XtId>of() : List.of(xt.leg().xt());
+      return new ClientAnswer.TopRefused(xt.leg().instance(), refusal.get(), blamed);
+    }
+    if (!top.isEmpty()) {
+      call(execution, new Call.End());
+    }
+    if (pool instanceof Pool.Mempool(var withheld)) {
+      fill(execution, withheld);
+    }
+    var xts = new ArrayList<ExecutedXt>();
+    for (var i = 0; i < top.size(); i++) {
+      if (results.get(i) instanceof SimulationResult.Succeeded(var accesses, var _, var _)) {
+        xts.add(new ExecutedXt(top.get(i).leg().xt(), accesses));
+      }
+    }
+    return new ClientAnswer.Built(seal(attributes, execution, xts).built(), results);
+  }
+
+  /** Why a transaction of the xT can stand in no block here; empty if all can. */
+  private Optional<VoteRefusal> run(
+      BlockExecution execution, BlockNumber number, TopXt xt, List<SimulationResult> results) {
+    call(execution, new Call.Begin(number, xt.leg().xt(), xt.inbox()));
+    var accesses = new ArrayList<MailboxAccess>();
+    long gasLimit = 0;
+    for (var raw : xt.leg().transactions()) {
+      var transaction = transactions.read(raw);
+      var refusal = execution.refusal(transaction);
+      if (refusal.isPresent()) {
+        return refusal;
+      }
+      gasLimit += transaction.gas();
+      switch (execution.run(raw, transaction)) {
+        case BlockExecution.Result.Succeeded(var more) -> accesses.addAll(more);
+        case BlockExecution.Result.Missed(var header, var written) -> {
+          var all = new ArrayList<>(BlockExecution.written(accesses));
+          all.addAll(written);
+          results.add(new SimulationResult.MissingMessage(header, all));
+          return Optional.empty();
+        }
+        case BlockExecution.Result.Reverted(var reason) -> {
+          results.add(new SimulationResult.Failed(new VoteRefusal(Cause.EXECUTION_FAILED, reason)));
+          return Optional.empty();
+        }
+      }
+    }
+    results.add(new SimulationResult.Succeeded(accesses, gasOf(xt.inbox()), gasLimit));
+    return Optional.empty();
+  }
+
+  /** Takes from the mempool what can stand in the block, in the order in which it came. */
+  private void fill(BlockExecution execution, SortedSet<Bytes> withheld) {
+    var left = new ArrayList<>(mempool);
+    left.removeAll(withheld);
+    for (var before = left.size() + 1; left.size() < before; ) {
+      before = left.size();
+      left.removeIf(raw -> takes(execution, raw));
+    }
+  }
+
+  private boolean takes(BlockExecution execution, Bytes raw) {
+    var transaction = transactions.read(raw);
+    if (transaction.sender().equals(COORDINATOR) || execution.refusal(transaction).isPresent()) {
+      return false;
+    }
+    execution.run(raw, transaction);
+    return true;
+  }
+
+  private void call(BlockExecution execution, Call call) {
+    var gas = call instanceof Call.Begin begin ? gasOf(begin.messages()) : BEGIN_GAS;
+    var transaction = new Transaction(COORDINATOR, execution.nonceOf(COORDINATOR), gas, call);
+    execution.run(transactions.sign(transaction), transaction);
+  }
+
+  private static long gasOf(List<MailboxMessage> messages) {
+    return BEGIN_GAS + MESSAGE_GAS * messages.size();
+  }
+
+  private ExecutedBlock seal(
+      BlockAttributes attributes, BlockExecution execution, List<ExecutedXt> xts) {
+    var after = execution.after();
+    var hash =
+        new Keccak256()
+            .update(head.hash().bytes())
+            .update(after.root().bytes())
+            .update(Long.toString(attributes.timestamp().getEpochSecond()).getBytes(US_ASCII))
+            .update(attributes.feeRecipient().bytes())
+            .update(attributes.randomness().bytes());
+    return blocks.put(
+        new ExecutedBlock(
+            chain,
+            new BlockRef(attributes.number(), Hash32.of(hash.digest())),
+            head.hash(),
+            attributes.timestamp(),
+            execution.transactions(),
+            xts,
+            after,
+            head.isSound() && !execution.hasLied()));
+  }
+}

@@ -1,0 +1,33 @@
+package network.superblock.simulator.ethereum;
+
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+
+/** What a scripted contract can do. */
+public sealed interface Op {
+
+  record Write(ChainId to, Bytes label, Bytes data) implements Op {}
+
+  /** Writes the number of the block in which it is executed. */
+  record WriteHeight(ChainId to, Bytes label) implements Op {}
+
+  /** Raises a counter that all users share, and writes its value. */
+  record WriteCount(ChainId to, Bytes label) implements Op {}
+
+  /** Reverts if the message is not there. */
+  record Read(ChainId from, Bytes label) implements Op {}
+
+  /** Goes on if the message is not there. */
+  record TryRead(ChainId from, Bytes label) implements Op {}
+
+  /** Reverts as a read does that finds no message, whether it is there or not. */
+  record PretendToMiss(ChainId from, Bytes label) implements Op {}
+
+  record Revert() implements Op {}
+
+  /** Takes so many of the sender's tokens away and writes their number to the other chain. */
+  record Burn(ChainId to, Bytes label, long tokens) implements Op {}
+
+  /** Reads how many tokens were burned on the other chain, and gives them to the sender. */
+  record Mint(ChainId from, Bytes label) implements Op {}
+}

@@ -1,0 +1,41 @@
+package network.superblock.simulator.invariant;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import network.superblock.ethereum.ChainId;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+
+/** A block is adopted at most 250 ms after it was due, whatever is dead outside the rollup. */
+final class BlocksOnTime extends Invariant {
+
+  private final Map<ChainId, Instant> reached = new HashMap<>();
+  private final Map<ChainId, Instant> excused = new HashMap<>();
+
+  BlocksOnTime() {
+    super("no block is more than 250 ms late");
+  }
+
+  /** A fault of the rollup's own may delay its blocks until then. */
+  void excuse(ChainId chain, Instant until) {
+    excused.merge(chain, until, BlocksOnTime::later);
+  }
+
+  @Override
+  void adopted(ExecutedBlock block) {
+    reached.merge(block.chain(), block.timestamp(), BlocksOnTime::later);
+  }
+
+  /** The block that was due at {@code due} must be there now. */
+  void requireBlock(ChainId chain, Instant due) {
+    if (due.isBefore(excused.getOrDefault(chain, Instant.MIN))) {
+      return;
+    }
+    var last = reached.getOrDefault(chain, Instant.MIN);
+    require(!last.isBefore(due), () -> on(chain, "the last block is of " + last + " at " + due));
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+}

@@ -1,0 +1,93 @@
+package network.superblock.simulator.invariant;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.leadership.LeaderFilter;
+import network.superblock.protocol.leadership.LeaderFilter.Reading;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.simulator.kafka.Published;
+import network.superblock.simulator.kafka.Topics;
+
+/** All invariants, told of everything that happens. */
+public final class Invariants {
+
+  /** How late a block may be. */
+  public static final Duration TOLERANCE = Duration.ofMillis(250);
+
+  private final BlocksOnTime blocksOnTime = new BlocksOnTime();
+  private final SentBlocks sentBlocks;
+  private final ConsistentCut cut;
+  private final List<Invariant> all;
+  private LeaderFilter filter = LeaderFilter.atStart();
+
+  public Invariants(Topics topics, Blocks blocks, Hash32 genesis) {
+    this.sentBlocks = new SentBlocks(blocks);
+    this.cut = new ConsistentCut(blocks);
+    this.all =
+        List.of(
+            new OneDecision(),
+            new CountedVotes(),
+            new CommittedXts(blocks),
+            cut,
+            new SuperblockChain(genesis),
+            sentBlocks,
+            blocksOnTime);
+    topics.slot().watch(this::appended);
+    for (var partition : topics.votes().all()) {
+      partition.watch(signed -> all.forEach(each -> each.voted(signed)));
+    }
+    for (var partition : topics.blocks().all()) {
+      partition.watch(signed -> all.forEach(each -> each.sent(signed)));
+    }
+    for (var partition : topics.verdicts().all()) {
+      partition.watch(message -> {
+        if (message instanceof BlockVerdict verdict) {
+          all.forEach(each -> each.judged(verdict));
+        }
+      });
+    }
+  }
+
+  /** A block is its client's new head. */
+  public void adopted(ExecutedBlock block) {
+    all.forEach(each -> each.adopted(block));
+  }
+
+  /** A fault of the rollup's own may delay its blocks until then. */
+  public void excuseDelay(ChainId chain, Instant until) {
+    blocksOnTime.excuse(chain, until);
+  }
+
+  /** The rollup lies, or has two sequencers: its blocks may be rejected. */
+  public void distrust(ChainId chain) {
+    sentBlocks.distrust(chain);
+  }
+
+  /** A rollup without a verifying client invents tokens: some will be minted for nothing. */
+  public void expectInvention() {
+    cut.expectInvention();
+  }
+
+  /** The rollup's block of {@code due} must be adopted by now. */
+  public void requireBlock(ChainId chain, Instant due) {
+    blocksOnTime.requireBlock(chain, due);
+  }
+
+  /** The history is over, and its last slots had no fault. */
+  public void ended() {
+    all.forEach(Invariant::ended);
+  }
+
+  private void appended(Published entry) {
+    var reading = filter.read(entry.writer(), entry.record());
+    filter = reading.next();
+    if (reading instanceof Reading.Accepted(var _, var record)) {
+      all.forEach(each -> each.recorded(record));
+    }
+  }
+}

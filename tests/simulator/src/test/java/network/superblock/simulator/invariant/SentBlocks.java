@@ -1,0 +1,90 @@
+package network.superblock.simulator.invariant;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.kafka.Signed;
+
+/**
+ * No block of an honest rollup is rejected, and none that was sent is replaced, unless the rollup
+ * stayed away until a candidate block took its block's place. Candidate blocks may be rejected: the
+ * block store may read the start of their instance only after the next block.
+ */
+final class SentBlocks extends Invariant {
+
+  private record Height(ChainId chain, BlockNumber number) {}
+
+  private final Blocks blocks;
+  private final Map<Height, Hash32> sent = new HashMap<>();
+  private final Map<ChainId, Term> terms = new HashMap<>();
+  private final Set<Hash32> rejected = new HashSet<>();
+  private final Set<ChainId> faulty = new HashSet<>();
+
+  SentBlocks(Blocks blocks) {
+    super("no sent block is replaced but by the rollup's own fault");
+    this.blocks = blocks;
+  }
+
+  /** The rollup lies, or has two sequencers: its blocks may be rejected. */
+  void distrust(ChainId chain) {
+    faulty.add(chain);
+  }
+
+  @Override
+  void recorded(SlotRecord record) {
+    if (record instanceof AdoptCandidate adopt) {
+      distrust(adopt.chain());
+    }
+  }
+
+  @Override
+  void sent(Signed signed) {
+    var last = terms.merge(signed.signer(), signed.term(), SentBlocks::later);
+    if (!(signed.message() instanceof L2Block block) || !signed.term().equals(last)) {
+      return;
+    }
+    var before = sent.put(new Height(block.chain(), block.number()), block.hash());
+    require(
+        before == null
+            || before.equals(block.hash())
+            || faulty.contains(block.chain())
+            || isRejected(before),
+        () -> on(block.chain(), "replaces its sent block " + block.number()));
+  }
+
+  @Override
+  void judged(BlockVerdict verdict) {
+    if (!(verdict instanceof Rejected refused)) {
+      return;
+    }
+    rejected.add(refused.hash());
+    var height = new Height(refused.chain(), refused.block().number());
+    require(
+        faulty.contains(refused.chain()) || !refused.hash().equals(sent.get(height)),
+        () -> on(refused.chain(), "an honest block is rejected: " + refused));
+  }
+
+  private boolean isRejected(Hash32 hash) {
+    for (var block = blocks.of(hash); block.number().value() > 0; block = blocks.parentOf(block)) {
+      if (rejected.contains(block.hash())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Term later(Term one, Term other) {
+    return one.compareTo(other) < 0 ? other : one;
+  }
+}

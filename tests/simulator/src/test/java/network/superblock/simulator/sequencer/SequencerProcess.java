@@ -1,0 +1,246 @@
+package network.superblock.simulator.sequencer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.leadership.LeaderFilter;
+import network.superblock.protocol.leadership.LeaderFilter.Reading;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SequencerClaim;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.protocol.sequencer.OwnTopic;
+import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.protocol.sequencer.SequencerEffect;
+import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.ethereum.ClientConnection;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.simulator.kafka.Kafka;
+import network.superblock.simulator.kafka.Partition;
+import network.superblock.simulator.kafka.Published;
+import network.superblock.simulator.kafka.Receiver;
+import network.superblock.simulator.kafka.Signed;
+import network.superblock.simulator.kafka.Topics;
+
+/** One run of a rollup's sequencer. */
+public final class SequencerProcess {
+
+  private static final Duration CLOCK_ERROR = Duration.ofMillis(500);
+
+  private final RunningProcess process;
+  private final Topics topics;
+  private final ChainId chain;
+  private final SequencerBrain brain;
+  private final Speech speech;
+  private final BlockClock blockClock;
+  private final ClientConnection client;
+  private final Deque<SequencerInput> waiting = new ArrayDeque<>();
+  private Optional<Instant> wakeAt = Optional.empty();
+  private long plans;
+  private int unread = 1;
+
+  /**
+   * Starts to make blocks, and to read the topics as soon as they can be reached.
+   *
+   * @param head the client's
+   */
+  public SequencerProcess(
+      RunningProcess process,
+      Kafka kafka,
+      Topics topics,
+      ChainId chain,
+      SequencerBrain brain,
+      Speech speech,
+      BlockClock blockClock,
+      ClientConnection client,
+      ExecutedBlock head) {
+    this.process = process;
+    this.topics = topics;
+    this.chain = chain;
+    this.brain = brain;
+    this.speech = speech;
+    this.blockClock = blockClock;
+    this.client = client;
+    plan(blockClock.after(head.ref(), head.timestamp(), process.now()));
+    kafka.whenReachedBy(process, this::readTopics);
+  }
+
+  private void readTopics() {
+    var opening = topics.lastOpening();
+    var since = historySince(opening.offset());
+    read(topics.slot(), opening.offset(), new SlotReceiver(opening.filter()));
+    for (var topic : OwnTopic.values()) {
+      read(partitionOf(topic), since, (_, signed) -> readOwn(topic, signed));
+    }
+    read(topics.mailbox().of(chain), since, this::readMessage);
+    read(topics.verdicts().of(chain), since, this::readVerdict);
+    caughtUp();
+  }
+
+  private Instant historySince(long opening) {
+    if (topics.slot().end() == 0 || !(topics.slot().at(opening).record() instanceof Opens opens)) {
+      return Instant.MIN;
+    }
+    return opens
+        .opening()
+        .acceptedUpTo(chain)
+        .orElse(topics.slot().timeOf(opening))
+        .minus(CLOCK_ERROR);
+  }
+
+  private <T> void read(Partition<T> partition, Instant since, Receiver<T> receiver) {
+    read(partition, partition.offsetAt(since), receiver);
+  }
+
+  private <T> void read(Partition<T> partition, long first, Receiver<T> receiver) {
+    var last = partition.end() - 1;
+    if (first <= last) {
+      unread++;
+    }
+    partition.read(
+        process,
+        first,
+        (offset, value) -> {
+          receiver.receive(offset, value);
+          if (offset == last) {
+            caughtUp();
+          }
+        });
+  }
+
+  private void caughtUp() {
+    if (--unread == 0) {
+      on(new SequencerInput.HistoryRead());
+    }
+  }
+
+  private final class SlotReceiver implements Receiver<Published> {
+
+    private LeaderFilter filter;
+
+    SlotReceiver(LeaderFilter filter) {
+      this.filter = filter;
+    }
+
+    @Override
+    public void receive(long offset, Published entry) {
+      var reading = filter.read(entry.writer(), entry.record());
+      filter = reading.next();
+      if (reading instanceof Reading.Accepted(var _, var record)) {
+        on(new SequencerInput.SlotRecordRead(record));
+      }
+    }
+  }
+
+  private void readOwn(OwnTopic topic, Signed signed) {
+    switch (signed.message()) {
+      case SequencerClaim claim -> on(new SequencerInput.ClaimRead(topic, claim));
+      case BlockRequest _ -> {}
+      default -> on(new SequencerInput.OwnRecordRead(signed.term(), signed.message()));
+    }
+  }
+
+  private void readMessage(long offset, Signed signed) {
+    if (signed.message() instanceof CircBatch circ) {
+      on(new SequencerInput.CircReceived(circ));
+    }
+  }
+
+  private void readVerdict(long offset, ProtocolMessage message) {
+    if (message instanceof BlockVerdict verdict) {
+      on(new SequencerInput.VerdictRead(verdict));
+    }
+    if (message instanceof L2Block block) {
+      on(new SequencerInput.BlockFetched(block));
+    }
+  }
+
+  /** One input after the other, also when an effect of the one before leads to the next. */
+  private void on(SequencerInput input) {
+    waiting.add(input);
+    if (waiting.size() > 1) {
+      return;
+    }
+    while (!waiting.isEmpty()) {
+      for (var effect : brain.on(waiting.getFirst(), process.now())) {
+        carryOut(effect);
+      }
+      waiting.removeFirst();
+    }
+    if (!brain.wakeAt().equals(wakeAt)) {
+      wakeAt = brain.wakeAt();
+      wakeAt.ifPresent(this::tickAt);
+    }
+  }
+
+  private void tickAt(Instant instant) {
+    process.at(
+        instant,
+        () -> {
+          if (!wakeAt.equals(Optional.of(instant))) {
+            return;
+          }
+          wakeAt = Optional.empty();
+          on(new SequencerInput.Ticked());
+        });
+  }
+
+  private void carryOut(SequencerEffect effect) {
+    switch (effect) {
+      case SequencerEffect.GiveOrder(var number, var order) ->
+          client.give(
+              process, order, answer -> on(new SequencerInput.ClientAnswered(number, answer)));
+      case SequencerEffect.Send(var term, var message) ->
+          speech.instead(message).forEach(said -> send(term, said));
+      case SequencerEffect.Claim(var topic, var claim) ->
+          partitionOf(topic).send(process, new Signed(chain, claim.term(), claim));
+      case SequencerEffect.HeadMoved(var head, var timestamp) ->
+          plan(blockClock.after(head, timestamp, process.now()));
+      case SequencerEffect.Report(SequencerAlert.Replaced _) -> process.exit();
+      case SequencerEffect.Report _ -> {}
+    }
+  }
+
+  private void plan(BlockAttributes attributes) {
+    var plan = ++plans;
+    on(new SequencerInput.NextBlockPlanned(attributes));
+    process.at(
+        attributes.timestamp(),
+        () -> {
+          if (plan == plans) {
+            on(new SequencerInput.BlockDue(attributes));
+          }
+        });
+  }
+
+  private void send(Term term, ProtocolMessage message) {
+    var partition =
+        switch (message) {
+          case Vote _, VoteWithdrawn _ -> topics.votes().of(chain);
+          case L2Block _, CandidateBlock _, BlockRequest _ -> topics.blocks().of(chain);
+          case CircBatch circ -> topics.mailbox().of(circ.destination());
+          default -> throw new IllegalArgumentException("no sequencer sends " + message);
+        };
+    partition.send(process, new Signed(chain, term, message));
+  }
+
+  private Partition<Signed> partitionOf(OwnTopic topic) {
+    return switch (topic) {
+      case VOTES -> topics.votes().of(chain);
+      case BLOCKS -> topics.blocks().of(chain);
+    };
+  }
+}

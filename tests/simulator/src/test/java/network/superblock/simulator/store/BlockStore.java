@@ -1,0 +1,214 @@
+package network.superblock.simulator.store;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Step;
+import network.superblock.protocol.block.BlockCheck;
+import network.superblock.protocol.block.BlockJudge;
+import network.superblock.protocol.block.ChainEffect;
+import network.superblock.protocol.block.ChainInput;
+import network.superblock.protocol.block.ChainRules;
+import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.leadership.LeaderFilter;
+import network.superblock.protocol.leadership.LeaderFilter.Reading;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SequencerClaim;
+import network.superblock.simulator.Dice;
+import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.kafka.Published;
+import network.superblock.simulator.kafka.Signed;
+import network.superblock.simulator.kafka.Topics;
+
+/**
+ * Judges blocks, keeps them, and hands them out again. Its database outlives its processes and
+ * holds its place in each topic.
+ */
+public final class BlockStore {
+
+  /** Longer than any block time: a candidate block is sent so long before its timestamp. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(3);
+
+  /** What the database holds of one rollup. */
+  private static final class Rollup {
+    private final BlockJudge judge;
+    private ChainState state;
+    private long place;
+    private final IdentityHashMap<L2Block, ProtocolMessage> received = new IdentityHashMap<>();
+    private final Map<ProtocolMessage, BlockVerdict> verdicts = new HashMap<>();
+    private final List<BlockVerdict> untold = new ArrayList<>();
+
+    Rollup(ChainId chain, ChainRules rules) {
+      judge = new BlockJudge(rules);
+      state = ChainState.unknown(chain);
+    }
+  }
+
+  /** The block topic is to be read to this end before {@code answer} is given. */
+  private record ReadingOn(ChainId chain, long end, ChainInput answer) {}
+
+  private final Topics topics;
+  private final VerifyingClient verifyingClient;
+  private final Map<ChainId, Rollup> rollups = new TreeMap<>();
+  private final Map<Hash32, L2Block> blocks = new HashMap<>();
+  private final List<ReadingOn> readingOn = new ArrayList<>();
+  private LeaderFilter filter = LeaderFilter.atStart();
+  private long place;
+  private Optional<RunningProcess> process = Optional.empty();
+
+  /**
+   * A store that has read nothing.
+   *
+   * @param verified the rollups that have a verifying client
+   */
+  public BlockStore(
+      Topics topics,
+      List<ChainId> chains,
+      SortedSet<ChainId> verified,
+      BlockCheck check,
+      Blocks executed,
+      Dice dice) {
+    this.topics = topics;
+    this.verifyingClient = new VerifyingClient(executed, dice);
+    for (var chain : chains) {
+      var checkedBy = verified.contains(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
+      rollups.put(chain, new Rollup(chain, new ChainRules(check, checkedBy, CLOCK_TOLERANCE)));
+      topics
+          .verdicts()
+          .of(chain)
+          .watch(message -> {
+            if (message instanceof BlockVerdict verdict) {
+              of(chain).untold.remove(verdict);
+            }
+          });
+    }
+  }
+
+  /** Goes on in a new process. */
+  public void startIn(RunningProcess next) {
+    process = Optional.of(next);
+    readingOn.clear();
+    rollups.forEach((chain, rollup) -> {
+      for (var verdict : rollup.untold) {
+        topics.verdicts().of(chain).send(next, verdict);
+      }
+      carryOut(chain, rollup.judge.resume(rollup.state));
+      topics.blocks().of(chain).read(next, rollup.place, this::readBlock);
+    });
+    topics.slot().read(next, place, this::readLog);
+  }
+
+  private void readLog(long offset, Published entry) {
+    place = offset + 1;
+    var reading = filter.read(entry.writer(), entry.record());
+    filter = reading.next();
+    if (reading instanceof Reading.Accepted(var _, var record)) {
+      for (var chain : rollups.keySet()) {
+        on(chain, new ChainInput.LogRead(record));
+      }
+    }
+  }
+
+  private void readBlock(long offset, Signed signed) {
+    var chain = signed.signer();
+    var rollup = of(chain);
+    rollup.place = offset + 1;
+    switch (signed.message()) {
+      case SequencerClaim claim -> on(chain, new ChainInput.SequencerClaimed(claim.term()));
+      case BlockRequest request ->
+          Optional.ofNullable(blocks.get(request.block().hash()))
+              .ifPresent(block -> topics.verdicts().of(chain).send(running(), block));
+      case L2Block block -> judge(rollup, signed, block);
+      case CandidateBlock candidate -> judge(rollup, signed, candidate.block());
+      default -> throw new IllegalArgumentException("no message of blocks: " + signed);
+    }
+    for (var waiting : List.copyOf(readingOn)) {
+      if (waiting.chain().equals(chain) && rollup.place >= waiting.end()) {
+        readingOn.remove(waiting);
+        on(chain, waiting.answer());
+      }
+    }
+  }
+
+  private void judge(Rollup rollup, Signed signed, L2Block block) {
+    var chain = signed.signer();
+    var known = rollup.verdicts.get(signed.message());
+    if (known != null) {
+      topics.verdicts().of(chain).send(running(), known);
+      return;
+    }
+    rollup.received.put(block, signed.message());
+    var at = running().now();
+    on(
+        chain,
+        signed.message() instanceof CandidateBlock candidate
+            ? new ChainInput.CandidateSent(signed.term(), candidate, at)
+            : new ChainInput.BlockSent(signed.term(), block, at));
+  }
+
+  private void on(ChainId chain, ChainInput input) {
+    var rollup = of(chain);
+    carryOut(chain, rollup.judge.on(rollup.state, input));
+  }
+
+  private void carryOut(ChainId chain, Step<ChainState, ChainEffect> step) {
+    var rollup = of(chain);
+    rollup.state = step.state();
+    for (var effect : step.effects()) {
+      switch (effect) {
+        case ChainEffect.Execute(var block) ->
+            verifyingClient.execute(running(), block, answer -> on(chain, answer));
+        case ChainEffect.PublishVerdict(var block, var verdict) -> tell(rollup, block, verdict);
+        case ChainEffect.Adopt _ -> {}
+        case ChainEffect.ReadToEnd(var record) -> {
+          var answer = new ChainInput.ReadUpTo(record);
+          var end = topics.blocks().of(chain).end();
+          if (rollup.place >= end) {
+            on(chain, answer);
+          } else {
+            readingOn.add(new ReadingOn(chain, end, answer));
+          }
+        }
+      }
+    }
+  }
+
+  private void tell(Rollup rollup, L2Block block, BlockVerdict verdict) {
+    var message = rollup.received.remove(block);
+    // What was rejected is judged anew when it comes again: its parent may be accepted by then.
+    if (!(verdict instanceof BlockVerdict.Rejected)) {
+      if (message != null) {
+        rollup.verdicts.put(message, verdict);
+      }
+      blocks.put(block.hash(), block);
+    }
+    rollup.untold.add(verdict);
+    topics.verdicts().of(verdict.chain()).send(running(), verdict);
+  }
+
+  private Rollup of(ChainId chain) {
+    var rollup = rollups.get(chain);
+    if (rollup == null) {
+      throw new IllegalArgumentException("no chain " + chain);
+    }
+    return rollup;
+  }
+
+  private RunningProcess running() {
+    return process.orElseThrow(() -> new IllegalStateException("the store was never started"));
+  }
+}

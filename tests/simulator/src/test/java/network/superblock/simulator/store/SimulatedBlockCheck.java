@@ -1,0 +1,88 @@
+package network.superblock.simulator.store;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.block.BlockCheck;
+import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.block.BlockValidity;
+import network.superblock.protocol.block.ExpectedBlock;
+import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+
+/** Reads simulated blocks as {@code BlockValidation} reads real ones: it executes nothing. */
+public final class SimulatedBlockCheck implements BlockCheck {
+
+  private final Blocks blocks;
+
+  public SimulatedBlockCheck(Blocks blocks) {
+    this.blocks = blocks;
+  }
+
+  @Override
+  public BlockValidity check(ExpectedBlock expected, L2Block message) {
+    var block = blocks.of(message.hash());
+    return fault(expected, message, block)
+        .<BlockValidity>map(fault -> new BlockValidity.Invalid(fault, ""))
+        .orElseGet(() -> valid(expected, block));
+  }
+
+  private static Optional<BlockFault> fault(
+      ExpectedBlock expected, L2Block message, ExecutedBlock block) {
+    var parent = expected.parent();
+    if (!block.parentHash().equals(parent.hash()) || !message.parentHash().equals(parent.hash())) {
+      return Optional.of(BlockFault.WRONG_PARENT);
+    }
+    if (!block.number().equals(parent.number().next())
+        || !message.number().equals(block.number())) {
+      return Optional.of(BlockFault.WRONG_NUMBER);
+    }
+    if (!block.timestamp().isAfter(parent.timestamp())) {
+      return Optional.of(BlockFault.WRONG_TIMESTAMP);
+    }
+    if (block.timestamp().isAfter(expected.latest())) {
+      return Optional.of(BlockFault.FROM_THE_FUTURE);
+    }
+    var asked = expected.xts().stream().map(XtRequest::id).toList();
+    if (!asked.containsAll(block.xts())) {
+      return Optional.of(BlockFault.NOT_DECIDED);
+    }
+    if (!asked.equals(block.xts())) {
+      return Optional.of(BlockFault.MISSING_XT);
+    }
+    for (var xt : expected.xts()) {
+      for (var transaction : xt.transactionsOn(expected.chain())) {
+        if (Collections.frequency(block.transactions(), transaction) > 1) {
+          return Optional.of(BlockFault.STRAY_XT_TRANSACTION);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static BlockValidity valid(ExpectedBlock expected, ExecutedBlock block) {
+    var roots = new TreeMap<ChainId, PairRoots>();
+    for (var peer : expected.peers()) {
+      roots.put(peer, block.after().mailbox().towards(peer));
+    }
+    var digests = new TreeMap<InstanceId, Digests>();
+    var held = block.top().iterator();
+    expected
+        .bundles()
+        .forEach((instance, bundle) ->
+            digests.put(
+                instance,
+                Digests.of(bundle.xts().stream().map(_ -> held.next().accesses()).toList())));
+    var head =
+        new ChainHead(block.number(), block.hash(), block.timestamp(), new MailboxRoots(roots));
+    return new BlockValidity.Valid(head, digests);
+  }
+}

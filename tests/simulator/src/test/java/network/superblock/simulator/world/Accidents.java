@@ -1,0 +1,92 @@
+package network.superblock.simulator.world;
+
+import java.util.List;
+import network.superblock.simulator.Dice;
+import network.superblock.simulator.clock.Service;
+
+/** Crashes, pauses, outages and wrong clocks. With the calm slots everything is back. */
+final class Accidents {
+
+  /** Less than the leader's silence, more than the SCP timer, more than a slot, in milliseconds. */
+  private static final List<Integer> DURATIONS = List.of(60, 250, 900, 2_000, 4_000);
+
+  /** After a fault of its own a rollup's blocks may be late for so many milliseconds more. */
+  private static final int RECOVERY = 1_500;
+
+  private final World world;
+  private final Dice dice;
+
+  Accidents(World world, Dice dice) {
+    this.world = world;
+    this.dice = dice;
+  }
+
+  void happenUntil(int millis) {
+    for (var i = 0; i < world.plan().accidents(); i++) {
+      world.stage().clock().after(dice.between(1_000, millis), this::happen);
+    }
+  }
+
+  private void happen() {
+    if (world.isCalm()) {
+      return;
+    }
+    int duration = dice.pick(DURATIONS);
+    var kind = dice.between(0, 11);
+    world.tell("accident " + kind + " for " + duration + " ms");
+    switch (kind) {
+      case 0, 1, 2 -> befall(dice.pick(world.replicas()), duration);
+      case 3, 4 -> befallSequencer(dice.pick(world.rollups()), duration);
+      case 5 -> befallClient(dice.pick(world.rollups()), duration);
+      case 6 -> dice.pick(world.rollups()).sequencer().cutOffFor(duration);
+      case 7 -> world.stage().kafka().goAwayFor(duration);
+      case 8, 9 -> befall(world.store(), duration);
+      case 10 -> befall(dice.pick(List.of(world.queue(), world.superblocks())), duration);
+      default -> setClockWrong();
+    }
+  }
+
+  private void befall(Service service, int duration) {
+    switch (dice.between(0, 2)) {
+      case 0 -> service.crashFor(duration);
+      case 1 -> service.pauseFor(duration);
+      default -> service.cutOffFor(duration);
+    }
+  }
+
+  private void befallSequencer(Rollup rollup, int duration) {
+    excuse(rollup, duration);
+    switch (dice.between(0, 2)) {
+      case 0 -> rollup.sequencer().crashFor(duration);
+      case 1 -> rollup.sequencer().pauseFor(duration);
+      default -> rollup.sequencer().startSecondFor(duration);
+    }
+  }
+
+  private void befallClient(Rollup rollup, int duration) {
+    excuse(rollup, duration);
+    if (dice.chance(0.5)) {
+      rollup.connection().goAwayFor(duration);
+      rollup.client().loseBlocks(dice.between(0, 3));
+    } else {
+      int slowness = dice.pick(List.of(80, 300, 5_000));
+      rollup.connection().becomeSlowerFor(duration, slowness);
+      excuse(rollup, duration + slowness);
+    }
+  }
+
+  private void setClockWrong() {
+    var service = dice.pick(world.services());
+    service.clock().goAheadBy(dice.between(-400, 400));
+    for (var rollup : world.rollups()) {
+      if (rollup.sequencer().equals(service)) {
+        excuse(rollup, Integer.MAX_VALUE);
+      }
+    }
+  }
+
+  private void excuse(Rollup rollup, int duration) {
+    var until = world.stage().clock().now().plusMillis((long) duration + RECOVERY);
+    world.invariants().excuseDelay(rollup.chain(), until);
+  }
+}

@@ -1,0 +1,71 @@
+package network.superblock.simulator.world;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.simulator.Dice;
+import network.superblock.simulator.ethereum.Forgery;
+import network.superblock.simulator.sequencer.Speech;
+import network.superblock.simulator.world.Liar.Lie;
+
+/** Rollups whose sequencers lie for a while. With the calm slots they are honest again. */
+final class Liars {
+
+  private final World world;
+  private final Dice dice;
+  private final Forgery forgery;
+  private final Map<ChainId, Liar> lying = new HashMap<>();
+
+  Liars(World world, Dice dice) {
+    this.world = world;
+    this.dice = dice;
+    this.forgery = new Forgery(world.stage().blocks());
+  }
+
+  void appearUntil(int millis) {
+    for (var i = 0; i < world.plan().liars(); i++) {
+      world
+          .stage()
+          .clock()
+          .after(
+              dice.between(500, millis),
+              () -> lie(dice.pick(world.rollups()), dice.pick(List.of(Lie.values()))));
+    }
+  }
+
+  /** From now on the rollup's sequencer lies in this way. */
+  void lie(Rollup rollup, Lie lie) {
+    if (world.isCalm()) {
+      return;
+    }
+    world.tell("chain " + rollup.chain() + " begins to lie: " + lie);
+    world.invariants().distrust(rollup.chain());
+    world.invariants().excuseDelay(rollup.chain(), world.endOfFaults().plusSeconds(2));
+    lying.put(rollup.chain(), new Liar(lie, forgery));
+    if (lie != Lie.INVENTED_TOKENS) {
+      return;
+    }
+    rollup.client().inventTokens(true);
+    if (!world.stage().verified().contains(rollup.chain())) {
+      world.invariants().expectInvention();
+    }
+  }
+
+  /** What the rollup's sequencer says in place of an honest message. */
+  List<ProtocolMessage> instead(ChainId chain, ProtocolMessage honest) {
+    return Optional.<Speech>ofNullable(lying.get(chain)).orElse(Speech.HONEST).instead(honest);
+  }
+
+  /** Their operators start them again as they ship. */
+  void repent() {
+    for (var rollup : world.rollups()) {
+      if (lying.remove(rollup.chain()) != null) {
+        rollup.client().inventTokens(false);
+        rollup.sequencer().crashFor(0);
+      }
+    }
+  }
+}

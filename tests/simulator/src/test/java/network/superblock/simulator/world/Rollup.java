@@ -1,0 +1,16 @@
+package network.superblock.simulator.world;
+
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.simulator.clock.Service;
+import network.superblock.simulator.ethereum.ClientConnection;
+import network.superblock.simulator.ethereum.ExecutionClient;
+
+/** A rollup with everything that its operator runs. */
+record Rollup(
+    ChainId chain, BlockClock blockClock, ClientConnection connection, Service sequencer) {
+
+  ExecutionClient client() {
+    return connection.client();
+  }
+}

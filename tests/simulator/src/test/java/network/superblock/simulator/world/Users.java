@@ -1,0 +1,134 @@
+package network.superblock.simulator.world;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.simulator.Dice;
+import network.superblock.simulator.ethereum.Call;
+import network.superblock.simulator.ethereum.Transaction;
+
+/** They submit xTs and local transactions, take some back, and try a leg on its own. */
+final class Users {
+
+  private static final List<XtKind> GOOD =
+      List.of(XtKind.values()).stream().filter(XtKind::isGood).toList();
+  private static final long GAS = 100_000;
+
+  private final World world;
+  private final Dice dice;
+  private final List<XtId> mustSettle = new ArrayList<>();
+  private final Map<ChainId, List<Bytes>> locals = new TreeMap<>();
+  private final Map<XtId, XtKind> kinds = new LinkedHashMap<>();
+  private int number;
+
+  Users(World world, Dice dice) {
+    this.world = world;
+    this.dice = dice;
+  }
+
+  /** Arranges everything that users do while faults last. */
+  void beBusyUntil(int millis) {
+    var plan = world.plan();
+    for (var i = 0; i < plan.xts(); i++) {
+      after(dice.between(0, millis), this::submit);
+    }
+    if (plan.xts() > 0 && dice.chance(0.4)) {
+      after(dice.between(0, millis / 2), this::submitMany);
+    }
+    for (var rollup : world.rollups()) {
+      for (var i = 0; i < plan.locals(); i++) {
+        after(dice.between(0, millis), () -> sendLocal(rollup));
+      }
+    }
+  }
+
+  /** Submits xTs that nothing can keep from being settled any more. */
+  void submitGoodOnes() {
+    for (var i = 0; i < 2; i++) {
+      var xt = request(dice.pick(GOOD), world.living());
+      mustSettle.add(xt.id());
+      submit(xt, Duration.ofMinutes(5));
+    }
+  }
+
+  List<XtId> mustSettle() {
+    return mustSettle;
+  }
+
+  /** The local transactions that {@code chain} was given; each has its turn. */
+  List<Bytes> localsOf(ChainId chain) {
+    return locals.getOrDefault(chain, List.of());
+  }
+
+  XtRequest request(XtKind kind, List<ChainId> chains) {
+    var xt = kind.request(number++, chains, dice, world.stage().transactions());
+    kinds.put(xt.id(), kind);
+    return xt;
+  }
+
+  /** Returns the kind of each xT, except those whose legs were also sent alone. */
+  Map<XtId, XtKind> kinds() {
+    return kinds;
+  }
+
+  /** Fills bundles on one pair of rollups, at times with a bad xT among the good ones. */
+  private void submitMany() {
+    var pair = world.living().subList(0, 2);
+    var count = dice.pick(List.of(3, 6, 10, 20));
+    var bad = dice.between(0, 2 * count);
+    for (var i = 0; i < count; i++) {
+      submit(
+          request(dice.pick(i == bad ? List.of(XtKind.values()) : GOOD), pair),
+          Duration.ofSeconds(10));
+    }
+  }
+
+  /** Tries until the queue takes it. */
+  void submit(XtRequest xt, Duration expiresIn) {
+    var tip = dice.between(1, 100);
+    if (!world.queue().run(() -> world.xts().submit(xt, tip, expiresIn))) {
+      after(300, () -> submit(xt, expiresIn));
+    }
+  }
+
+  private void submit() {
+    var kind = dice.chance(0.7) ? dice.pick(GOOD) : dice.pick(List.of(XtKind.values()));
+    var xt = request(kind, world.living());
+    submit(xt, Duration.ofSeconds(dice.between(5, 60)));
+    if (dice.chance(0.1)) {
+      after(dice.between(0, 4_000), () -> world.queue().run(() -> world.xts().withdraw(xt.id())));
+    }
+    if (dice.chance(0.1)) {
+      after(dice.between(0, 4_000), () -> sendLegAlone(xt));
+    }
+  }
+
+  private void sendLegAlone(XtRequest xt) {
+    kinds.remove(xt.id());
+    for (var rollup : world.rollups()) {
+      if (xt.chains().contains(rollup.chain())) {
+        xt.transactionsOn(rollup.chain()).forEach(rollup.client()::offer);
+      }
+    }
+  }
+
+  private void sendLocal(Rollup rollup) {
+    var sent = locals.computeIfAbsent(rollup.chain(), _ -> new ArrayList<>());
+    var call = new Call.Script(0, List.of());
+    var transaction = new Transaction(Transaction.account(0), sent.size(), GAS, call);
+    var raw = world.stage().transactions().sign(transaction);
+    sent.add(raw);
+    rollup.client().offer(raw);
+  }
+
+  private void after(long millis, Runnable action) {
+    world.stage().clock().after(millis, action);
+  }
+}

@@ -1,0 +1,428 @@
+package network.superblock.simulator.world;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.leadership.LeadershipRules;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.protocol.sequencer.Sequencer;
+import network.superblock.protocol.sequencer.SequencerRules;
+import network.superblock.protocol.slot.Publisher;
+import network.superblock.protocol.slot.SlotRules;
+import network.superblock.simulator.Dice;
+import network.superblock.simulator.Parts;
+import network.superblock.simulator.Plan;
+import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.clock.Service;
+import network.superblock.simulator.clock.VirtualClock;
+import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.ClientConnection;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.simulator.ethereum.ExecutionClient;
+import network.superblock.simulator.ethereum.Transactions;
+import network.superblock.simulator.invariant.Invariants;
+import network.superblock.simulator.kafka.Kafka;
+import network.superblock.simulator.kafka.Topics;
+import network.superblock.simulator.kafka.Weather;
+import network.superblock.simulator.publisher.PublisherReplica;
+import network.superblock.simulator.queue.XtQueue;
+import network.superblock.simulator.sequencer.SequencerProcess;
+import network.superblock.simulator.settlement.L1;
+import network.superblock.simulator.settlement.SuperblockPublisher;
+import network.superblock.simulator.store.BlockStore;
+import network.superblock.simulator.store.SimulatedBlockCheck;
+
+/** One network under one seed. */
+public final class World {
+
+  private static final Instant GENESIS = Instant.parse("2026-01-01T00:00:00Z");
+  private static final Instant START = GENESIS.minusSeconds(2);
+  private static final int SECOND = 1_000;
+
+  /** Further back than clients lose blocks. */
+  private static final int SAFE_DEPTH = 8;
+
+  /** More than any sound history has: beyond it somebody does the same thing for ever. */
+  private static final long MOST_EVENTS = 2_000_000;
+
+  private static final int MOST_EXTRA_SLOTS = 4;
+
+  private final Plan plan;
+  private final Parts parts;
+  private final Stage stage;
+  private final Dice dice;
+  private final Registry registry = new Registry();
+  private final Invariants invariants;
+  private final List<Service> replicas = new ArrayList<>();
+  private final List<Rollup> rollups = new ArrayList<>();
+  private final Service store;
+  private final Service queue;
+  private final Service superblocks;
+  private final XtQueue xts;
+  private final SuperblockPublisher settlement;
+  private final L1 l1;
+  private final Users users;
+  private final Accidents accidents;
+  private final Liars liars;
+  private final List<Consumer<ExecutedBlock>> adoptionWatchers = new ArrayList<>();
+  private Consumer<Object> tell = _ -> {};
+  private boolean isCalm;
+
+  public World(Plan plan, Parts parts) {
+    this.plan = plan;
+    this.parts = parts;
+    this.dice = new Dice(plan.seed() + 1);
+    this.stage = stageOf(plan, dice);
+    this.invariants = new Invariants(stage.topics(), stage.blocks(), stage.genesis().hash());
+    var blockStore =
+        new BlockStore(
+            stage.topics(),
+            stage.chains(),
+            stage.verified(),
+            parts.check().apply(new SimulatedBlockCheck(stage.blocks())),
+            stage.blocks(),
+            dice.split());
+    this.store = service(blockStore::startIn);
+    this.xts = new XtQueue(stage.topics());
+    this.queue = service(xts::startIn);
+    this.l1 = new L1(stage.genesis().hash());
+    this.settlement = new SuperblockPublisher(stage.topics(), l1, stage.genesis());
+    this.superblocks = service(settlement::startIn);
+    for (var name : List.of("first", "second")) {
+      replicas.add(replica(name));
+    }
+    for (var chain : stage.chains()) {
+      rollups.add(rollup(chain));
+    }
+    this.users = new Users(this, dice.split());
+    this.accidents = new Accidents(this, dice.split());
+    this.liars = new Liars(this, dice.split());
+  }
+
+  /** Lives through all slots; whatever an invariant objects to is thrown. */
+  public Report run() {
+    var schedule = stage.rules().schedule();
+    var last = new Slot((long) plan.faultySlots() + plan.calmSlots());
+    var faulty = (int) Duration.between(START, endOfFaults()).toMillis();
+    services().forEach(Service::start);
+    users.beBusyUntil(faulty);
+    accidents.happenUntil(faulty);
+    liars.appearUntil(faulty);
+    if (plan.isOneAbsent()) {
+      letOneBeAbsent(faulty);
+    }
+    stage.clock().after(faulty, this::becomeCalm);
+    stage.clock().at(endOfFaults().plus(schedule.duration()), users::submitGoodOnes);
+    mineL1();
+    awaitBlocks();
+    long events = 0;
+    // xTs that time out, or a liar's rollup that waits for AdoptCandidate, may need more slots.
+    for (var extra = 0; extra == 0 || (extra <= MOST_EXTRA_SLOTS && hasOpenXts()); extra++) {
+      while (stage.clock().runNext(schedule.endOf(last))) {
+        if (++events > MOST_EVENTS) {
+          throw new IllegalStateException("the history does not end");
+        }
+      }
+      last = last.next();
+    }
+    new FinalChecks(this).run();
+    return Report.of(events, stage.topics().slot(), xts.statuses());
+  }
+
+  private boolean hasOpenXts() {
+    return xts.statuses().values().stream().anyMatch(status -> !FinalChecks.hasEnded(status));
+  }
+
+  /** Tells every record of every topic, and every accident. */
+  public void narrate(Consumer<String> narrator) {
+    narrator.accept(plan.toString());
+    tell = what -> narrator.accept(Duration.between(GENESIS, stage.clock().now()) + " " + what);
+    stage.topics().slot().watch(tell::accept);
+    for (var chain : stage.chains()) {
+      stage.topics().votes().of(chain).watch(tell::accept);
+      stage.topics().blocks().of(chain).watch(tell::accept);
+      stage.topics().mailbox().of(chain).watch(tell::accept);
+      stage.topics().verdicts().of(chain).watch(tell::accept);
+    }
+    stage.topics().xts().watch(tell::accept);
+    stage.topics().settlement().watch(tell::accept);
+  }
+
+  /** One rollup is registered late, or leaves for a while. */
+  private void letOneBeAbsent(int faulty) {
+    var rollup = dice.pick(rollups);
+    var genesis = rollup.client().head().ref();
+    var isLate = dice.chance(0.5);
+    var isFollowedFromHead = isLate || dice.chance(0.5);
+    var leaves = isLate ? 0 : dice.between(0, faulty);
+    stage.clock().after(leaves, () -> registry.remove(rollup.chain()));
+    stage
+        .clock()
+        .after(
+            dice.between(leaves, faulty),
+            () ->
+                registry.register(
+                    rollup.chain(), isFollowedFromHead ? lastAccepted(rollup) : genesis));
+  }
+
+  /** An old block, if it never took part: nobody else has those that its client may lose. */
+  private BlockRef lastAccepted(Rollup rollup) {
+    var verdicts = stage.topics().verdicts().of(rollup.chain());
+    for (var i = verdicts.end() - 1; i >= 0; i--) {
+      if (verdicts.at(i) instanceof Accepted block) {
+        return block.head().ref();
+      }
+    }
+    var block = rollup.client().head();
+    for (var i = 0; i < SAFE_DEPTH && block.number().value() > 0; i++) {
+      block = stage.blocks().parentOf(block);
+    }
+    return block.ref();
+  }
+
+  private void becomeCalm() {
+    if (isCalm) {
+      return;
+    }
+    isCalm = true;
+    stage.kafka().become(Weather.CALM);
+    liars.repent();
+    services().forEach(Service::recover);
+    rollups.forEach(rollup -> rollup.connection().recover());
+  }
+
+  private void mineL1() {
+    if (!isCalm && plan.hasRollBacks()) {
+      if (dice.chance(0.1)) {
+        l1.dropPending();
+      }
+      if (dice.chance(0.15)) {
+        l1.reorg();
+      }
+      if (dice.chance(0.06)) {
+        rollBack();
+      }
+    }
+    l1.mine();
+    superblocks.run(settlement::look);
+    stage.clock().after(SECOND, this::mineL1);
+  }
+
+  private void rollBack() {
+    var head = l1.latest().head().value();
+    if (head == 0) {
+      return;
+    }
+    var lastValid = new SuperblockNumber(Math.max(0, head - dice.between(1, 2)));
+    tell("settlement goes back to superblock " + lastValid);
+    l1.send(new L1.Call.RollBack(lastValid));
+  }
+
+  /** Each second that block must be there that was due a little before. */
+  private void awaitBlocks() {
+    stage.clock().after(SECOND, this::awaitBlocks);
+    var due = stage.clock().now();
+    stage
+        .clock()
+        .after(
+            Invariants.TOLERANCE.toMillis() + 1,
+            () -> {
+              for (var rollup : rollups) {
+                if (isDue(rollup, due)) {
+                  invariants.requireBlock(rollup.chain(), due);
+                }
+              }
+            });
+  }
+
+  private static boolean isDue(Rollup rollup, Instant time) {
+    var sinceStart = Duration.between(START, time);
+    return sinceStart.isPositive()
+        && sinceStart.toMillis() % rollup.blockClock().blockTime().toMillis() == 0;
+  }
+
+  private Service replica(String name) {
+    var rules = new LeadershipRules(name, Duration.ofMillis(300), Duration.ofMillis(800));
+    return service(process -> {
+      var publisher = new Publisher(stage.rules(), rules, stage.genesis(), registry);
+      var brain = parts.publisher().apply(publisher::on);
+      new PublisherReplica(process, stage.topics(), name, brain);
+    });
+  }
+
+  private Rollup rollup(ChainId chain) {
+    var blockTime = Duration.ofSeconds(dice.chance(0.2) ? 2 : 1);
+    var blockClock = new BlockClock(blockTime, ExecutionClient.COORDINATOR);
+    var genesis = stage.blocks().put(ExecutedBlock.genesis(chain, START));
+    registry.register(chain, genesis.ref());
+    var client = new ExecutionClient(genesis, stage.transactions(), stage.blocks(), this::adopted);
+    var connection = new ClientConnection(stage.clock(), dice.split(), client);
+    var schedule = stage.rules().schedule();
+    var starts = new AtomicInteger();
+    var sequencer =
+        service(process ->
+            connection.findHead(
+                process,
+                head -> {
+                  var name = "sequencer " + starts.incrementAndGet() + " of " + chain;
+                  var rules = new SequencerRules(chain, name, schedule, true);
+                  var shipped = new Sequencer(rules, head.ref(), head.timestamp());
+                  new SequencerProcess(
+                      process,
+                      stage.kafka(),
+                      stage.topics(),
+                      chain,
+                      parts.sequencer().apply(shipped),
+                      message -> liars.instead(chain, message),
+                      blockClock,
+                      connection,
+                      head);
+                }));
+    return new Rollup(chain, blockClock, connection, sequencer);
+  }
+
+  private Service service(Consumer<RunningProcess> program) {
+    return new Service(stage.clock().another(), program);
+  }
+
+  List<Service> services() {
+    var all = new ArrayList<Service>(replicas);
+    for (var rollup : rollups) {
+      all.add(rollup.sequencer());
+    }
+    all.addAll(List.of(store, queue, superblocks));
+    return all;
+  }
+
+  private static Stage stageOf(Plan plan, Dice dice) {
+    var clock = new VirtualClock(START);
+    var kafka = new Kafka(clock, dice.split(), plan.weather());
+    var chains = new ArrayList<ChainId>();
+    for (var i = 0; i < plan.rollups(); i++) {
+      chains.add(new ChainId(i + 1));
+    }
+    var verified = new TreeSet<>(chains);
+    verified.removeIf(_ -> dice.chance(0.3));
+    var schedule =
+        new SlotSchedule(
+            GENESIS, Duration.ofSeconds(3), Duration.ofSeconds(2), Duration.ofMillis(800));
+    var rules =
+        new SlotRules(
+            schedule,
+            /* sealGrace= */ Duration.ofMillis(250),
+            plan.maxConcurrentInstances(),
+            /* maxBundleSize= */ 16,
+            /* reserveAfter= */ Duration.ofSeconds(5),
+            /* maxWaiting= */ 64,
+            /* maxUnsettled= */ 1_000,
+            /* settleAfter= */ Duration.ofSeconds(12),
+            /* patience= */ 4);
+    return new Stage(
+        clock,
+        kafka,
+        Topics.of(kafka, chains),
+        rules,
+        Ledger.genesis(Hash32.of(Keccak256.hash("genesis superblock".getBytes(UTF_8)))),
+        chains,
+        verified,
+        new Blocks(),
+        new Transactions());
+  }
+
+  /** Shows every new head of every execution client. */
+  void onAdoption(Consumer<ExecutedBlock> watcher) {
+    adoptionWatchers.add(watcher);
+  }
+
+  private void adopted(ExecutedBlock block) {
+    invariants.adopted(block);
+    for (var watcher : adoptionWatchers) {
+      watcher.accept(block);
+    }
+  }
+
+  /** The rollup's operator gives it up: it never comes back. */
+  void abandon(Rollup rollup) {
+    rollup.sequencer().crash();
+    rollups.remove(rollup);
+    invariants.excuseDelay(rollup.chain(), Instant.MAX);
+  }
+
+  /** The rollups that were not given up. */
+  List<ChainId> living() {
+    return rollups.stream().map(Rollup::chain).toList();
+  }
+
+  /** Tells whoever listens what happens to the network. */
+  void tell(String what) {
+    tell.accept(what);
+  }
+
+  Instant endOfFaults() {
+    return stage.rules().schedule().endOf(new Slot(plan.faultySlots()));
+  }
+
+  /** Whether faults are over. */
+  boolean isCalm() {
+    return isCalm;
+  }
+
+  Plan plan() {
+    return plan;
+  }
+
+  Stage stage() {
+    return stage;
+  }
+
+  Invariants invariants() {
+    return invariants;
+  }
+
+  List<Service> replicas() {
+    return replicas;
+  }
+
+  List<Rollup> rollups() {
+    return rollups;
+  }
+
+  Service store() {
+    return store;
+  }
+
+  Service queue() {
+    return queue;
+  }
+
+  Service superblocks() {
+    return superblocks;
+  }
+
+  XtQueue xts() {
+    return xts;
+  }
+
+  Liars liars() {
+    return liars;
+  }
+
+  Users users() {
+    return users;
+  }
+}

@@ -1,0 +1,139 @@
+package network.superblock.testkit;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A TCP line to a server on loopback that a test can cut and mend. It is cut at first. */
+public final class CutLine implements AutoCloseable {
+
+  private final ServerSocket entrance;
+  private final int server;
+  private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+  private volatile boolean mended;
+  private volatile Optional<String> lost = Optional.empty();
+
+  /**
+   * A line to the server that answers on a port of loopback.
+   *
+   * @param server its port; nobody need listen there yet
+   */
+  public CutLine(int server) {
+    this.server = server;
+    try {
+      this.entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Thread.ofVirtual().start(this::accept);
+  }
+
+  /** Returns the port for clients. */
+  public int port() {
+    return entrance.getLocalPort();
+  }
+
+  public void mend() {
+    mended = true;
+  }
+
+  /** Ends all connections and takes no other. */
+  public void cut() {
+    mended = false;
+    sockets.forEach(CutLine::close);
+    sockets.clear();
+  }
+
+  /**
+   * The server's next answer with these words gets lost, and with it the connection: what was asked
+   * for is done, and whoever asked cannot know.
+   */
+  public void loseAnswer(String words) {
+    lost = Optional.of(words);
+  }
+
+  @Override
+  public void close() {
+    cut();
+    try {
+      entrance.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void accept() {
+    while (!entrance.isClosed()) {
+      try {
+        connect(entrance.accept());
+      } catch (IOException _) {
+        // The client tries again, or the test is over.
+      }
+    }
+  }
+
+  private void connect(Socket client) throws IOException {
+    if (!mended) {
+      close(client);
+      return;
+    }
+    var upstream = new Socket();
+    sockets.add(client);
+    sockets.add(upstream);
+    upstream.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server));
+    Thread.ofVirtual().start(() -> pump(client, upstream));
+    Thread.ofVirtual().start(() -> answer(upstream, client));
+  }
+
+  private static void pump(Socket from, Socket to) {
+    try (from;
+        to) {
+      from.getInputStream().transferTo(to.getOutputStream());
+    } catch (IOException _) {
+      // Cut, or closed by either side.
+    }
+  }
+
+  private void answer(Socket server, Socket client) {
+    try (server;
+        client) {
+      var buffer = new byte[8192];
+      for (var size = read(server, buffer); size >= 0; size = read(server, buffer)) {
+        if (isLost(new String(buffer, 0, size, ISO_8859_1))) {
+          return;
+        }
+        client.getOutputStream().write(buffer, 0, size);
+      }
+    } catch (IOException _) {
+      // Cut, or closed by either side.
+    }
+  }
+
+  private static int read(Socket from, byte[] buffer) throws IOException {
+    return from.getInputStream().read(buffer);
+  }
+
+  private boolean isLost(String answer) {
+    var isLost = lost.filter(answer::contains).isPresent();
+    if (isLost) {
+      lost = Optional.empty();
+    }
+    return isLost;
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

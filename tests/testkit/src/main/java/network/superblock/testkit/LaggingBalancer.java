@@ -1,0 +1,120 @@
+package network.superblock.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.embedded.ethereum.NodeOptions;
+
+/** Two real Ethereum nodes behind one address. The second one is a fork that stays behind. */
+public final class LaggingBalancer implements AutoCloseable {
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final AtomicInteger staleAnswers = new AtomicInteger();
+  private final URI current;
+  private final EthereumNode lagging;
+  private final HttpServer server;
+  private volatile Predicate<String> toLagging = _ -> false;
+  private volatile Predicate<String> refused = _ -> false;
+  private volatile boolean isOverQuota;
+
+  /** The second node stays at the block that {@code current} has now. It gets no requests yet. */
+  public LaggingBalancer(URI current, long chainId) throws IOException {
+    this.current = current;
+    this.lagging = EthereumNode.start(NodeOptions.l2(chainId));
+    var _ =
+        post(
+            lagging.rpc(),
+            """
+            {"jsonrpc":"2.0","id":1,"method":"anvil_reset","params":[{"forking":{"jsonRpcUrl":"%s"}}]}
+            """
+                .formatted(current));
+    this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    server.createContext("/", this::forward);
+    server.start();
+  }
+
+  public URI url() {
+    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  /** From now on the lagging node answers the requests whose body matches. */
+  public void lagFor(Predicate<String> requests) {
+    toLagging = requests;
+    staleAnswers.set(0);
+  }
+
+  /** From now on the requests that match get a JSON-RPC error, with HTTP status 200. */
+  public void refuse(Predicate<String> requests) {
+    refused = requests;
+  }
+
+  /** From now on every request gets HTTP status 429. */
+  public void exceedQuota() {
+    isOverQuota = true;
+  }
+
+  /** Counts the lagging node's answers since {@link #lagFor}. */
+  public int staleAnswers() {
+    return staleAnswers.get();
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    lagging.close();
+    http.shutdownNow();
+  }
+
+  private void forward(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      if (isOverQuota) {
+        exchange.sendResponseHeaders(429, -1);
+        return;
+      }
+      if (refused.test(request)) {
+        request = request.replace("eth_", "unknown_");
+      }
+      var isStale = toLagging.test(request);
+      // Anvil refuses a range of logs beyond its head. Other clients cut the range short.
+      var answer =
+          isStale
+              ? post(
+                  lagging.rpc(),
+                  request.replaceAll("\"toBlock\":\"\\w+\"", "\"toBlock\":\"latest\""))
+              : post(current, request);
+      if (isStale) {
+        staleAnswers.incrementAndGet();
+      }
+      exchange.sendResponseHeaders(200, answer.length);
+      exchange.getResponseBody().write(answer);
+    }
+  }
+
+  private byte[] post(URI node, String body) throws IOException {
+    var request =
+        HttpRequest.newBuilder(node)
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(body));
+    try {
+      return http.send(request.build(), BodyHandlers.ofByteArray()).body();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException(e);
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package network.superblock.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** A broker's topics as bytes, as an intruder or a faulty client would write them. */
+public final class RawTopics implements AutoCloseable {
+
+  private static final int LARGEST = 32 << 20;
+  private static final String KEY_ID = "sbcp-key-id";
+
+  private final String bootstrapServers;
+  private final KafkaProducer<byte[], byte[]> producer;
+
+  public RawTopics(String bootstrapServers) {
+    this.bootstrapServers = bootstrapServers;
+    this.producer =
+        new KafkaProducer<>(
+            Map.of(
+                ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                bootstrapServers,
+                ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
+                LARGEST),
+            new ByteArraySerializer(),
+            new ByteArraySerializer());
+  }
+
+  /** Everything that stands in a topic, partition by partition. */
+  public List<ConsumerRecord<byte[], byte[]>> read(String topic) {
+    var found = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+    try (var consumer =
+        new KafkaConsumer<>(
+            Map.<String, Object>of(
+                ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                bootstrapServers,
+                ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                20,
+                ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
+                LARGEST),
+            new ByteArrayDeserializer(),
+            new ByteArrayDeserializer())) {
+      var partitions =
+          consumer.partitionsFor(topic).stream()
+              .map(info -> new TopicPartition(topic, info.partition()))
+              .toList();
+      consumer.assign(partitions);
+      consumer.seekToBeginning(partitions);
+      var ends = consumer.endOffsets(partitions);
+      while (ends.entrySet().stream()
+          .anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+        consumer.poll(Duration.ofMillis(100)).forEach(found::add);
+      }
+    }
+    return found;
+  }
+
+  /**
+   * A record that no reader may believe.
+   *
+   * @param place as {@code topic-partition-offset}
+   * @param reason why it is refused, as its dead letter names it
+   */
+  public record Spoiled(String place, String reason) {}
+
+  /**
+   * Writes what no reader may believe into every partition: no value, garbage, and where it holds
+   * records, the last of them cut short, with one bit turned, and under the name of another key.
+   */
+  public List<Spoiled> spoil(String topic) {
+    var genuine = new HashMap<Integer, ConsumerRecord<byte[], byte[]>>();
+    for (var record : read(topic)) {
+      if (record.value() != null) {
+        genuine.put(record.partition(), record);
+      }
+    }
+    var spoiled = new ArrayList<Spoiled>();
+    for (var partition : producer.partitionsFor(topic)) {
+      var number = partition.partition();
+      var garbage = new byte[] {-1, 0, 42};
+      spoiled.add(spoil(new ProducerRecord<>(topic, number, null, null), "MALFORMED"));
+      spoiled.add(spoil(new ProducerRecord<>(topic, number, null, garbage), "BAD_HEADER"));
+      var last = genuine.get(number);
+      if (last == null) {
+        continue;
+      }
+      var half = Arrays.copyOf(last.value(), last.value().length / 2);
+      spoiled.add(spoil(copyOf(last, half), "BAD_SIGNATURE"));
+      spoiled.add(spoil(copyOf(last, withOneBitTurned(last.value())), "BAD_SIGNATURE"));
+      spoiled.add(spoil(underAnotherKey(last), "UNKNOWN_KEY"));
+    }
+    return spoiled;
+  }
+
+  private Spoiled spoil(ProducerRecord<byte[], byte[]> record, String reason) {
+    var where = write(record);
+    return new Spoiled(where.topic() + "-" + where.partition() + "-" + where.offset(), reason);
+  }
+
+  /**
+   * Writes one record; returns where it stands.
+   *
+   * @throws IllegalStateException if the broker refuses it
+   */
+  public RecordMetadata write(ProducerRecord<byte[], byte[]> record) {
+    try {
+      return producer.send(record).get();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    }
+  }
+
+  @Override
+  public void close() {
+    producer.close();
+  }
+
+  private static ProducerRecord<byte[], byte[]> copyOf(
+      ConsumerRecord<byte[], byte[]> record, byte[] value) {
+    return new ProducerRecord<>(
+        record.topic(), record.partition(), record.key(), value, record.headers());
+  }
+
+  private static ProducerRecord<byte[], byte[]> underAnotherKey(
+      ConsumerRecord<byte[], byte[]> record) {
+    var forged = copyOf(record, record.value());
+    forged.headers().remove(KEY_ID).add(KEY_ID, ("0x" + "66".repeat(20)).getBytes(UTF_8));
+    return forged;
+  }
+
+  private static byte[] withOneBitTurned(byte[] value) {
+    var turned = value.clone();
+    turned[turned.length - 1] ^= 1;
+    return turned;
+  }
+}

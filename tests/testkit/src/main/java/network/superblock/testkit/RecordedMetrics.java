@@ -1,0 +1,165 @@
+package network.superblock.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Records the metrics of real services and lets promtool play the alert rules on them. Each scrape
+ * stands for five seconds, so that a test need not wait as long as the rules do. Without promtool
+ * nothing is checked, and {@code ./verify} says so.
+ */
+public final class RecordedMetrics {
+  public static final boolean HAS_PROMTOOL =
+      Stream.of(System.getenv("PATH").split(":"))
+          .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
+
+  /** Six minutes are longer than any rule waits. */
+  private static final int SCRAPES_OF_A_LONG_FAULT = 72;
+
+  private final List<URI> services;
+  private final Duration timeout;
+  private final List<Map<String, String>> scrapes = new ArrayList<>();
+  private final List<Map<String, Object>> expectations = new ArrayList<>();
+
+  /** A service that does not answer within the timeout has no series in that scrape. */
+  public RecordedMetrics(List<URI> services, Duration timeout) {
+    this.timeout = timeout;
+    this.services = List.copyOf(services);
+  }
+
+  /** Checks that the alert fires if the service's metrics stay as they are during its fault. */
+  public static void assertRaises(String alert, URI service) {
+    var limit = Duration.ofMinutes(1);
+    await()
+        .atMost(limit)
+        .untilAsserted(() -> {
+          var metrics = new RecordedMetrics(List.of(service), limit);
+          metrics.scrapeNow();
+          while (metrics.scrapes.size() < SCRAPES_OF_A_LONG_FAULT) {
+            metrics.scrapes.add(metrics.scrapes.getFirst());
+          }
+          metrics.expectFired(alert);
+          metrics.verify();
+        });
+  }
+
+  /** Expects that the alert has fired at some time up to the last scrape. */
+  public void expectFired(String alert) {
+    expectSamples(
+        "group(last_over_time(ALERTS{alertstate='firing',alertname='%s'}[1h]))".formatted(alert),
+        "{}");
+  }
+
+  /** Expects that, of the alerts whose names match, exactly these fire at the last scrape. */
+  public void expect(String names, String... firing) {
+    expectAmong("alertname=~'" + names + "'", firing);
+  }
+
+  /** Works like {@link #expect}, for the alerts that match PromQL label matchers. */
+  public void expectAmong(String matchers, String... firing) {
+    expectSamples(
+        "group by (alertname, replica, chain, dependency) (ALERTS{alertstate='firing',%s})"
+            .formatted(matchers),
+        firing);
+  }
+
+  private void expectSamples(String query, String... firing) {
+    expectations.add(
+        Map.of(
+            "expr",
+            query,
+            "eval_time",
+            5 * (scrapes.size() - 1) + "s",
+            "exp_samples",
+            Stream.of(firing).map(labels -> Map.of("labels", labels, "value", 1)).toList()));
+  }
+
+  /** Checks all expectations against the shipped rules. */
+  public void verify() {
+    if (!HAS_PROMTOOL) {
+      return;
+    }
+    var rules = Path.of("../../deploy/prometheus/rules.yml").toAbsolutePath().toString();
+    var test = Map.of("interval", "5s", "input_series", series(), "promql_expr_test", expectations);
+    var tests =
+        Map.of("rule_files", List.of(rules), "evaluation_interval", "5s", "tests", List.of(test));
+    try {
+      var file = Files.createTempFile(Path.of("target"), "outage", ".json");
+      JsonMapper.shared().writeValue(file, tests);
+      var promtool =
+          new ProcessBuilder("promtool", "test", "rules", file.toString())
+              .redirectErrorStream(true)
+              .start();
+      var output = promtool.inputReader().readAllAsString();
+      assertThat(promtool.onExit().join().exitValue()).as("%s", output).isZero();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public void scrape(int times) {
+    var wanted = scrapes.size() + times;
+    await()
+        .pollInterval(Duration.ofMillis(500))
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> {
+          scrapeNow();
+          return scrapes.size() == wanted;
+        });
+  }
+
+  private void scrapeNow() throws InterruptedException {
+    var values = new HashMap<String, String>();
+    for (var service : services) {
+      for (var line : metricsOf(service)) {
+        var space = line.lastIndexOf(' ');
+        values.put(line.substring(0, space), line.substring(space + 1));
+      }
+    }
+    scrapes.add(values);
+  }
+
+  private List<String> metricsOf(URI service) throws InterruptedException {
+    var request =
+        HttpRequest.newBuilder(service.resolve("/actuator/prometheus")).timeout(timeout).build();
+    try (var http = HttpClient.newHttpClient()) {
+      return http.send(request, BodyHandlers.ofString())
+          .body()
+          .lines()
+          .filter(line ->
+              (line.startsWith("superblock_") || line.startsWith("p2p_peers{"))
+                  && !line.contains("_bucket{"))
+          .toList();
+    } catch (IOException _) {
+      return List.of();
+    }
+  }
+
+  /** Prometheus marks a series as stale when a scrape lacks it. */
+  private List<Map<String, String>> series() {
+    return scrapes.stream()
+        .flatMap(scrape -> scrape.keySet().stream())
+        .distinct()
+        .map(name -> {
+          var values = scrapes.stream().map(scrape -> scrape.getOrDefault(name, "stale")).toList();
+          return Map.of("series", name, "values", String.join(" ", values));
+        })
+        .toList();
+  }
+}

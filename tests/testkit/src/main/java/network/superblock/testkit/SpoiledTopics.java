@@ -1,0 +1,97 @@
+package network.superblock.testkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Records that no reader may believe in the topics that a service reads, and what it made of them:
+ * dead letters with the reason, which the service itself counts.
+ */
+public final class SpoiledTopics {
+
+  private static final Duration LIMIT = Duration.ofSeconds(100);
+
+  private final RawTopics raw;
+  private final RunningService service;
+  private final Set<String> places = new HashSet<>();
+  // By topic and reason.
+  private final Map<String, Map<String, Double>> countedBefore = new TreeMap<>();
+
+  private SpoiledTopics(RawTopics raw, RunningService service) {
+    this.raw = raw;
+    this.service = service;
+  }
+
+  /** Spoils each topic; every one must hold genuine records, of which forgeries are made. */
+  public static SpoiledTopics spoil(RawTopics raw, RunningService service, List<String> topics) {
+    var all = new SpoiledTopics(raw, service);
+    topics.forEach(all::spoil);
+    return all;
+  }
+
+  /** Waits until the service has put aside each kind of them, in every topic. */
+  public void awaitPutAside() {
+    var waiting = await().atMost(LIMIT).pollInSameThread().dontCatchUncaughtExceptions();
+    countedBefore.forEach((topic, before) ->
+        waiting.untilAsserted(() ->
+            assertThat(isPutAside(topic, before))
+                .as("of %s %s only %s are put aside", topic, before.keySet(), lettersOf(topic))
+                .isTrue()));
+  }
+
+  private void spoil(String topic) {
+    var meters = meters();
+    var before = new TreeMap<String, Double>();
+    for (var each : raw.spoil(topic)) {
+      places.add(each.place());
+      before.put(each.reason(), counted(meters, topic, each.reason()));
+    }
+    if (!before.containsKey("BAD_SIGNATURE")) {
+      throw new IllegalStateException(topic + " holds nothing that could be forged");
+    }
+    countedBefore.put(topic, before);
+  }
+
+  private boolean isPutAside(String topic, Map<String, Double> before) {
+    var meters = meters();
+    return before.entrySet().stream()
+            .allMatch(kind -> counted(meters, topic, kind.getKey()) > kind.getValue())
+        && lettersOf(topic).containsAll(before.keySet());
+  }
+
+  /** Why those of ours that lie in the topic's dead letters were refused. */
+  private Set<String> lettersOf(String topic) {
+    var reasons = new HashSet<String>();
+    for (var letter : raw.read(topic + ".dlt")) {
+      var refusal = letter.headers().lastHeader("sbcp-refusal");
+      if (refusal != null && places.contains(new String(letter.key(), UTF_8))) {
+        reasons.add(new String(refusal.value(), UTF_8).replaceFirst(":.*", ""));
+      }
+    }
+    return reasons;
+  }
+
+  private String meters() {
+    return service.get("/actuator/prometheus").body();
+  }
+
+  private static double counted(String meters, String topic, String reason) {
+    var labels =
+        List.of("topic=\"" + topic + "\"", "reason=\"" + reason.toLowerCase(Locale.ROOT) + "\"");
+    return meters
+        .lines()
+        .filter(line -> line.startsWith("superblock_dead_letters_total{"))
+        .filter(line -> labels.stream().allMatch(line::contains))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
+  }
+}

@@ -1,0 +1,142 @@
+package network.superblock.bench.network;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.ForkedJvm;
+import network.superblock.embedded.postgres.EmbeddedPostgres;
+import network.superblock.ethereum.ChainId;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A devnet in a JVM of its own, started as {@code ./superblock devnet} starts it. */
+public final class DevnetProcess implements AutoCloseable {
+
+  // The superblock script uses the same flags.
+  private static final List<String> FLAGS =
+      List.of(
+          "-XX:+UseG1GC",
+          "-XX:TieredStopAtLevel=1",
+          "-Xms128m",
+          "-Xmx640m",
+          "-XX:CompileThresholdScaling=0.25",
+          "-XX:ReservedCodeCacheSize=240m",
+          "-XX:G1ConcRefinementThreads=0",
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UseTransparentHugePages",
+          "--enable-native-access=ALL-UNNAMED",
+          "--sun-misc-unsafe-memory-access=allow");
+
+  private static final List<String> KINDS =
+      List.of(
+          "console",
+          "slot-service",
+          "xt-queue-service",
+          "block-store-service",
+          "superblock-service",
+          "p2p-gateway",
+          "sequencer-service",
+          "verifier",
+          "geth",
+          "anvil",
+          "postgres");
+
+  private final DataDirectory.LockedDirectory data = DataDirectory.temporary().lock("devnet");
+  private final ForkedJvm jvm;
+  private final JsonNode endpoints;
+
+  private DevnetProcess(List<String> flags) throws IOException {
+    this.jvm = ForkedJvm.start(flags, Map.of(), DevnetHost.class, data.root().toString());
+    try {
+      this.endpoints = JsonMapper.shared().readTree(jvm.awaitReady());
+    } catch (IOException e) {
+      throw new IOException("the devnet did not start, see " + data.resolve("logs"), e);
+    }
+  }
+
+  /**
+   * Returns when all services are ready.
+   *
+   * @param options JVM flags with settings of the services or of {@link DevnetHost}
+   */
+  public static DevnetProcess start(List<String> options, Consumer<String> progress)
+      throws IOException {
+    progress.accept("  starting a devnet " + String.join(" ", options));
+    return new DevnetProcess(Stream.concat(FLAGS.stream(), options.stream()).toList());
+  }
+
+  public ProcessHandle handle() {
+    return jvm.handle();
+  }
+
+  public ProcessHandle postgres() {
+    return EmbeddedPostgres.processIn(data.resolve("postgres")).orElseThrow().handle();
+  }
+
+  /** Returns the processor time so far, in milliseconds, summed for each kind of process. */
+  public SortedMap<String, Long> processorMillis() {
+
+    var used = new TreeMap<String, Long>();
+    Stream.of(handle(), postgres())
+        .flatMap(parent -> Stream.concat(Stream.of(parent), parent.descendants()))
+        .distinct()
+        .forEach(process ->
+            used.merge(
+                kindOf(process),
+                process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis(),
+                Long::sum));
+    return used;
+  }
+
+  private String kindOf(ProcessHandle process) {
+    if (process.equals(handle())) {
+      return "kafka";
+    }
+    var line = process.info().commandLine().orElse("");
+    return KINDS.stream().filter(line::contains).findFirst().orElse("other");
+  }
+
+  public Path data() {
+    return data.root();
+  }
+
+  public String kafka() {
+    return endpoints.get("kafka").asString();
+  }
+
+  public URI xtQueueService() {
+    return URI.create(endpoints.get("xtQueueService").asString());
+  }
+
+  public SortedMap<ChainId, URI> sequencers() {
+    return byChain("sequencers");
+  }
+
+  /** Returns the JSON-RPC of the client that builds each rollup's blocks. */
+  public SortedMap<ChainId, URI> nodes() {
+    return byChain("nodes");
+  }
+
+  private SortedMap<ChainId, URI> byChain(String name) {
+    var addresses = new TreeMap<ChainId, URI>();
+    for (var entry : endpoints.get(name).properties()) {
+      addresses.put(
+          new ChainId(Long.parseLong(entry.getKey())), URI.create(entry.getValue().asString()));
+    }
+    return addresses;
+  }
+
+  @Override
+  public void close() {
+    jvm.stop(Duration.ofMinutes(5));
+    data.close();
+  }
+}

@@ -1,0 +1,81 @@
+package network.superblock.bench.rollups;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import network.superblock.clients.execution.BuildResult.Built;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.setup.GenesisState;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.embedded.ethereum.Genesis;
+import network.superblock.embedded.ethereum.Geth;
+import network.superblock.embedded.ethereum.GethOptions;
+import network.superblock.ethereum.Address;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.service.lifecycle.UnavailableException;
+import okhttp3.Interceptor;
+import org.springframework.util.unit.DataSize;
+
+/** Runs a geth without a network, and asks it for a block each second. */
+final class BareClient implements AutoCloseable {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Address NOBODY = Address.of(new byte[20]);
+
+  private final Geth geth;
+  private final GethClient client;
+  private final ChainClient users;
+  private final Thread thread;
+
+  private BareClient(Rollup rollup) {
+    var chain = rollup.chain();
+    this.geth = Geth.start(GethOptions.of(Genesis.of(chain.value())).with(GenesisState.of(rollup)));
+    var token = EngineToken.of(geth.jwtSecret(), InstantSource.system());
+    this.client = new GethClient(rpc(geth.engine(), token), rpc(geth.node().rpc()), chain);
+    this.users = new ChainClient(geth.node().rpc(), chain.value());
+    this.thread = Thread.ofVirtual().start(this::makeBlocks);
+  }
+
+  static BareClient start(Rollup rollup) {
+    return new BareClient(rollup);
+  }
+
+  private static JsonRpcClient rpc(URI at, Interceptor... token) {
+    var guard = CallGuardFactory.standalone().create("bare");
+    return new JsonRpcClient(at, PATIENCE, DataSize.ofMegabytes(8), guard, token);
+  }
+
+  /** Where people send their transactions. */
+  ChainClient users() {
+    return users;
+  }
+
+  private void makeBlocks() {
+    try {
+      while (true) {
+        var due = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+        Thread.sleep(Duration.between(Instant.now(), due));
+        var attributes = BlockAttributes.after(client.head().ref(), due, NOBODY);
+        if (client.build(attributes, List.of(), _ -> true) instanceof Built(var payload)) {
+          var _ = client.adopt(payload);
+        }
+      }
+    } catch (InterruptedException | UnavailableException _) {
+      // It was closed, or its geth was.
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    users.close();
+    geth.close();
+  }
+}

@@ -1,0 +1,91 @@
+package network.superblock.bench.rollups;
+
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import network.superblock.bench.report.Latencies;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.ethereum.ChainId;
+
+/** Looks at an execution client all the time, and notes when it has each new head. */
+final class HeadMonitor implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofMillis(25);
+
+  private final ChainClient node;
+  private final NavigableMap<BigInteger, Instant> seen = new ConcurrentSkipListMap<>();
+  private final Thread thread;
+
+  HeadMonitor(ChainId chain, URI node) {
+    this.node = new ChainClient(node, chain.value());
+    this.thread = Thread.ofVirtual().start(this::watch);
+  }
+
+  ChainClient node() {
+    return node;
+  }
+
+  private void watch() {
+    try {
+      while (true) {
+        look();
+        Thread.sleep(INTERVAL);
+      }
+    } catch (InterruptedException | UncheckedIOException _) {
+      // It was closed, or the client was.
+    }
+  }
+
+  private void look() {
+    var head = node.blockNumber();
+    var now = Instant.now();
+    var last = seen.isEmpty() ? head.subtract(BigInteger.ONE) : seen.lastKey();
+    for (var next = last.add(BigInteger.ONE);
+        next.compareTo(head) <= 0;
+        next = next.add(BigInteger.ONE)) {
+      seen.put(next, now);
+    }
+  }
+
+  /** When the client had the block; empty for one that was not seen. */
+  Optional<Instant> at(BigInteger block) {
+    return Optional.ofNullable(seen.get(block));
+  }
+
+  /** Records how late each block seen after {@code from} was, compared with its timestamp. */
+  void delaysSince(Instant from, Latencies delays) {
+    seen.forEach((number, at) -> {
+      if (at.isAfter(from)) {
+        delays.add(Math.max(0, Duration.between(node.timestampOf(number), at).toNanos()));
+      }
+    });
+  }
+
+  /** The longest time without a new block since {@code from}. */
+  Duration longestGapSince(Instant from) {
+    var longest = Duration.ZERO;
+    var last = from;
+    for (var at : seen.values()) {
+      if (!at.isAfter(from)) {
+        continue;
+      }
+      var gap = Duration.between(last, at);
+      if (gap.compareTo(longest) > 0) {
+        longest = gap;
+      }
+      last = at;
+    }
+    return longest;
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    node.close();
+  }
+}

@@ -1,0 +1,208 @@
+package network.superblock.bench.rollups;
+
+import java.math.BigInteger;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import network.superblock.bench.network.Decisions;
+import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.report.Latencies;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.PingPongContract;
+import network.superblock.contracts.RollupDeployment;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.rest.XtApi;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
+
+/** Two hundred wallets that send xTs between two rollups. Each waits for its last decision. */
+final class XtWallets implements AutoCloseable {
+
+  enum Workload {
+    TRANSFER,
+    PINGPONG,
+    CONFLICTING
+  }
+
+  private static final int WALLETS = 200;
+  private static final long GAS = 500_000;
+  private static final Wei GWEI = new Wei(BigInteger.TEN.pow(9));
+  private static final RollupDeployment CONTRACTS =
+      RollupDeployment.by(Accounts.deployer().address());
+
+  private final ChainId a;
+  private final ChainId b;
+  private final XtApi queue;
+  private final Decisions decisions;
+  private final Address numberedPing;
+  private final List<Account> wallets = Stream.generate(Account::new).limit(WALLETS).toList();
+
+  private static final class Account {
+    final SigningKey key = SigningKey.generate(new SecureRandom());
+    long nonce;
+  }
+
+  /** Funds the wallets and deploys the contract on which all xTs conflict. */
+  XtWallets(DevnetProcess devnet) {
+    this.a = devnet.sequencers().firstKey();
+    this.b = devnet.sequencers().lastKey();
+    this.queue = new XtApi(devnet.xtQueueService());
+    this.decisions = new Decisions(devnet.kafka());
+    try (var demos = new Demos(devnet.sequencers(), new SecureRandom())) {
+      for (var chain : List.of(a, b)) {
+        fund(demos.rollup(chain), chain);
+      }
+      var creation = PingPongContract.numberedCreation(CONTRACTS.mailbox());
+      this.numberedPing =
+          Address.fromHex(
+              demos
+                  .rollup(a)
+                  .transact(Accounts.user(1), Optional.empty(), creation, 2 * GAS)
+                  .getContractAddress());
+    }
+  }
+
+  private void fund(ChainClient rollup, ChainId chain) {
+    var payer = SigningKey.fromHex(Accounts.user(0).privateKey());
+    var nonce = 0L;
+    var last = Hash32.ZERO;
+    for (var wallet : wallets) {
+      var to = wallet.key.address();
+      var ether =
+          new Transaction(
+              Transaction.Type.DYNAMIC_FEE,
+              nonce++,
+              GAS,
+              GWEI.times(20),
+              GWEI,
+              Optional.of(to),
+              GWEI.times(1_000_000_000),
+              Bytes.EMPTY,
+              List.of());
+      rollup.send(SignedTransaction.sign(ether, payer, chain).raw());
+      last =
+          rollup.send(
+              sign(
+                  payer,
+                  chain,
+                  nonce++,
+                  CONTRACTS.token(),
+                  BridgeContract.transfer(to, BigInteger.TEN.pow(6))));
+    }
+    rollup.receipt(last);
+  }
+
+  /** Lets all wallets send for this long, waits for the last decisions, and counts the commits. */
+  int saturate(Workload workload, Duration time) throws Exception {
+    var end = Instant.now().plus(time);
+    var committed = new AtomicInteger();
+    var tasks = new ArrayList<Callable<Account>>();
+    for (var wallet : wallets) {
+      tasks.add(() -> {
+        do {
+          send(wallet, workload);
+          committed.incrementAndGet();
+        } while (Instant.now().isBefore(end));
+        return wallet;
+      });
+    }
+    runAll(tasks);
+    return committed.get();
+  }
+
+  /** Sends xTs at random moments, the same ones in every run, and times their decisions. */
+  Latencies trickle(double perSecond, Duration time) throws Exception {
+    var random = new Random(1);
+    var begin = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    var latencies = new Latencies();
+    var tasks = new ArrayList<Callable<Account>>();
+    for (var wallet :
+        wallets.subList(0, Math.clamp(Math.round(perSecond * time.toSeconds()), 1, WALLETS))) {
+      var at = begin.plusMillis(random.nextLong(time.toMillis()));
+      tasks.add(() -> {
+        Thread.sleep(Duration.between(Instant.now(), at));
+        var sent = System.nanoTime();
+        send(wallet, Workload.PINGPONG);
+        latencies.add(System.nanoTime() - sent);
+        return wallet;
+      });
+    }
+    runAll(tasks);
+    return latencies;
+  }
+
+  private static void runAll(List<Callable<Account>> tasks) throws Exception {
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (var task : threads.invokeAll(tasks)) {
+        task.get();
+      }
+    }
+  }
+
+  private void send(Account wallet, Workload workload) throws Exception {
+    var xt = request(wallet, workload);
+    var decision = decisions.of(queue.submit(xt)).get(3, TimeUnit.MINUTES);
+    if (!decision.isCommit()) {
+      throw new IllegalStateException("a good xT ended with " + decision);
+    }
+    wallet.nonce++;
+  }
+
+  private XtRequest request(Account wallet, Workload workload) {
+    var session = AbiWord.of(wallet.nonce);
+    if (workload == Workload.TRANSFER) {
+      return new XtRequest(
+          List.of(
+              leg(
+                  wallet,
+                  a,
+                  CONTRACTS.bridge(),
+                  BridgeContract.send(b, wallet.key.address(), BigInteger.ONE, session)),
+              leg(wallet, b, CONTRACTS.bridge(), BridgeContract.receiveTokens(a, session))));
+    }
+    var pong = CONTRACTS.pingPong();
+    var ping = workload == Workload.CONFLICTING ? numberedPing : pong;
+    var data = wallet.key.address().bytes();
+    return new XtRequest(
+        List.of(
+            leg(wallet, a, ping, PingPongContract.ping(b, pong, session, data).input()),
+            leg(wallet, b, pong, PingPongContract.pong(a, ping, session, data).input())));
+  }
+
+  private static TransactionRequest leg(Account wallet, ChainId chain, Address to, Bytes input) {
+    return new TransactionRequest(chain, List.of(sign(wallet.key, chain, wallet.nonce, to, input)));
+  }
+
+  private static Bytes sign(SigningKey key, ChainId chain, long nonce, Address to, Bytes input) {
+    return SignedTransaction.sign(
+            Transaction.call(nonce, GAS, GWEI.times(20), GWEI, to, input), key, chain)
+        .raw();
+  }
+
+  @Override
+  public void close() {
+    decisions.close();
+    queue.close();
+  }
+}

@@ -1,0 +1,42 @@
+package network.superblock.cli;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import network.superblock.ethereum.signature.SigningKey;
+
+/** Files that hold a secret. */
+final class KeyFiles {
+
+  private KeyFiles() {}
+
+  /**
+   * Makes a file that only its owner reads.
+   *
+   * @throws RefusedException if there is one already
+   */
+  static void writeNew(Path file, String secret) throws IOException {
+    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    try {
+      Files.createFile(file, owner);
+    } catch (FileAlreadyExistsException e) {
+      throw new RefusedException(
+          file + " exists, and a key is never overwritten. Choose another file");
+    }
+    Files.writeString(file, secret + "\n");
+  }
+
+  static SigningKey read(Path key) throws IOException {
+    try {
+      return SigningKey.read(key);
+    } catch (NoSuchFileException e) {
+      throw new RefusedException("there is no key file " + key);
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException(
+          key + " is not a signing key. 'superblock keys generate' creates one");
+    }
+  }
+}

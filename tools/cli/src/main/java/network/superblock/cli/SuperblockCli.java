@@ -1,0 +1,102 @@
+package network.superblock.cli;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import org.apache.kafka.common.KafkaException;
+import picocli.AutoComplete.GenerateCompletion;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The commands that ask a running network. */
+@Command(
+    name = "superblock",
+    scope = ScopeType.INHERIT,
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    version = "superblock 0.2.0",
+    description = "Runs, inspects and controls a network for cross-chain transactions (xTs).",
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:the command succeeded",
+      "1:the network refused, found nothing, or has a problem",
+      "2:an option or argument is wrong",
+      "3:a broker or a service does not answer"
+    })
+public final class SuperblockCli {
+
+  public static void main(String[] args) {
+    System.exit(commandLine().execute(args));
+  }
+
+  /** Builds the program, with more commands from modules that this one does not know. */
+  public static CommandLine commandLine(Class<?>... more) {
+    var program = new CommandLine(new SuperblockCli());
+    // The help lists the added commands first, because newcomers need those.
+    for (var command : more) {
+      program.addSubcommand(command);
+    }
+    program.addSubcommand(XtCommand.class);
+    CommandLine.getCommandMethods(NetworkCommand.class, null).forEach(program::addSubcommand);
+    program
+        .addSubcommand(RollbackCommand.class)
+        .addSubcommand(KeysCommand.class)
+        .addSubcommand(DoctorCommand.class)
+        .addSubcommand(TailCommand.class)
+        .addSubcommand(ReplayCommand.class)
+        .addSubcommand(TracesCommand.class);
+    var completion = new CommandLine(new GenerateCompletion());
+    completion
+        .getCommandSpec()
+        .usageMessage()
+        .description("Prints a completion script for bash and zsh.");
+    return program
+        .addSubcommand(completion)
+        .addSubcommand(new CommandLine.HelpCommand())
+        .setUsageHelpWidth(100)
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .registerConverter(URI.class, SuperblockCli::address)
+        .setParameterExceptionHandler(SuperblockCli::explain)
+        .setExecutionExceptionHandler((e, line, _) -> {
+          line.getErr().println("superblock: " + words(e));
+          return switch (e) {
+            case UnreachableException _, KafkaException _ -> Exit.UNREACHABLE;
+            case RefusedException _, IOException _ -> Exit.NO;
+            default -> throw e;
+          };
+        });
+  }
+
+  /** A file system error's message holds only the file's name, so add the reason. */
+  private static String words(Exception e) {
+    return switch (e) {
+      case NoSuchFileException file -> "cannot find the file or folder " + file.getFile();
+      case AccessDeniedException file ->
+          file.getFile() + " is not accessible. Check its permissions";
+      default -> String.valueOf(e.getMessage());
+    };
+  }
+
+  private static URI address(String text) {
+    if (!text.matches("https?://\\S+")) {
+      throw new TypeConversionException(
+          "'" + text + "' is not a URL. Write one such as http://host:8080");
+    }
+    return URI.create(text);
+  }
+
+  /** Prints only the mistake, because a page of usage would hide it. */
+  private static int explain(ParameterException e, String[] words) {
+    var line = e.getCommandLine();
+    line.getErr().println("superblock: " + e.getMessage());
+    UnmatchedArgumentException.printSuggestions(e, line.getErr());
+    line.getErr()
+        .printf("Run '%s --help' to see the usage%n", line.getCommandSpec().qualifiedName());
+    return Exit.USAGE;
+  }
+}

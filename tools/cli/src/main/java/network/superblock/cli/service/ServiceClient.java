@@ -1,0 +1,97 @@
+package network.superblock.cli.service;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Optional;
+import network.superblock.cli.RefusedException;
+import network.superblock.cli.UnreachableException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A service's REST interface. Blocks.
+ *
+ * @param key the API key to show; none when empty
+ */
+public record ServiceClient(String name, URI at, Optional<String> key) {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  public ServiceClient(String name, URI at) {
+    this(name, at, Optional.empty());
+  }
+
+  /**
+   * Returns the body of a successful response.
+   *
+   * @throws RefusedException with the problem's detail otherwise
+   * @throws UnreachableException if nobody answers
+   */
+  public JsonNode get(String path) {
+    return required(request(path).GET().build());
+  }
+
+  public JsonNode post(String path, JsonNode body) {
+    var publisher = BodyPublishers.ofString(body.toString());
+    return required(
+        request(path).header("Content-Type", "application/json").POST(publisher).build());
+  }
+
+  public JsonNode post(String path) {
+    return required(request(path).POST(BodyPublishers.noBody()).build());
+  }
+
+  @Override
+  public String toString() {
+    return name + " " + at;
+  }
+
+  private HttpRequest.Builder request(String path) {
+    // All services have the same actuator paths, so the console needs the service's name.
+    var routed = path.startsWith("/actuator/") ? "/services/" + name + path : path;
+    // Resolving an empty path would drop the last segment, where L1 providers put their key.
+    var request = HttpRequest.newBuilder(path.isEmpty() ? at : at.resolve(routed)).timeout(TIMEOUT);
+    key.ifPresent(shown -> request.header("Authorization", "Bearer " + shown));
+    return request;
+  }
+
+  private JsonNode required(HttpRequest request) {
+    try (var http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+      var response = http.send(request, BodyHandlers.ofString());
+      var body = JsonMapper.shared().readTree(response.body());
+      if (response.statusCode() < 300) {
+        return body;
+      }
+      if (body.path("type").asString("").endsWith(":service-unreachable")) {
+        throw new UnreachableException(body.path("detail").asString(""));
+      }
+      throw new RefusedException(
+          "%s answers %d: %s".formatted(name, response.statusCode(), problem(body)));
+    } catch (JacksonException e) {
+      throw new UnreachableException(
+          "%s at %s does not answer in JSON. Check the address".formatted(name, at));
+    } catch (IOException e) {
+      throw new UnreachableException(
+          "%s does not answer at %s. Start the network, or correct the address (--url, --l1)"
+              .formatted(name, at));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static String problem(JsonNode body) {
+    var title = body.path("title").asString("");
+    var detail = body.path("detail").asString("");
+    if (title.isEmpty()) {
+      return body.isEmpty() ? "it gave no reason. Check the address" : body.toString();
+    }
+    return detail.isEmpty() ? title : title + ": " + detail;
+  }
+}

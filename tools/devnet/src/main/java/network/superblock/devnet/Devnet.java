@@ -1,0 +1,152 @@
+package network.superblock.devnet;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.superblock.devnet.DevnetOptions.Hosting;
+import network.superblock.devnet.demo.DemoSigner;
+import network.superblock.devnet.infrastructure.Chains;
+import network.superblock.devnet.infrastructure.Infrastructure;
+import network.superblock.devnet.infrastructure.ShutdownSequence;
+import network.superblock.devnet.network.NetworkFacts;
+import network.superblock.devnet.network.NetworkFile;
+import network.superblock.devnet.network.Ports;
+import network.superblock.devnet.network.Ports.Use;
+import network.superblock.devnet.network.RollupClient;
+import network.superblock.devnet.service.ServiceHost;
+import network.superblock.devnet.service.ServiceProcess;
+import network.superblock.devnet.service.ServiceRunner;
+import network.superblock.devnet.service.SharedJvm;
+import network.superblock.embedded.StartFailedException;
+import network.superblock.service.clock.WallClock;
+
+/** Runs the whole network on this machine: Kafka, Postgres, Ethereum nodes and all services. */
+public final class Devnet implements AutoCloseable {
+  private static final Duration DEFAULT_SLOT = Duration.ofSeconds(12);
+
+  private final NetworkFacts facts;
+  private final Endpoints endpoints;
+  private final Infrastructure infrastructure;
+  private final ServicePlan plan;
+  private final ServiceRunner services;
+  private final ShutdownSequence shutdown;
+
+  private Devnet(DevnetOptions options, ShutdownSequence shutdown, Consumer<String> progress) {
+    this.shutdown = shutdown;
+    this.facts = loadOrCreate(options);
+    var ports = new Ports(options.listening.port(), options.listening.freePorts());
+    this.endpoints = Endpoints.of(ports, facts.rollups());
+    ServiceProcess.killOrphans(options.data);
+    ports.requireFreeForServices(facts.rollups());
+
+    progress.accept("starting Kafka, Postgres, L1 and " + facts.chains() + " rollups");
+    this.infrastructure =
+        new Infrastructure(
+            options.data, facts, ports, options.l1Interval, options.distance, shutdown);
+    this.plan = new ServicePlan(options, facts, ports, infrastructure);
+    this.services = new ServiceRunner(host(options, progress), shutdown, progress);
+    infrastructure.kafkaFailed().thenAccept(services::fail);
+    shutdown.add("demo signer", new DemoSigner(ports.of(Use.DEMO_SIGNER), endpoints.sequencers()));
+    services.start(plan.services());
+  }
+
+  /**
+   * Starts the network and returns when all its services are ready.
+   *
+   * @param progress gets a line for each step
+   * @throws StartFailedException if a part does not start; nothing is left running
+   */
+  public static Devnet start(DevnetOptions options, Consumer<String> progress) {
+    return start(options, new ShutdownSequence(), progress);
+  }
+
+  /** Starts a network that {@code shutdown} can stop, even while it starts. */
+  public static Devnet start(
+      DevnetOptions options, ShutdownSequence shutdown, Consumer<String> progress) {
+    try {
+      return new Devnet(options, shutdown, progress);
+    } catch (RuntimeException e) {
+      shutdown.close();
+      throw e;
+    }
+  }
+
+  private static ServiceHost host(DevnetOptions options, Consumer<String> progress) {
+    if (options.hosting == Hosting.ONE_JVM) {
+      return new SharedJvm();
+    }
+    var failpoints = options.hosting == Hosting.PROCESSES_WITH_FAILPOINTS;
+    return (service, ended) ->
+        new ServiceProcess(service, options.data, failpoints, progress, ended);
+  }
+
+  private static NetworkFacts loadOrCreate(DevnetOptions options) {
+    var file = new NetworkFile(options.data);
+    var facts = file.read().orElseGet(() -> create(options));
+    requireSame(options, "slots of %s", facts.slot(), options.slot);
+    requireSame(options, "%s rollups", facts.chains(), options.chains);
+    requireSame(options, "rollups on %s", facts.client(), options.client);
+    file.write(facts);
+    return facts;
+  }
+
+  private static NetworkFacts create(DevnetOptions options) {
+    return NetworkFacts.create(
+        options.slot.orElse(DEFAULT_SLOT),
+        options.chains.orElse(NetworkFacts.FEWEST_CHAINS),
+        options.client.orElse(RollupClient.ANVIL),
+        new WallClock().instant(),
+        new SecureRandom());
+  }
+
+  private static <T> void requireSame(
+      DevnetOptions options, String phrase, T saved, Optional<T> asked) {
+    if (asked.isEmpty() || asked.get().equals(saved)) {
+      return;
+    }
+    throw new StartFailedException(
+        "the network in %s has %s, not %s: start with --clean for a new one, or with another --data"
+            .formatted(options.data, phrase.formatted(saved), asked.get()));
+  }
+
+  public NetworkFacts facts() {
+    return facts;
+  }
+
+  public Endpoints endpoints() {
+    return endpoints;
+  }
+
+  public Infrastructure infrastructure() {
+    return infrastructure;
+  }
+
+  public Chains chains() {
+    return infrastructure.chains();
+  }
+
+  public ServicePlan plan() {
+    return plan;
+  }
+
+  public ServiceRunner services() {
+    return services;
+  }
+
+  /** Stops a service such as {@code xt-queue-service}. */
+  public void stop(String label) {
+    services.stop(plan.service(label));
+  }
+
+  /** Starts a stopped service and returns when it is ready. */
+  public void restart(String label) {
+    services.start(List.of(plan.service(label)));
+  }
+
+  @Override
+  public void close() {
+    shutdown.close();
+  }
+}

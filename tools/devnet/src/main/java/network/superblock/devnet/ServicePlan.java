@@ -1,0 +1,205 @@
+package network.superblock.devnet;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.contracts.PublisherRole;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.infrastructure.Chains;
+import network.superblock.devnet.infrastructure.Chains.RollupNode;
+import network.superblock.devnet.infrastructure.Infrastructure;
+import network.superblock.devnet.network.NetworkFacts;
+import network.superblock.devnet.network.Ports;
+import network.superblock.devnet.network.Ports.Use;
+import network.superblock.devnet.service.Program;
+import network.superblock.devnet.service.ServiceSpec;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.embedded.ethereum.Geth;
+import network.superblock.ethereum.Address;
+
+/** Lists the services of a devnet with their settings. */
+public final class ServicePlan {
+  /** The devnet has no slashing contract. */
+  private static final Address SLASHER = Address.of(new byte[20]);
+
+  private final DevnetOptions options;
+  private final NetworkFacts facts;
+  private final Ports ports;
+  private final Infrastructure infrastructure;
+
+  ServicePlan(
+      DevnetOptions options, NetworkFacts facts, Ports ports, Infrastructure infrastructure) {
+    this.options = options;
+    this.facts = facts;
+    this.ports = ports;
+    this.infrastructure = infrastructure;
+  }
+
+  /** Returns all services in the order of their start. */
+  List<ServiceSpec> services() {
+    var services = new ArrayList<ServiceSpec>();
+    services.add(console());
+    services.add(blockStore());
+    services.add(
+        withPostgres(publisher(PublisherRole.SUPERBLOCK_SERVICE))
+            .with("superblock.publishing.key", Accounts.l1Publisher().privateKey()));
+    services.add(withPostgres(publisher(PublisherRole.XT_QUEUE_SERVICE)));
+    // Gateways start before sequencers, because they do not gossip late preconfirmations.
+    for (var rollup : facts.rollups()) {
+      services.add(gateway(rollup));
+    }
+    for (var node : infrastructure.chains().rollups()) {
+      services.add(sequencer(node));
+    }
+    // The publisher starts last, so that all rollups take part in its first slot.
+    // It reads the registry twice a slot, because the devnet's L1 is final within seconds.
+    var slots =
+        publisher(PublisherRole.SLOT_SERVICE).with("superblock.l1.poll", facts.slot().dividedBy(2));
+    services.add(
+        options
+            .maxBundleSize
+            .map(size -> slots.with("superblock.slot.max-bundle-size", size))
+            .orElse(slots));
+    return services;
+  }
+
+  public ServiceSpec service(String label) {
+    return services().stream()
+        .filter(service -> service.label().equals(label))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no service is named " + label));
+  }
+
+  private ServiceSpec console() {
+    var console =
+        ServiceSpec.of("console", Program.CONSOLE, ports.of(Use.CONSOLE))
+            .with("server.address", options.listening.host())
+            .with("console.network", facts.id())
+            .with("console.slot-service", ports.of(Use.SLOT_SERVICE).http())
+            .with("console.xt-queue-service", ports.of(Use.XT_QUEUE_SERVICE).http())
+            .with("console.block-store-service", ports.of(Use.BLOCK_STORE_SERVICE).http())
+            .with("console.superblock-service", ports.of(Use.SUPERBLOCK_SERVICE).http())
+            .with("console.demos", ports.of(Use.DEMO_SIGNER).http());
+    for (var rollup : facts.rollups()) {
+      var sequencer = "console.sequencers[" + rollup.index() + "].";
+      var gateway = "console.gateways[" + rollup.index() + "].";
+      console =
+          console
+              .with(sequencer + "chain", rollup.chain())
+              .with(sequencer + "url", ports.of(Use.SEQUENCER, rollup).http())
+              .with(gateway + "name", rollup.chain())
+              .with(gateway + "url", ports.of(Use.GATEWAY, rollup).http());
+    }
+    return console;
+  }
+
+  private ServiceSpec blockStore() {
+    var store = withPostgres(publisher(PublisherRole.BLOCK_STORE_SERVICE));
+    for (var node : infrastructure.chains().rollups()) {
+      store =
+          withEngine(
+              store, "block-store.verifying-clients." + node.rollup().chain(), node.verifier());
+    }
+    return store;
+  }
+
+  private ServiceSpec publisher(PublisherRole role) {
+    var program = Program.valueOf(role.name());
+    var service =
+        ServiceSpec.of(program.programName(), program, ports.of(Use.valueOf(role.name())));
+    return withNetwork(service, program.programName() + "/devnet", Accounts.keyOf(role));
+  }
+
+  /** Plans the gateway that publishes for a rollup. It also carries all of the first rollups. */
+  public ServiceSpec gateway(Rollup own) {
+    var label = "p2p-gateway-" + own.chain();
+    var others = facts.rollups().stream().filter(rollup -> !rollup.equals(own)).toList();
+    var gateway =
+        ServiceSpec.of(label, Program.P2P_GATEWAY, ports.of(Use.GATEWAY, own))
+            .with("superblock.postgres.schema", "p2p_gateway_" + own.chain())
+            .with("gateway.identity-file", options.data.resolve(label + ".key"))
+            .with("gateway.listen", gossipAddress(own))
+            // Each gateway dials all others, so that it reconnects at once after a kill.
+            .with("gateway.peers", others.stream().map(this::gossipAddress).collect(joining(",")))
+            .with("gateway.ready-peers", others.size());
+    for (var rollup : Stream.concat(others.stream(), Stream.of(own)).toList()) {
+      var chain = "gateway.chains[" + rollup.index() + "].";
+      gateway =
+          gateway
+              .with(chain + "id", rollup.chain())
+              .with(chain + "slasher", SLASHER)
+              .with(chain + "genesis", facts.rollupGenesis().getEpochSecond())
+              .with(chain + "slot-seconds", facts.slot().toSeconds())
+              .with(chain + "signers", rollup.sequencer().address())
+              .with(chain + "publish", rollup.equals(own));
+    }
+    var key = Accounts.keyOf(PublisherRole.P2P_GATEWAY);
+    return withPostgres(withNetwork(gateway, "p2p-gateway/" + own.chain(), key));
+  }
+
+  private String gossipAddress(Rollup rollup) {
+    return "/ip4/127.0.0.1/tcp/" + ports.of(Use.GOSSIP, rollup).number();
+  }
+
+  public ServiceSpec sequencer(RollupNode node) {
+    var rollup = node.rollup();
+    var port = ports.of(Use.SEQUENCER, rollup);
+    var service = ServiceSpec.of("sequencer-" + rollup.chain(), Program.SEQUENCER_SERVICE, port);
+    service = withNetwork(service, "sequencer/" + rollup.chain(), rollup.sequencer());
+    return withEngine(service, "superblock.sequencer", node.builder())
+        .with("spring.kafka.bootstrap-servers", infrastructure.kafkaOfRollups())
+        .with("superblock.sequencer.node", node.node().rpc())
+        .with("superblock.sequencer.publisher", ports.of(Use.CONSOLE).http())
+        .with("superblock.sequencer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
+        .with("superblock.sequencer.coordinator-key", rollup.coordinator().privateKey())
+        .with("superblock.sequencer.block-time", options.blockTime)
+        .with("superblock.sequencer.preconfirmation.slasher", SLASHER);
+  }
+
+  private static ServiceSpec withEngine(ServiceSpec service, String prefix, Optional<Geth> geth) {
+    if (geth.isEmpty()) {
+      return service;
+    }
+    return service
+        .with(prefix + ".engine", geth.get().engine())
+        .with(prefix + ".jwt-secret-file", geth.get().jwtSecret());
+  }
+
+  private ServiceSpec withPostgres(ServiceSpec service) {
+    var database = infrastructure.database();
+    return service
+        .with("superblock.postgres.url", database.url())
+        .with("superblock.postgres.username", database.user())
+        .with("superblock.postgres.password", database.password());
+  }
+
+  private ServiceSpec withNetwork(ServiceSpec service, String sender, DevKey key) {
+    return options
+        .traces
+        .map(collector -> service.with("superblock.tracing.endpoint", collector))
+        .orElse(service)
+        .with("superblock.security.profile", "devnet")
+        // All requests come from this machine, so they share one address.
+        .with("superblock.security.limit.per-address", 1_000_000)
+        .with("superblock.security.limit.trusted-proxies", 1)
+        .with("superblock.identity.sender", sender)
+        .with("superblock.identity.key", key.privateKey())
+        .with("spring.kafka.bootstrap-servers", ports.of(Use.KAFKA).address())
+        .with("superblock.network.id", facts.id())
+        .with("superblock.network.genesis", facts.genesis())
+        .with("superblock.network.genesis-hash", facts.genesisHash())
+        .with("superblock.network.slot-duration", facts.slot())
+        .with("superblock.network.seal-cutover", facts.schedule().sealCutover())
+        .with("superblock.network.scp-timer", facts.schedule().scpTimer())
+        .with("superblock.l1.url", ports.of(Use.L1).http())
+        .with("superblock.l1.poll", facts.slot())
+        .with("superblock.l1.chain-id", Chains.L1_CHAIN)
+        .with("superblock.l1.registry", ChainSetup.ON_L1.registry())
+        .with("superblock.l1.settlement", ChainSetup.ON_L1.settlement());
+  }
+}

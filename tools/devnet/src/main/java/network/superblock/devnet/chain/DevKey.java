@@ -1,0 +1,30 @@
+package network.superblock.devnet.chain;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.hash.Keccak256;
+import org.web3j.crypto.Credentials;
+
+/** A public test key, derived from its name. Never use it outside a devnet. */
+public record DevKey(String name, String privateKey) {
+
+  // Deriving a public key takes milliseconds, and each signature needs it.
+  private static final Map<String, Credentials> CREDENTIALS = new ConcurrentHashMap<>();
+
+  public static DevKey named(String name) {
+    var secret = Keccak256.hash(("superblock devnet " + name).getBytes(UTF_8));
+    return new DevKey(name, "0x" + HexFormat.of().formatHex(secret));
+  }
+
+  public Address address() {
+    return Address.fromHex(credentials().getAddress());
+  }
+
+  public Credentials credentials() {
+    return CREDENTIALS.computeIfAbsent(privateKey, Credentials::create);
+  }
+}

@@ -1,0 +1,34 @@
+package network.superblock.devnet.cli;
+
+import network.superblock.devnet.Endpoints;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+
+/** Tells people how to use the network that has just started. */
+final class Banner {
+  private static final int USERS_SHOWN = 3;
+
+  private Banner() {}
+
+  static void print(Endpoints endpoints, Terminal out) {
+    var l1 = ChainSetup.ON_L1;
+    var l2 = ChainSetup.ON_ROLLUPS;
+    out.line("");
+    out.line("  on L1         registry " + l1.registry() + "  settlement " + l1.settlement());
+    out.line("  on rollups    mailbox  " + l2.mailbox() + "  PingPong   " + l2.pingPong());
+    out.line("                bridge   " + l2.bridge() + "  its token  " + l2.token());
+    out.line("                relay    " + l2.relay());
+    out.line("  These test accounts have money on every rollup. Their keys are public:");
+    for (var i = 0; i < USERS_SHOWN; i++) {
+      out.line("    " + Accounts.user(i).address() + "  key " + Accounts.user(i).privateKey());
+    }
+    out.line("");
+    out.line("  Open " + endpoints.console());
+    out.line("    REST API    /api/v1, described at /swagger-ui.html");
+    for (var chain : endpoints.sequencers().keySet()) {
+      out.line("    JSON-RPC    /rpc/" + chain);
+    }
+    out.line("  Ctrl-C stops the network.");
+    out.line("");
+  }
+}

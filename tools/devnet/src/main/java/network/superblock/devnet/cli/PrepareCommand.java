@@ -1,0 +1,99 @@
+package network.superblock.devnet.cli;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.infrastructure.Chains;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.ethereum.Hash32;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Sets up chains that run outside the devnet. */
+@Command(
+    name = "prepare",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description =
+        "Sets up external anvil nodes for a trial:" + " contracts, accounts and registry.")
+final class PrepareCommand implements Callable<Integer> {
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Option(
+      names = "--l1",
+      paramLabel = "<url>",
+      required = true,
+      description = "L1's JSON-RPC, chain 1337")
+  private URI l1 = URI.create("");
+
+  @Option(
+      names = "--rollup",
+      paramLabel = "<url>",
+      required = true,
+      description = "an execution node's JSON-RPC; for 77777, 88888 and so on, in this order")
+  private List<URI> rollups = new ArrayList<>();
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "<url>",
+      required = true,
+      description = "the sequencer's JSON-RPC to register; give one for each rollup")
+  private List<URI> endpoints = new ArrayList<>();
+
+  @Option(
+      names = "--genesis-hash",
+      paramLabel = "<hash>",
+      required = true,
+      description = "the parent of the first superblock")
+  private String genesisHash = "";
+
+  @Override
+  public Integer call() {
+    if (spec == null) {
+      throw new IllegalStateException("not run by a command line");
+    }
+    if (rollups.size() != endpoints.size()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "%d rollups, but %d endpoints".formatted(rollups.size(), endpoints.size()));
+    }
+    var entries = new ArrayList<RegisteredRollup>();
+    for (var i = 0; i < rollups.size(); i++) {
+      entries.add(rollup(Rollup.number(i), rollups.get(i), endpoints.get(i)));
+    }
+    try (var client = new ChainClient(l1, Chains.L1_CHAIN)) {
+      var contracts = ChainSetup.prepareL1(client, genesis());
+      ChainSetup.register(client, entries);
+      var out = spec.commandLine().getOut();
+      out.printf("registry %s%nsettlement %s%n", contracts.registry(), contracts.settlement());
+    }
+    return 0;
+  }
+
+  private Hash32 genesis() {
+    try {
+      return Hash32.fromHex(genesisHash);
+    } catch (IllegalArgumentException e) {
+      if (spec == null) {
+        throw e;
+      }
+      throw new ParameterException(spec.commandLine(), "--genesis-hash: " + e.getMessage(), e);
+    }
+  }
+
+  private static RegisteredRollup rollup(Rollup rollup, URI node, URI endpoint) {
+    try (var client = new ChainClient(node, rollup.chain().value())) {
+      ChainSetup.prepareRollup(client, rollup);
+      return ChainSetup.registration(rollup, client.genesis(), endpoint);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package network.superblock.devnet.cli;
+
+import java.io.UncheckedIOException;
+import java.util.concurrent.Callable;
+import network.superblock.cli.RefusedException;
+import network.superblock.cli.UnreachableException;
+import network.superblock.cli.UrlOption;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.service.clock.WallClock;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Sends a demo xT to a devnet that runs in another process, and follows it to its end. */
+@Command(
+    name = "submit",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Sends a demo xT to a devnet and follows it.")
+final class SubmitCommand implements Callable<Integer> {
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Parameters(paramLabel = "<demo>", description = "one of: ${COMPLETION-CANDIDATES}")
+  private @Nullable Demo demo;
+
+  @Option(
+      names = "--user",
+      paramLabel = "<number>",
+      defaultValue = "0",
+      description = "the test account that signs, 0 to 15 (${DEFAULT-VALUE})")
+  private int user;
+
+  @Option(names = "--print", description = "print the signed request instead of sending it")
+  private boolean print;
+
+  @Mixin private UrlOption network = new UrlOption();
+
+  @Override
+  public Integer call() {
+    if (spec == null || demo == null) {
+      throw new IllegalStateException("not run by a command line");
+    }
+    var line = spec.commandLine();
+    if (user < 0 || user >= Accounts.USERS) {
+      throw new ParameterException(line, "choose one of the users 0 to " + (Accounts.USERS - 1));
+    }
+    try {
+      var terminal = new Terminal(line.getOut(), new WallClock());
+      var run = DemoRun.at(network.url(), terminal);
+      if (!print) {
+        return run.run(demo, Accounts.user(user));
+      }
+      run.print(demo, Accounts.user(user));
+      return 0;
+    } catch (UncheckedIOException e) {
+      throw new UnreachableException(e.getMessage() + ". Run 'superblock doctor'");
+    } catch (IllegalStateException e) {
+      throw new RefusedException("the demo failed: " + e.getMessage() + ". Demos need a devnet");
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package network.superblock.devnet.demo;
+
+import java.math.BigInteger;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The demo xTs between two rollups, A and B, by their names on the command line. */
+public enum Demo {
+  /** Each side needs the other's message: a true cycle. */
+  PINGPONG("A sends PING and B answers PONG"),
+  BRIDGE("A burns 5 tokens, B mints them and confirms it to A"),
+  BRIDGE_NO_FUNDS("the user bridges too many tokens, so the xT aborts"),
+  RELAY("A and B pass a message back and forth in four hops"),
+  RECEIVE_WITHOUT_SEND(
+      "B waits for a message that A never writes, so the network retries and gives up"),
+  UNREAD_WRITE("A writes a message that B does not read, so the xT aborts"),
+  OUT_OF_ORDER("B reads A's messages in another order, so the xT aborts"),
+  NON_PARTICIPANT("A writes to a chain outside the xT, so the xT aborts");
+
+  /** {@link #BRIDGE} moves this amount, in the token's smallest unit. */
+  public static final BigInteger BRIDGED = BigInteger.valueOf(5_000_000_000_000_000_000L);
+
+  private final String description;
+
+  Demo(String description) {
+    this.description = description;
+  }
+
+  /** Returns the status that the xT reaches on a healthy network. */
+  public String end() {
+    return switch (this) {
+      case PINGPONG, BRIDGE, RELAY -> "FINALIZED";
+      case RECEIVE_WITHOUT_SEND -> "EXHAUSTED";
+      case BRIDGE_NO_FUNDS, UNREAD_WRITE, OUT_OF_ORDER, NON_PARTICIPANT -> "ABORTED";
+    };
+  }
+
+  /** Returns the name on the command line, such as {@code bridge-no-funds}. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  public String description() {
+    return description;
+  }
+
+  /**
+   * Reads a name of the command line.
+   *
+   * @throws IllegalArgumentException if there is no such demo; names those that there are
+   */
+  public static Demo named(String name) {
+    var names = Stream.of(values()).map(Demo::toString).toList();
+    if (!names.contains(name)) {
+      throw new IllegalArgumentException("no demo '" + name + "'; choose one of " + names);
+    }
+    return values()[names.indexOf(name)];
+  }
+}

@@ -1,0 +1,103 @@
+package network.superblock.devnet.network;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.StartFailedException;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.SlotOpening;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads and writes {@code network.json}, which lets a later start continue the same network. */
+public record NetworkFile(Path directory) {
+  private static final String NAME = "network.json";
+  private static final JsonMapper JSON = JsonMapper.shared();
+
+  /**
+   * Returns nothing before the network's first start.
+   *
+   * @throws StartFailedException if the file is damaged or from another version of the protocol
+   */
+  public Optional<NetworkFacts> read() {
+    if (!Files.exists(path())) {
+      return Optional.empty();
+    }
+    try {
+      var json = JSON.readTree(path());
+      // Later versions only added fields to the records of version 2.
+      var version = json.path("protocol").asInt(1);
+      if (version >= 2 && version <= SlotOpening.VERSION) {
+        return Optional.of(facts(json));
+      }
+    } catch (RuntimeException e) {
+      throw new StartFailedException(path() + " is damaged: start with --clean", e);
+    }
+    throw new StartFailedException(
+        "the network in %s comes from another version: start with --clean for a new one"
+            .formatted(directory));
+  }
+
+  private static NetworkFacts facts(JsonNode json) {
+    return new NetworkFacts(
+        json.required("id").asString(),
+        Instant.parse(json.required("genesis").asString()),
+        Hash32.fromHex(json.required("genesisHash").asString()),
+        Duration.parse(json.required("slot").asString()),
+        json.required("chains").asInt(),
+        RollupClient.valueOf(json.required("client").asString()));
+  }
+
+  /** Replaces the file atomically. */
+  public void write(NetworkFacts facts) {
+    var json =
+        JSON.createObjectNode()
+            .put("protocol", SlotOpening.VERSION)
+            .put("id", facts.id())
+            .put("genesis", facts.genesis().toString())
+            .put("genesisHash", facts.genesisHash().toString())
+            .put("slot", facts.slot().toString())
+            .put("chains", facts.chains())
+            .put("client", facts.client().name());
+    try {
+      var draft = Files.createDirectories(directory).resolve(NAME + ".new");
+      Files.writeString(draft, json.toPrettyString() + "\n");
+      Files.move(draft, path(), ATOMIC_MOVE, REPLACE_EXISTING);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + path(), e);
+    }
+  }
+
+  /**
+   * Deletes everything in the directory except its lock.
+   *
+   * @throws StartFailedException if the directory holds something else than a network
+   */
+  public void deleteNetwork() {
+    try (var entries = Files.list(directory)) {
+      var data = entries.filter(entry -> !entry.endsWith("lock") && !entry.endsWith(NAME)).toList();
+      if (!data.isEmpty() && !Files.exists(path())) {
+        throw new StartFailedException(
+            "%s is not a devnet's folder: it holds %s. Choose another --data"
+                .formatted(directory, data.getFirst().getFileName()));
+      }
+      data.forEach(DataDirectory::delete);
+      // This file goes last, so that an interrupted deletion can be repeated.
+      Files.deleteIfExists(path());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot clear " + directory, e);
+    }
+  }
+
+  private Path path() {
+    return directory.resolve(NAME);
+  }
+}

@@ -1,0 +1,73 @@
+package network.superblock.devnet.service;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.StartFailedException;
+
+/** Unpacks executable jars, because a JVM reads plain jars much faster than nested ones. */
+final class UnpackedJar {
+  private UnpackedJar() {}
+
+  /** Returns the jar to start. Each build is unpacked once. */
+  static Path of(Program program) throws IOException {
+    var jar = find(program);
+    var directory =
+        jar.resolveSibling("unpacked-%08x-%x".formatted(checksum(jar), Files.size(jar)));
+    if (!Files.isDirectory(directory)) {
+      unpack(jar, directory);
+    }
+    return directory.resolve(jar.getFileName());
+  }
+
+  private static void unpack(Path jar, Path directory) throws IOException {
+    var draft = Files.createTempDirectory(jar.getParent(), "unpacking");
+    var tool = new ProcessBuilder(ServiceProcess.JAVA, "-Djarmode=tools", "-jar", jar.toString());
+    tool.command().addAll(List.of("extract", "--destination", draft.toString()));
+    try {
+      var process = tool.redirectErrorStream(true).start();
+      var output = process.inputReader().readAllAsString();
+      if (process.onExit().join().exitValue() != 0) {
+        throw new IOException(output);
+      }
+      Files.move(draft, directory, ATOMIC_MOVE);
+    } catch (IOException e) {
+      DataDirectory.delete(draft);
+      // Another JVM may have been faster.
+      if (!Files.isDirectory(directory)) {
+        throw e;
+      }
+    }
+  }
+
+  private static long checksum(Path jar) throws IOException {
+    try (var in = new CheckedInputStream(Files.newInputStream(jar), new CRC32C())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return in.getChecksum().getValue();
+    }
+  }
+
+  /** Searches upwards from the working directory. */
+  private static Path find(Program program) throws IOException {
+    for (var above = Path.of("").toAbsolutePath(); above != null; above = above.getParent()) {
+      var target = above.resolve(program.programName(), "target");
+      if (!Files.isDirectory(target)) {
+        continue;
+      }
+      try (var files = Files.newDirectoryStream(target, "*-exec.jar")) {
+        for (var file : files) {
+          return file;
+        }
+      }
+    }
+    throw new StartFailedException(
+        program.programName() + " has no executable jar: run ./mvnw package -DskipTests");
+  }
+}

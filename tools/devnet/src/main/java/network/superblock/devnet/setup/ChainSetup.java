@@ -1,0 +1,115 @@
+package network.superblock.devnet.setup;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import network.superblock.contracts.L1Deployment;
+import network.superblock.contracts.PublisherKey;
+import network.superblock.contracts.PublisherRole;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.RollupDeployment;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.Slot;
+
+/** Puts contracts and accounts on the chains. It skips the work of earlier starts. */
+public final class ChainSetup {
+
+  public static final L1Deployment ON_L1 = L1Deployment.by(Accounts.deployer().address());
+  public static final RollupDeployment ON_ROLLUPS =
+      RollupDeployment.by(Accounts.deployer().address());
+
+  private static final long CREATION_GAS = 6_000_000;
+  private static final long CALL_GAS = 500_000;
+
+  private ChainSetup() {}
+
+  /** Creates the contracts on L1 if they are not there yet. */
+  public static L1Deployment prepareL1(ChainClient l1, Hash32 genesisHash) {
+    if (!l1.codeAt(ON_L1.settlement()).isEmpty()) {
+      return ON_L1;
+    }
+    Accounts.fundOnL1(l1);
+    var creations = new TransactionBatch(l1, Accounts.deployer(), CREATION_GAS);
+    L1Deployment.creations(
+            Accounts.owner().address(), Accounts.l1Publisher().address(), genesisHash)
+        .forEach(creations::create);
+    creations.mine();
+    var keys = new TransactionBatch(l1, Accounts.owner(), CALL_GAS);
+    for (var role : PublisherRole.values()) {
+      keys.call(
+          ON_L1.registry(),
+          RegistryContract.addPublisherKey(new PublisherKey(role, Accounts.keyOf(role).address())));
+    }
+    keys.mine();
+    return ON_L1;
+  }
+
+  /** Puts contracts and accounts into the genesis of its anvil. */
+  public static RollupDeployment prepareRollup(ChainClient l2, Rollup rollup) {
+
+    if (l2.blockNumber().signum() == 0) {
+      GenesisState.apply(GenesisState.of(rollup), l2);
+    }
+    return ON_ROLLUPS;
+  }
+
+  /** Prepares a rollup and writes anvil's state file at once, so that a kill cannot undo it. */
+  public static void prepareRollup(ChainClient l2, Rollup rollup, Path state) {
+    if (l2.blockNumber().signum() > 0) {
+      return;
+    }
+    prepareRollup(l2, rollup);
+    GenesisState.save(l2, state);
+  }
+
+  /** Registers new rollups, updates changed endpoints, and mines until the changes are final. */
+  public static void register(ChainClient l1, List<RegisteredRollup> rollups) {
+    var registered = new HashMap<ChainId, RegisteredRollup>();
+    for (var rollup : l1.call(ON_L1.registry(), RegistryContract.rollups())) {
+      registered.put(rollup.chain(), rollup);
+    }
+    var batch = new TransactionBatch(l1, Accounts.owner(), CALL_GAS);
+    for (var rollup : rollups) {
+      var known = registered.get(rollup.chain());
+      if (known == null) {
+        batch.call(ON_L1.registry(), RegistryContract.register(rollup));
+      } else if (known.active() && !known.endpoint().equals(rollup.endpoint())) {
+        batch.call(ON_L1.registry(), RegistryContract.update(moved(known, rollup.endpoint())));
+      }
+    }
+    batch.mine();
+    if (!batch.isEmpty()) {
+      l1.control("anvil_mine", "0x2");
+    }
+  }
+
+  /** Makes the registry's entry for a rollup that the network follows from {@code anchor} on. */
+  public static RegisteredRollup registration(Rollup rollup, BlockRef anchor, URI endpoint) {
+    return new RegisteredRollup(
+        rollup.chain(),
+        anchor,
+        rollup.sequencer().address(),
+        rollup.coordinator().address(),
+        ON_ROLLUPS.mailbox(),
+        endpoint.toString(),
+        new Slot(1),
+        true);
+  }
+
+  private static RegisteredRollup moved(RegisteredRollup known, String endpoint) {
+    return new RegisteredRollup(
+        known.chain(),
+        known.anchor(),
+        known.sequencer(),
+        known.coordinator(),
+        known.mailbox(),
+        endpoint,
+        known.startingSlot(),
+        known.active());
+  }
+}

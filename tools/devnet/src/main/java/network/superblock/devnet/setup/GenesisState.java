@@ -1,0 +1,125 @@
+package network.superblock.devnet.setup;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.zip.GZIPInputStream;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.embedded.ethereum.GethOptions.Account;
+import network.superblock.embedded.ethereum.Mining;
+import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Builds a rollup's genesis: its contracts, and accounts with money. The contracts are created on a
+ * scratch node, and what that leaves behind is copied.
+ */
+public final class GenesisState {
+
+  private static final long CREATION_GAS = 6_000_000;
+  private static final BigInteger TOKENS = BigInteger.TEN.pow(18 + 6);
+
+  private GenesisState() {}
+
+  public static SortedMap<Address, Account> of(Rollup rollup) {
+    var chainId = rollup.chain().value();
+    var options = NodeOptions.l2(chainId).mining(new Mining.EveryTransaction());
+    try (var node = EthereumNode.start(options);
+        var chain = new ChainClient(node.rpc(), chainId)) {
+      var funded = Accounts.fundedOn(rollup);
+      for (var account : funded) {
+        Accounts.fund(chain, account);
+      }
+      var deployer = Accounts.deployer();
+      var contracts = ChainSetup.ON_ROLLUPS;
+      var coordinator = rollup.coordinator().address();
+      for (var creation : contracts.creations(coordinator, Accounts.users(), TOKENS)) {
+        chain.transact(deployer, Optional.empty(), creation, CREATION_GAS);
+      }
+      var wanted = new HashSet<>(funded);
+      wanted.addAll(
+          List.of(
+              contracts.mailbox(),
+              contracts.pingPong(),
+              contracts.bridge(),
+              contracts.token(),
+              contracts.relay()));
+      var accounts = dump(chain);
+      accounts.keySet().retainAll(wanted);
+      return accounts;
+    }
+  }
+
+  /** Puts the accounts on an anvil that has no block yet. */
+  static void apply(SortedMap<Address, Account> accounts, ChainClient anvil) {
+    accounts.forEach((address, account) -> {
+      var at = address.toString();
+      anvil.control("anvil_setBalance", at, "0x" + account.balance().toString(16));
+      anvil.control("anvil_setNonce", at, "0x" + Long.toHexString(account.nonce()));
+      if (!account.code().isEmpty()) {
+        anvil.control("anvil_setCode", at, account.code().toString());
+      }
+      account
+          .storage()
+          .forEach((slot, value) ->
+              anvil.control("anvil_setStorageAt", at, slot.toString(), value.toString()));
+    });
+  }
+
+  /** Writes an anvil's state where it looks for it when it starts again. */
+  static void save(ChainClient anvil, Path file) {
+    try {
+      Files.write(file, unzipped(anvil));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + file, e);
+    }
+  }
+
+  private static SortedMap<Address, Account> dump(ChainClient chain) {
+    var accounts = new TreeMap<Address, Account>();
+    for (var entry : JsonMapper.shared().readTree(unzipped(chain)).get("accounts").properties()) {
+      accounts.put(Address.fromHex(entry.getKey()), account(entry.getValue()));
+    }
+    return accounts;
+  }
+
+  private static Account account(JsonNode json) {
+    var storage = new TreeMap<Hash32, Hash32>();
+    for (var slot : json.get("storage").properties()) {
+      storage.put(word(slot.getKey()), word(slot.getValue().asString()));
+    }
+    return new Account(
+        Numeric.toBigInt(json.get("balance").asString()),
+        json.get("nonce").asLong(),
+        Bytes.fromHex(json.get("code").asString()),
+        storage);
+  }
+
+  /** The node dumps words without leading zeros. */
+  private static Hash32 word(String hex) {
+    return Hash32.fromHex("0x%064x".formatted(Numeric.toBigInt(hex)));
+  }
+
+  private static byte[] unzipped(ChainClient anvil) {
+    var dump = Bytes.fromHex(anvil.control("anvil_dumpState")).toArray();
+    try (var json = new GZIPInputStream(new ByteArrayInputStream(dump))) {
+      return json.readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the node's dump cannot be read", e);
+    }
+  }
+}

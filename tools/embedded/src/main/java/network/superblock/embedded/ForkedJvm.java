@@ -1,0 +1,96 @@
+package network.superblock.embedded;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Runs a main class in another JVM, with this JVM's class path. */
+public final class ForkedJvm implements AutoCloseable {
+
+  private static final String READY = "ready ";
+
+  private final Process process;
+
+  private ForkedJvm(Process process) {
+    this.process = process;
+  }
+
+  public static ForkedJvm start(Class<?> main, String... arguments) throws IOException {
+    return start(Map.of(), main, arguments);
+  }
+
+  public static ForkedJvm start(Map<String, String> environment, Class<?> main, String... arguments)
+      throws IOException {
+    return start(
+        List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"), environment, main, arguments);
+  }
+
+  public static ForkedJvm start(
+      List<String> flags, Map<String, String> environment, Class<?> main, String... arguments)
+      throws IOException {
+    var command = new ArrayList<>(flags);
+    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("-cp");
+    command.add(System.getProperty("java.class.path", ""));
+    command.add(main.getName());
+    command.addAll(List.of(arguments));
+    var builder = new ProcessBuilder(command).redirectError(Redirect.INHERIT);
+    builder.environment().putAll(environment);
+    return new ForkedJvm(builder.start());
+  }
+
+  /** The other JVM calls this to answer {@link #awaitReady}. */
+  public static void reportReady(String result) {
+    System.out.println(READY + result);
+  }
+
+  /** The other JVM calls this to wait. It halts if its parent ends first. */
+  public static void awaitKill() {
+    try {
+      var _ = System.in.read();
+    } catch (IOException _) {
+      // A broken pipe also means that the parent has ended.
+    }
+    Runtime.getRuntime().halt(1);
+  }
+
+  /** Waits until the other JVM is ready and returns its result. */
+  public String awaitReady() throws IOException {
+    var lines = process.inputReader();
+    for (var line = lines.readLine(); line != null; line = lines.readLine()) {
+      if (line.startsWith(READY)) {
+        return line.substring(READY.length());
+      }
+    }
+    throw new IOException("the other JVM ended before it was ready");
+  }
+
+  public ProcessHandle handle() {
+    return process.toHandle();
+  }
+
+  /** Closes its standard input, and kills it unless it ends within the limit. */
+  public void stop(Duration limit) {
+    try {
+      process.getOutputStream().close();
+      Polling.until(limit, () -> !process.isAlive());
+    } catch (IOException _) {
+      // It has already ended.
+    }
+    kill();
+  }
+
+  /** Ends it as SIGKILL does: no shutdown hook runs. */
+  public void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
+  @Override
+  public void close() {
+    kill();
+  }
+}

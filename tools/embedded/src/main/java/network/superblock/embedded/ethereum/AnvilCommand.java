@@ -1,0 +1,66 @@
+package network.superblock.embedded.ethereum;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import network.superblock.embedded.Port;
+
+/** Gives anvil's command line and protects its state file. */
+record AnvilCommand(Path program, NodeOptions options, StateFile state, Port port)
+    implements NodeCommand {
+  @Override
+  public List<String> prepare() {
+    state.repair();
+    var line = new ArrayList<String>();
+    Collections.addAll(
+        line,
+        program.toString(),
+        "--host=127.0.0.1",
+        "--port=" + port.number(),
+        "--quiet",
+        "--no-request-size-limit",
+        // The network knows this fork's header fields and rules.
+        "--hardfork=osaka",
+        // A block is final after two more blocks.
+        "--slots-in-an-epoch=1",
+        "--chain-id=" + options.genesis().chainId(),
+        "--gas-limit=" + Genesis.GAS_LIMIT,
+        "--block-base-fee-per-gas=" + Genesis.BASE_FEE,
+        "--mnemonic=" + Genesis.MNEMONIC,
+        "--accounts=" + Genesis.ACCOUNTS,
+        "--balance=" + Genesis.ETHER_EACH,
+        "--state=" + state.path(),
+        "--prune-history=128",
+        "--cache-path=" + state.path().resolveSibling("cache"));
+    line.addAll(mining());
+    // A sequencer orders the transactions itself.
+    if (options.sequenced()) {
+      Collections.addAll(line, "--order=fifo", "--disable-pool-balance-checks");
+    }
+    // With interval mining, anvil would write 1,500 old states each time.
+    if (!(options.mining() instanceof Mining.Every)) {
+      line.add("--preserve-historical-states");
+    }
+    // On a later start, this option would turn the node's clock back.
+    if (state.isEmpty()) {
+      options.genesis().timestamp().ifPresent(at -> line.add("--timestamp=" + at.getEpochSecond()));
+    }
+    return line;
+  }
+
+  private List<String> mining() {
+    return switch (options.mining()) {
+      // Saving seldom spares the disk. After a kill, the sequencer finds the lost blocks in Kafka.
+      case Mining.OnDemand _ -> List.of("--no-mining", "--state-interval=60");
+      case Mining.EveryTransaction _ -> List.of("--state-interval=1");
+      case Mining.Every(var interval) ->
+          List.of("--block-time=" + interval.toMillis() / 1000.0, "--state-interval=1");
+    };
+  }
+
+  @Override
+  public void backUp() {
+    state.backUp();
+  }
+}

@@ -1,0 +1,87 @@
+package network.superblock.embedded.ethereum;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.Port;
+
+/** Gives geth's command line and writes its genesis. */
+record GethCommand(
+    Path program,
+    GethOptions options,
+    DataDirectory.LockedDirectory directory,
+    Port port,
+    Port enginePort)
+    implements NodeCommand {
+  private static final String APIS = "eth,net,web3,debug,txpool,testing";
+
+  @Override
+  public List<String> prepare() throws IOException {
+    var data = "--datadir=" + directory.resolve("data");
+    if (!Files.exists(directory.resolve("genesis.json"))) {
+      initialize(data);
+    }
+    return List.of(
+        program.toString(),
+        data,
+        "--networkid=" + options.genesis().chainId(),
+        "--syncmode=full",
+        // Geth must save each block's state at once, or it waits for a snap sync after a kill.
+        "--state.scheme=hash",
+        "--gcmode=archive",
+        "--miner.gaslimit=" + Genesis.GAS_LIMIT,
+        // This limits the time to fill a block. The default would take two block times.
+        "--miner.recommit=200ms",
+        // A log index and prefetching cost processor time, and a small chain needs neither.
+        "--history.logs.disable",
+        "--cache.noprefetch",
+        "--nodiscover",
+        "--maxpeers=0",
+        "--nat=none",
+        "--port=0",
+        "--ipcdisable",
+        "--http",
+        "--http.port=" + port.number(),
+        "--http.api=" + APIS,
+        "--ws",
+        "--ws.port=" + port.number(),
+        "--ws.api=" + APIS,
+        "--authrpc.port=" + enginePort.number(),
+        "--authrpc.jwtsecret=" + jwtSecret(),
+        "--verbosity=2");
+  }
+
+  Path jwtSecret() {
+    return directory.resolve("jwt.hex");
+  }
+
+  private void initialize(String data) throws IOException {
+    var secret = new byte[32];
+    new SecureRandom().nextBytes(secret);
+    Files.writeString(jwtSecret(), HexFormat.of().formatHex(secret));
+    var created = Files.getLastModifiedTime(jwtSecret()).toInstant();
+    var draft = directory.resolve("genesis-next.json");
+    Files.writeString(draft, GethGenesis.json(run("--dev", "dumpgenesis"), options, created));
+    run(data, "init", "--state.scheme=hash", draft.toString());
+    // The file gets its name last, so that the next start repeats an interrupted attempt.
+    Files.move(draft, directory.resolve("genesis.json"));
+  }
+
+  private String run(String... arguments) throws IOException {
+    var line = new ArrayList<>(List.of(arguments));
+    line.addFirst(program.toString());
+    var log = Redirect.appendTo(directory.resolve("geth.log").toFile());
+    var process = new ProcessBuilder(line).redirectError(log).start();
+    var output = process.inputReader().readAllAsString();
+    if (process.onExit().join().exitValue() == 0) {
+      return output;
+    }
+    throw new IOException(String.join(" ", line) + " failed:\n" + directory.tail("geth.log"));
+  }
+}

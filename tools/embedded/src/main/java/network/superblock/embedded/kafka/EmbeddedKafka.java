@@ -1,0 +1,144 @@
+package network.superblock.embedded.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.CompletionStage;
+import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import kafka.tools.StorageTool;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.StartFailedException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.utils.Time;
+
+/**
+ * A real Kafka broker in this JVM, its own KRaft controller, reachable on loopback alone. Topics
+ * are never created by use. Records of up to 9 MiB pass where the topic allows them.
+ */
+public final class EmbeddedKafka implements AutoCloseable {
+
+  private final Port port;
+  private final KafkaRaftServer server;
+  private final ProcessExit exit;
+  private final DataDirectory.LockedDirectory directory;
+
+  private EmbeddedKafka(
+      KafkaOptions options, DataDirectory.LockedDirectory directory, Port port, Port controller) {
+    this.port = port;
+    this.directory = directory;
+    this.exit = ProcessExit.watch();
+    try {
+      var settings = settings(directory.resolve("log"), port, controller);
+      settings.putAll(options.settings());
+      format(directory, settings, options.formatArguments());
+      this.server = new KafkaRaftServer(new KafkaConfig(settings, false), Time.SYSTEM);
+      startUp(server);
+    } catch (IOException | RuntimeException e) {
+      exit.close();
+      throw new StartFailedException("Kafka did not start in " + directory.root(), e);
+    }
+  }
+
+  /**
+   * Starts a broker and returns when it serves clients: about three seconds for the first of a JVM,
+   * half a second afterwards, some four after a hard kill.
+   *
+   * @throws StartFailedException when the port or the directory is in use, or the broker refuses
+   */
+  public static EmbeddedKafka start(KafkaOptions options) {
+    var directory = options.data().lock("Kafka broker");
+    return directory.startOn(
+        options.port(),
+        port ->
+            Port.FREE.startOn(
+                controller -> new EmbeddedKafka(options, directory, port, controller)));
+  }
+
+  private static Properties settings(Path log, Port port, Port controller) throws IOException {
+    var settings = new Properties();
+    try (var defaults = EmbeddedKafka.class.getResourceAsStream("server.properties")) {
+      settings.load(defaults);
+    }
+    var listener = "PLAINTEXT://" + port.address();
+    settings.setProperty("listeners", listener + ",CONTROLLER://" + controller.address());
+    settings.setProperty("advertised.listeners", listener);
+    settings.setProperty("controller.quorum.voters", "1@" + controller.address());
+    settings.setProperty("log.dirs", log.toString());
+    return settings;
+  }
+
+  private static void format(
+      DataDirectory.LockedDirectory directory, Properties settings, List<String> more)
+      throws IOException {
+    var file = directory.resolve("server.properties");
+    try (var out = Files.newBufferedWriter(file)) {
+      settings.store(out, "Each start overwrites this file.");
+    }
+    if (Files.exists(directory.resolve("log/meta.properties"))) {
+      return;
+    }
+    var arguments = new ArrayList<>(more);
+    arguments.addAll(0, List.of("format", "--config=" + file, "--cluster-id=" + Uuid.randomUuid()));
+    var output = new ByteArrayOutputStream();
+    var printer = new PrintStream(output, true, UTF_8);
+    if (StorageTool.execute(arguments.toArray(String[]::new), printer) != 0) {
+      throw new IOException("Kafka cannot format its log: " + output.toString(UTF_8));
+    }
+  }
+
+  private static void startUp(KafkaRaftServer server) {
+    try {
+      server.startup();
+    } catch (RuntimeException e) {
+      server.shutdown();
+      throw e;
+    }
+  }
+
+  public String bootstrapServers() {
+    return port.address();
+  }
+
+  public Port port() {
+    return port;
+  }
+
+  public void createTopics(Collection<NewTopic> topics) {
+    try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()))) {
+      admin.createTopics(topics).all().toCompletionStage().toCompletableFuture().join();
+    }
+  }
+
+  /**
+   * Completes with the reason when Kafka meets a fault that it cannot survive, such as a full disk,
+   * and never otherwise. The broker is of no use then; the JVM goes on.
+   */
+  public CompletionStage<String> failed() {
+    return exit.asked();
+  }
+
+  /** Stops the broker; kept data stays. Closing again does nothing. */
+  @Override
+  public synchronized void close() {
+    if (!directory.lock().isOpen()) {
+      return;
+    }
+    exit.close();
+    server.shutdown();
+    server.awaitShutdown();
+    directory.close();
+  }
+}

@@ -1,0 +1,125 @@
+package network.superblock.embedded.ethereum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import network.superblock.embedded.ForkedJvm;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GethTest {
+
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final long GENESIS_TIME = 1_700_000_000;
+  private static final String FIRST_TEST_ACCOUNT = "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266";
+  private static final Address CONTRACT = Address.fromHex("0x" + "c0".repeat(20));
+  private static final Hash32 SLOT = Hash32.fromHex("07".repeat(32));
+
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void needsGeth() {
+    assumeTrue(Geth.isInstalled(), "LEFT OUT: there is no geth");
+  }
+
+  @Test
+  void theGenesisHoldsWhatIsAskedFor() throws Exception {
+    var contract =
+        new GethOptions.Account(
+            BigInteger.TWO, 5, Bytes.fromHex("6001"), new TreeMap<>(Map.of(SLOT, SLOT)));
+    var accounts = new TreeMap<>(Map.of(CONTRACT, contract));
+    try (var geth = Geth.start(options().with(accounts))) {
+      var rpc = new JsonRpc(geth.node().rpc());
+
+      assertThat(rpc.balance(FIRST_TEST_ACCOUNT)).isEqualTo("0xd3c21bcecceda1000000");
+      assertThat(rpc.balance(CONTRACT.toString())).isEqualTo("0x2");
+      assertThat(rpc.call("eth_getCode", "\"" + CONTRACT + "\",\"latest\"")).isEqualTo("0x6001");
+      assertThat(rpc.call("eth_getStorageAt", "\"%s\",\"%s\",\"latest\"".formatted(CONTRACT, SLOT)))
+          .isEqualTo(SLOT.toString());
+      assertThat(rpc.call("eth_getBlockByNumber", "\"0x0\",false"))
+          .contains("timestamp:0x6553f100", "gasLimit:0x1c9c380");
+    }
+  }
+
+  @Test
+  void theChainSurvivesARestartAndTheNodeComesBackAfterAKill() throws Exception {
+    try (var geth = Geth.start(options().keptIn(directory))) {
+      makeBlock(geth, 1);
+      geth.node().stop();
+      geth.node().start();
+      assertThat(new JsonRpc(geth.node().rpc()).height()).isEqualTo("0x1");
+
+      geth.node().kill();
+      geth.node().awaitAnswer();
+    }
+    try (var again = Geth.start(options().keptIn(directory))) {
+      assertThat(again.node().chainId()).isEqualTo(77_777);
+    }
+  }
+
+  @Test
+  void theEngineApiAnswersNobodyWithoutAToken() throws Exception {
+    try (var geth = Geth.start(options())) {
+      assertThat(Files.readString(geth.jwtSecret())).matches("[0-9a-f]{64}");
+      var request = HttpRequest.newBuilder(geth.engine()).POST(BodyPublishers.ofString("{}"));
+      try (var client = HttpClient.newHttpClient()) {
+        assertThat(client.send(request.build(), BodyHandlers.ofString()).statusCode())
+            .isEqualTo(401);
+      }
+    }
+  }
+
+  @Test
+  void endsWithItsJvm() throws Exception {
+    try (var jvm = ForkedJvm.start(GethTest.class, directory.toString())) {
+      jvm.awaitReady();
+      var pid = Files.readString(directory.resolve("geth.pid")).strip();
+      var process = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+      assertThat(process.isAlive()).isTrue();
+      jvm.kill();
+
+      // It may stay a zombie, which has no command line.
+      await().atMost(LIMIT).pollInSameThread().until(() -> process.info().arguments().isEmpty());
+    }
+  }
+
+  /** Runs in the JVM that is killed. */
+  public static void main(String[] arguments) {
+    var _ = Geth.start(options().keptIn(Path.of(arguments[0])));
+    ForkedJvm.reportReady("");
+    ForkedJvm.awaitKill();
+  }
+
+  private static GethOptions options() {
+    return GethOptions.of(Genesis.of(77_777).at(Instant.ofEpochSecond(GENESIS_TIME)));
+  }
+
+  private static void makeBlock(Geth geth, long number) throws IOException, InterruptedException {
+    var zero = "0x" + "00".repeat(32);
+    new JsonRpc(geth.node().rpc())
+        .call(
+            "testing_commitBlockV1",
+            """
+            {"timestamp":"0x%x","prevRandao":"%s","withdrawals":[],\
+            "suggestedFeeRecipient":"%s","parentBeaconBlockRoot":"%s"},[],"0x"\
+            """
+                .formatted(GENESIS_TIME + number, zero, CONTRACT, zero));
+  }
+}

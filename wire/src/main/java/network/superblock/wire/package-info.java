@@ -1,2 +1,0 @@
-/** Converts between bytes and protocol types. See docs/protocol.md, "Messages". */
-package network.superblock.wire;

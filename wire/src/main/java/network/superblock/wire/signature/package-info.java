@@ -1,2 +1,0 @@
-/** Signs with Ethereum keys and recovers a signer's address. */
-package network.superblock.wire.signature;

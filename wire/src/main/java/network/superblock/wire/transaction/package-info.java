@@ -1,2 +1,0 @@
-/** Encodes and decodes signed Ethereum transactions. */
-package network.superblock.wire.transaction;
