@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { follow, pauseBefore } from '../../main/resources/page/js/stream.js';
 import { plural, reasonText, seconds, short } from '../../main/resources/page/js/text.js';
-import { standingOf } from '../../main/resources/page/js/view/lanes.js';
+import { statusTextOf } from '../../main/resources/page/js/view/lanes.js';
 
 const PAGE = fileURLToPath(new URL('../../main/resources/page/', import.meta.url));
 
@@ -66,7 +66,7 @@ test('no script makes markup or code of text, and no markup holds a script or a 
 
 test('a lane names outstanding xTs and blocks that are kept back, if there are any', () => {
   const report = { state: 'BUILDING_FREE', head: { number: 7 }, blockTime: 1, outstandingXts: [], blocksKeptBack: 0 };
-  const words = (facts) => standingOf({ chain: 77777, report: { ...report, ...facts } }, null);
+  const words = (facts) => statusTextOf({ chain: 77777, report: { ...report, ...facts } }, null);
   assert.match(words({}), /, block #7, every 1 s$/);
   assert.equal(words({ outstandingXts: ['0x01', '0x02'] }), `${words({})}, 2 xTs outstanding`);
   assert.equal(words({ blocksKeptBack: 1 }), `${words({})}, 1 block kept back`);

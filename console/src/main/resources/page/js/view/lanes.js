@@ -35,14 +35,14 @@ function create() {
 function fill(row, lane, slot, services) {
   const lost = services[`sequencer-${lane.chain}`]?.status === 'lost';
   set(row, 'data-lost', lost);
-  const [name, standing] = row.firstElementChild.children;
+  const [name, statusText] = row.firstElementChild.children;
   text(name, lane.chain);
-  text(standing, lost ? 'sequencer unreachable' : standingOf(lane, slot));
+  text(statusText, lost ? 'sequencer unreachable' : statusTextOf(lane, slot));
   const marks = slot ? lane.marks.filter((mark) => Date.parse(mark.at) >= Date.parse(slot.startedAt)) : [];
   keyed(row.querySelector('.marks'), marks, (mark) => mark.key, createMark, (mark, each) => place(mark, each, slot));
 }
 
-export function standingOf({ chain, report }, slot) {
+export function statusTextOf({ chain, report }, slot) {
   if (!report) return 'no answer yet';
   const words = [sequencerState(report.state)];
   if (report.head) words.push(`block #${count(report.head.number)}`);

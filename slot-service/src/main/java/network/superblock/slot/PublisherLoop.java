@@ -82,15 +82,15 @@ final class PublisherLoop {
   }
 
   private void take(PublisherInput input) {
-    var before = publisher.standing();
+    var before = publisher.leadershipState();
     publisher.on(input, clock.instant()).forEach(this::carryOut);
-    var standing = publisher.standing();
-    if (before.getClass().equals(standing.getClass())
+    var after = publisher.leadershipState();
+    if (before.getClass().equals(after.getClass())
         && !(input instanceof PublisherInput.LogCaughtUp)) {
       return;
     }
-    log.info("{}, term {}", standing.getClass().getSimpleName(), standing.term());
-    observers.forEach(observer -> observer.standing(standing));
+    log.info("{}, term {}", after.getClass().getSimpleName(), after.term());
+    observers.forEach(observer -> observer.leadershipChanged(after));
   }
 
   private void carryOut(PublisherEffect effect) {

@@ -21,5 +21,5 @@ public interface SlotObserver {
   default void received(ProtocolMessage message) {}
 
   /** This replica's role has changed. */
-  default void standing(LeadershipState standing) {}
+  default void leadershipChanged(LeadershipState leadershipState) {}
 }

@@ -24,7 +24,7 @@ final class Reverification {
   private final CommitmentRules rules;
   private final PreconfirmationStorage storage;
   private final Optional<ConfirmedTip> tip;
-  private final Map<Hash32, KnownCommitment> standing = new HashMap<>();
+  private final Map<Hash32, KnownCommitment> stillValid = new HashMap<>();
   private final Map<Hash32, Missing> waiting = new LinkedHashMap<>();
   private final Set<Hash32> gone = new HashSet<>();
 
@@ -47,7 +47,7 @@ final class Reverification {
   private void judge(KnownCommitment known) {
     var outcome = rules.judge(known, parentOf(known), tip);
     switch (outcome.status()) {
-      case VALID -> standing.put(known.hash(), known);
+      case VALID -> stillValid.put(known.hash(), known);
       case PENDING -> waiting.put(known.hash(), missing(outcome.reason()));
       case IGNORED, INVALID -> gone.add(known.hash());
     }
@@ -58,7 +58,7 @@ final class Reverification {
     if (gone.contains(parent) || waiting.containsKey(parent)) {
       return Optional.empty();
     }
-    return Optional.ofNullable(standing.get(parent)).or(() -> storage.commitment(parent));
+    return Optional.ofNullable(stillValid.get(parent)).or(() -> storage.commitment(parent));
   }
 
   static Missing missing(ValidationReason reason) {
@@ -67,7 +67,7 @@ final class Reverification {
 
   private PreconfHead headBelow(UInt256 lowest) {
     var head =
-        standing.values().stream()
+        stillValid.values().stream()
             .map(known -> PreconfHead.of(known.preconfirmation()))
             .max(PreconfHead.BY_SLOT)
             .or(() -> storage.latestBelow(lowest).map(k -> PreconfHead.of(k.preconfirmation())))

@@ -3,8 +3,8 @@ package network.superblock.protocol;
 import java.util.Comparator;
 
 /**
- * One run of an xT. An xT that was decided 0 may run again, also in the same slot, under a new
- * sequence number.
+ * One attempt at a bundle. An xT that was decided 0 may run again, also in the same slot, under a
+ * new sequence number.
  *
  * @param slot the slot of the log in which it started
  * @param sequence its place among the instances of that slot

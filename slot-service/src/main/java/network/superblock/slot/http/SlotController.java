@@ -67,7 +67,7 @@ class SlotController {
         schedule.slotAt(now),
         leader.term(),
         leader.leader(),
-        reports.standing(),
+        reports.leadershipState(),
         reports.latest());
   }
 

@@ -63,7 +63,7 @@ final class RollupMetrics implements SlotObserver {
   }
 
   @Override
-  public void standing(LeadershipState standing) {
+  public void leadershipChanged(LeadershipState leadershipState) {
     votings.clear();
     // A replica gets a role only after it has caught up. Earlier records are not counted.
     caughtUp = true;

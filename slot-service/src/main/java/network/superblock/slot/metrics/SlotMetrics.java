@@ -116,10 +116,10 @@ final class SlotMetrics implements SlotObserver {
   }
 
   @Override
-  public void standing(LeadershipState standing) {
+  public void leadershipChanged(LeadershipState leadershipState) {
     // A replica gets a role only after it has read the log to its end.
     caughtUp = true;
-    leading.set(standing instanceof LeadershipState.LeaderState ? 1 : 0);
+    leading.set(leadershipState instanceof LeadershipState.LeaderState ? 1 : 0);
   }
 
   private void decided(Decided decided, SlotEntry read) {

@@ -43,7 +43,7 @@ public final class RecentSlotReports implements SlotObserver {
   private final RecentEvents<SlotStreamEvent> events = new RecentEvents<>(EVENTS_KEPT);
   private final NewEventSignal news = new NewEventSignal();
   private LeaderClaim leader = new LeaderClaim(new Term(0), "none");
-  private String standing = "CATCHING_UP";
+  private String leadershipState = "CATCHING_UP";
 
   public RecentSlotReports(SlotSchedule schedule) {
     this.schedule = schedule;
@@ -53,7 +53,7 @@ public final class RecentSlotReports implements SlotObserver {
   private static final class SlotReportBuilder {
     final SlotOpening opening;
     final Instant startedAt;
-    final SortedMap<InstanceId, BundleRunReport> instances = new TreeMap<>();
+    final SortedMap<InstanceId, InstanceReport> instances = new TreeMap<>();
     String state = "FREE";
     Optional<SlotReport.Closing> closing = Optional.empty();
 
@@ -84,8 +84,8 @@ public final class RecentSlotReports implements SlotObserver {
   }
 
   /** Returns this replica's role: CATCHING_UP, FOLLOWING, CLAIMING or LEADING. */
-  public synchronized String standing() {
-    return standing;
+  public synchronized String leadershipState() {
+    return leadershipState;
   }
 
   public RecentEvents<SlotStreamEvent> events() {
@@ -97,8 +97,8 @@ public final class RecentSlotReports implements SlotObserver {
   }
 
   @Override
-  public synchronized void standing(LeadershipState next) {
-    standing =
+  public synchronized void leadershipChanged(LeadershipState next) {
+    leadershipState =
         switch (next) {
           case LeadershipState.FollowerState _ -> "FOLLOWING";
           case LeadershipState.ClaimantState _ -> "CLAIMING";
@@ -130,8 +130,7 @@ public final class RecentSlotReports implements SlotObserver {
       }
       case StartSc start ->
           sheet(start.slot())
-              .ifPresent(
-                  s -> s.instances.put(start.instance(), BundleRunReport.started(start, at)));
+              .ifPresent(s -> s.instances.put(start.instance(), InstanceReport.started(start, at)));
       case Decided decided ->
           sheet(decided.slot())
               .ifPresent(s ->
@@ -148,7 +147,7 @@ public final class RecentSlotReports implements SlotObserver {
     }
     var slot = ((SlotRecord.InSlot) entry.record()).slot();
     if (state instanceof SlotState.InSlot open) {
-      sheet(open.run().slot()).ifPresent(s -> s.state = nameOf(open));
+      sheet(open.openSlot().slot()).ifPresent(s -> s.state = nameOf(open));
     }
     var shown = sheet(slot).map(s -> s.state).orElse("CLOSED");
     // Ids of a stream start at 1, offsets at 0.

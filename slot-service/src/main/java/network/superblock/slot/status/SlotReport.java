@@ -32,7 +32,7 @@ public record SlotReport(
     List<ChainId> rollups,
     Instant startedAt,
     Instant sealsAt,
-    List<BundleRunReport> instances,
+    List<InstanceReport> instances,
     Optional<Closing> closing) {
 
   /**

@@ -68,7 +68,7 @@ public record SlotStreamEvent(
               at,
               decided.xts(),
               List.of(),
-              Optional.of(BundleRunReport.decisionOf(decided)),
+              Optional.of(InstanceReport.decisionOf(decided)),
               Optional.empty(),
               inWords(decided.decision()));
       case AdoptCandidate adopt ->

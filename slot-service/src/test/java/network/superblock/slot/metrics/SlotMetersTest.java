@@ -59,7 +59,7 @@ class SlotMetersTest {
     read(slots, closed(1));
     assertThat(meters.get("superblock.slot.number").gauge().value()).isEqualTo(1);
     assertThat(meters.find("superblock.slot.closed").counter()).isNull();
-    slots.standing(new LeadershipState.FollowerState(new Term(1), clock.instant()));
+    slots.leadershipChanged(new LeadershipState.FollowerState(new Term(1), clock.instant()));
     read(slots, open(2));
     read(slots, closed(2));
     assertThat(count("superblock.slot.closed", "outcome", "nothing_to_settle")).isEqualTo(1);
@@ -67,7 +67,7 @@ class SlotMetersTest {
 
   @Test
   void timesTheFirstAndTheLastVoteAndCountsEachByItsReason() {
-    rollups.standing(new LeadershipState.LeaderState(new Term(1), clock.instant()));
+    rollups.leadershipChanged(new LeadershipState.LeaderState(new Term(1), clock.instant()));
     var instance = new InstanceId(SLOT, new SequenceNumber(0));
     read(rollups, new StartSc(instance, Bundle.of(XT)));
     clock.advance(Duration.ofMillis(20));
@@ -98,7 +98,7 @@ class SlotMetersTest {
     assertThat(count("superblock.slot.left.out", "chain", "77777"))
         .as("a counter that starts at 1 shows no increase")
         .isZero();
-    rollups.standing(new LeadershipState.FollowerState(new Term(1), clock.instant()));
+    rollups.leadershipChanged(new LeadershipState.FollowerState(new Term(1), clock.instant()));
     read(rollups, closed(2, A));
     assertThat(count("superblock.slot.left.out", "chain", "77777")).isEqualTo(1);
   }

@@ -33,11 +33,11 @@ class ContinuousBlocksTest {
     "bundles, Bundles, P2_Start P3_Commit P3_Abort P3_PutOff",
   })
   void everyHistoryIsSafe(String configuration, String module, String actions) {
-    var run = new Tlc(directory, module).check(configuration);
-    assertThat(run.violated()).as(run.output()).isEmpty();
-    assertThat(run.isComplete()).as(run.output()).isTrue();
-    System.out.printf("%s: %d distinct states%n", configuration, run.distinctStates());
-    assertThat(actions.split(" ")).allMatch(action -> run.taken(action) > 0);
+    var result = new Tlc(directory, module).check(configuration);
+    assertThat(result.violated()).as(result.output()).isEmpty();
+    assertThat(result.isComplete()).as(result.output()).isTrue();
+    System.out.printf("%s: %d distinct states%n", configuration, result.distinctStates());
+    assertThat(actions.split(" ")).allMatch(action -> result.taken(action) > 0);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -53,8 +53,8 @@ class ContinuousBlocksTest {
     "no second client executes a block, liar, MaxVotes = 1, NothingInvented",
   })
   void everyRuleIsNeeded(String fault, String configuration, String bound, String property) {
-    var run = new Tlc(directory, "ContinuousBlocks").check(configuration, fault, bound);
-    assertThat(run.violated()).hasValue(property);
+    var result = new Tlc(directory, "ContinuousBlocks").check(configuration, fault, bound);
+    assertThat(result.violated()).hasValue(property);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -63,8 +63,8 @@ class ContinuousBlocksTest {
     "readers do not look whether their place is still there, Agreement",
   })
   void everyRuleForLostRecordsIsNeeded(String fault, String property) {
-    var run = new Tlc(directory, "SlotTopic").check("lost-records", fault);
-    assertThat(run.violated()).hasValue(property);
+    var result = new Tlc(directory, "SlotTopic").check("lost-records", fault);
+    assertThat(result.violated()).hasValue(property);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -74,8 +74,8 @@ class ContinuousBlocksTest {
     "a bundle without blame keeps its size, NoStarvation",
   })
   void everyRuleForBundlesIsNeeded(String fault, String property) {
-    var run = new Tlc(directory, "Bundles").check("bundles", fault);
+    var result = new Tlc(directory, "Bundles").check("bundles", fault);
 
-    assertThat(run.violated()).hasValue(property);
+    assertThat(result.violated()).hasValue(property);
   }
 }

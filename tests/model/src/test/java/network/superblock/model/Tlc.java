@@ -34,8 +34,8 @@ final class Tlc {
     this.module = module;
   }
 
-  /** What a run printed. */
-  record Run(String output) {
+  /** What TLC printed. */
+  record Result(String output) {
 
     boolean isComplete() {
       return output.contains("Model checking completed. No error has been found.");
@@ -67,13 +67,13 @@ final class Tlc {
   }
 
   /** Checks a configuration as it is. */
-  Run check(String configuration) {
+  Result check(String configuration) {
     var text = text(MODEL.resolve(configuration + ".cfg"));
     return run(text, List.of(), List.of("-workers", "1", "-coverage", "60"));
   }
 
   /** The shortest history that a planted fault spoils, within a configuration's other bounds. */
-  Run check(String configuration, String fault, String... bounds) {
+  Result check(String configuration, String fault, String... bounds) {
     var text = text(MODEL.resolve(configuration + ".cfg"));
     if (!text.contains(SOUND)) {
       throw new IllegalStateException("no fault to plant");
@@ -87,9 +87,9 @@ final class Tlc {
     return run(text, List.of("-XX:TieredStopAtLevel=1"), List.of("-workers", "1"));
   }
 
-  private Run run(String configuration, List<String> ofJvm, List<String> ofTlc) {
+  private Result run(String configuration, List<String> ofJvm, List<String> ofTlc) {
     try {
-      var file = Files.writeString(directory.resolve("run.cfg"), configuration);
+      var file = Files.writeString(directory.resolve("model.cfg"), configuration);
       var output = directory.resolve("output.txt");
       var process =
           new ProcessBuilder(command(file, ofJvm, ofTlc))
@@ -99,11 +99,11 @@ final class Tlc {
               .start();
       try {
         var code = process.waitFor();
-        var run = new Run(Files.readString(output));
-        if (code != 0 && run.violated().isEmpty()) {
-          throw new IllegalStateException("TLC ended with " + code + ":\n" + run.output());
+        var result = new Result(Files.readString(output));
+        if (code != 0 && result.violated().isEmpty()) {
+          throw new IllegalStateException("TLC ended with " + code + ":\n" + result.output());
         }
-        return run;
+        return result;
       } finally {
         // A test that takes too long is interrupted, and must not leave it behind.
         process.destroyForcibly();

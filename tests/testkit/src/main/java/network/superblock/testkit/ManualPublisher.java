@@ -122,7 +122,7 @@ public final class ManualPublisher {
 
   /** The slot in progress. */
   public Slot slot() {
-    return state().run().slot();
+    return state().openSlot().slot();
   }
 
   /** When the next slot starts. */
@@ -138,7 +138,7 @@ public final class ManualPublisher {
 
   /** Reads a message of one of the input topics. */
   public void read(ProtocolMessage message) {
-    var term = publisher.standing().term();
+    var term = publisher.leadershipState().term();
     tell(new PublisherInput.InputRead(term, "test-0", inputs++, message), now);
   }
 

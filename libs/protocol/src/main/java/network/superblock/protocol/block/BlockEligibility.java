@@ -55,11 +55,11 @@ sealed interface BlockEligibility {
       return new Early();
     }
     return switch (chain.xts().get(instance)) {
-      case Started run when vote.isAfter(run.released()) -> {
+      case Started progress when vote.isAfter(progress.released()) -> {
         var place = onHead(sent.block(), before, chain);
-        yield place instanceof Due due ? due.with(instance, run.bundle()) : place;
+        yield place instanceof Due due ? due.with(instance, progress.bundle()) : place;
       }
-      case VotedOn run when vote.isAfter(run.candidate().vote()) -> new Early();
+      case VotedOn progress when vote.isAfter(progress.candidate().vote()) -> new Early();
       case null -> new Past();
       case Started _, VotedOn _, Owed _ -> new Past();
     };
@@ -84,7 +84,7 @@ sealed interface BlockEligibility {
       return new Early();
     }
     var xts = new TreeMap<InstanceId, Bundle>();
-    chain.owed().forEach((instance, run) -> xts.put(instance, run.bundle()));
+    chain.owed().forEach((instance, progress) -> xts.put(instance, progress.bundle()));
     return new Due(xts);
   }
 

@@ -184,12 +184,12 @@ public final class BlockJudge {
     var block = sent.candidate();
     var instance = block.instance();
     var digests = Objects.requireNonNull(valid.digests().get(instance));
-    var run = Objects.requireNonNull(chain.xts().get(instance));
+    var progress = Objects.requireNonNull(chain.xts().get(instance));
     var verdict =
         new BlockVerdict.CandidateAccepted(
             chain.chain(), instance, block.vote(), sent.block().hash(), digests, rules.checkedBy());
     return Step.to(
-        chain.with(instance, new VotedOn(run.bundle(), new Candidate(sent, digests))),
+        chain.with(instance, new VotedOn(progress.bundle(), new Candidate(sent, digests))),
         new PublishVerdict(sent.block(), verdict));
   }
 
@@ -206,9 +206,9 @@ public final class BlockJudge {
     if (chain.waiting().stream().anyMatch(BlockSent.class::isInstance)) {
       return chain;
     }
-    return chain.xts().get(record.instance()) instanceof Committed run
-            && run.candidate().hash().equals(record.candidate())
-        ? chain.waitingFor(queued(chain.waiting(), run.candidate().asBlock()))
+    return chain.xts().get(record.instance()) instanceof Committed progress
+            && progress.candidate().hash().equals(record.candidate())
+        ? chain.waitingFor(queued(chain.waiting(), progress.candidate().asBlock()))
         : chain;
   }
 

@@ -118,10 +118,10 @@ final class ChainLogApplier {
   private static Known release(Known chain, VoteReleased released) {
     var number = released.number();
     return switch (chain.xts().get(released.instance())) {
-      case Started run when number.isAfter(run.released()) ->
-          chain.with(released.instance(), new Started(run.bundle(), number));
-      case VotedOn run when !run.candidate().vote().isAfter(number) ->
-          chain.with(released.instance(), new Started(run.bundle(), number));
+      case Started progress when number.isAfter(progress.released()) ->
+          chain.with(released.instance(), new Started(progress.bundle(), number));
+      case VotedOn progress when !progress.candidate().vote().isAfter(number) ->
+          chain.with(released.instance(), new Started(progress.bundle(), number));
       case null -> chain;
       case Started _, VotedOn _, Owed _ -> chain;
     };
@@ -129,8 +129,8 @@ final class ChainLogApplier {
 
   private static Known decide(Known chain, Decided decided) {
     var instance = decided.instance();
-    var run = chain.xts().get(instance);
-    if (run == null || run instanceof Owed) {
+    var progress = chain.xts().get(instance);
+    if (progress == null || progress instanceof Owed) {
       return chain;
     }
     return switch (decided.decision()) {
@@ -138,9 +138,9 @@ final class ChainLogApplier {
       case Commit(var votes) ->
           chain.with(
               instance,
-              run instanceof VotedOn(var bundle, var candidate)
+              progress instanceof VotedOn(var bundle, var candidate)
                   ? new Committed(bundle, candidate)
-                  : inherited(chain.chain(), run.bundle(), votes));
+                  : inherited(chain.chain(), progress.bundle(), votes));
     };
   }
 

@@ -64,8 +64,8 @@ public sealed interface ChainState {
     /** The xTs that the next block must hold. */
     public SortedMap<InstanceId, Owed> owed() {
       var owed = new TreeMap<InstanceId, Owed>();
-      xts.forEach((instance, run) -> {
-        if (run instanceof Owed decided) {
+      xts.forEach((instance, progress) -> {
+        if (progress instanceof Owed decided) {
           owed.put(instance, decided);
         }
       });
@@ -89,9 +89,9 @@ public sealed interface ChainState {
       return new Known(chain, term, since, head, reached, xts, waiting);
     }
 
-    Known with(InstanceId instance, BundleProgress run) {
+    Known with(InstanceId instance, BundleProgress progress) {
       var others = new TreeMap<>(xts);
-      others.put(instance, run);
+      others.put(instance, progress);
       return new Known(chain, term, since, head, next, others, waiting);
     }
 

@@ -32,7 +32,7 @@ public final class OfferWindow {
   }
 
   private final OfferRules rules;
-  private final Map<XtId, SortedSet<ChainId>> standing = new TreeMap<>();
+  private final Map<XtId, SortedSet<ChainId>> openOffers = new TreeMap<>();
   private final Map<ChainId, Integer> load = new TreeMap<>();
 
   /** Creates an empty window, which only one thread may use. */
@@ -41,32 +41,32 @@ public final class OfferWindow {
   }
 
   public void add(XtId xt, SortedSet<ChainId> chains) {
-    if (standing.putIfAbsent(xt, chains) == null) {
+    if (openOffers.putIfAbsent(xt, chains) == null) {
       chains.forEach(chain -> load.merge(chain, 1, Integer::sum));
     }
   }
 
   /** Removes an offer, if the window has it. */
   public void remove(XtId xt) {
-    var chains = standing.remove(xt);
+    var chains = openOffers.remove(xt);
     if (chains != null) {
       chains.forEach(chain -> load.merge(chain, -1, Integer::sum));
     }
   }
 
   public void clear() {
-    standing.clear();
+    openOffers.clear();
     load.clear();
   }
 
   public int size() {
-    return standing.size();
+    return openOffers.size();
   }
 
   /** Returns the chains that have room for one more offer; none when the window is full. */
   public SortedSet<ChainId> withRoom(Collection<ChainId> chains) {
     var open = new TreeSet<ChainId>();
-    if (standing.size() < rules.maxOffers()) {
+    if (openOffers.size() < rules.maxOffers()) {
       for (var chain : chains) {
         if (loadOf(chain) < rules.maxPerChain()) {
           open.add(chain);
@@ -83,10 +83,10 @@ public final class OfferWindow {
     var chosen = new ArrayList<WaitingXt>();
     var reserved = new TreeSet<ChainId>();
     for (var candidate : ordered) {
-      if (standing.size() >= rules.maxOffers()) {
+      if (openOffers.size() >= rules.maxOffers()) {
         break;
       }
-      if (standing.containsKey(candidate.id())) {
+      if (openOffers.containsKey(candidate.id())) {
         continue;
       }
       if (hasRoom(candidate, reserved)) {

@@ -34,7 +34,7 @@ public sealed interface XtStatus {
   /**
    * The accepted blocks that hold an xT.
    *
-   * @param instance the run that was decided 1
+   * @param instance the instance that was decided 1
    * @param byChain those that are known so far
    */
   record XtBlocks(InstanceId instance, SortedMap<ChainId, BlockRef> byChain) {

@@ -19,7 +19,7 @@ import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
-/** Finds the reasons why a leg cannot commit. See docs/protocol.md, "One run of an xT". */
+/** Finds the reasons why a leg cannot commit. See docs/protocol.md, "Executing a leg". */
 final class LegChecks {
 
   /** A message has to fit a record of the mailbox topic, envelope included. */

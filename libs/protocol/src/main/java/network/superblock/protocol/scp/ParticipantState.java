@@ -6,7 +6,7 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.VoteRefusal;
 
-/** Where one sequencer stands in the run of an xT. */
+/** Where one sequencer stands with its leg in an instance. */
 public sealed interface ParticipantState {
 
   Leg leg();

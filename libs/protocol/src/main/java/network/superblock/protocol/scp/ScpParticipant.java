@@ -14,9 +14,9 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
- * One run of an xT as one of its sequencers sees it: execute the leg, wait for the message that is
- * missing, deliver it, execute again, until the leg succeeds or fails. The effects are the messages
- * to send. See docs/protocol.md, "One run of an xT".
+ * An xT in one instance, as one of its sequencers sees it: execute the leg, wait for the message
+ * that is missing, deliver it, execute again, until the leg succeeds or fails. The effects are the
+ * messages to send. See docs/protocol.md, "Executing a leg".
  *
  * <p>Only messages that an execution asked for are delivered, in the order in which it asked, so a
  * peer cannot fill the block with messages that nobody reads.

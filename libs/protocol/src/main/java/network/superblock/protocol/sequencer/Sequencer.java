@@ -81,7 +81,7 @@ public final class Sequencer {
   private record When(SequencerState state, SequencerInput input) {}
 
   private final SequencerRules rules;
-  private final SequencerElection tenure;
+  private final SequencerElection election;
   private final EarlierVotes history = new EarlierVotes();
   private final XtVoting voting;
   private final OutstandingXts outstanding;
@@ -92,7 +92,7 @@ public final class Sequencer {
   private SequencerState state = new Waiting(WaitReason.READING);
   private Optional<SlotOpening> opening = Optional.empty();
   private Instant heardAt = Instant.MIN;
-  private boolean hasRunFailed;
+  private boolean hasTrialFailed;
   private Optional<Instant> wakeAt = Optional.empty();
 
   /**
@@ -101,7 +101,7 @@ public final class Sequencer {
    */
   public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp) {
     this.rules = rules;
-    this.tenure = new SequencerElection(rules);
+    this.election = new SequencerElection(rules);
     this.voting = new XtVoting(rules.chain(), this::send);
     this.outstanding = new OutstandingXts(rules.chain());
     this.blocks = new RollupBlocks(rules, head, timestamp);
@@ -109,7 +109,7 @@ public final class Sequencer {
 
   /** Takes an input and returns the effects, in the order in which to carry them out. */
   public List<SequencerEffect> on(SequencerInput input, Instant now) {
-    if (tenure.isLost()) {
+    if (election.isLost()) {
       return List.of();
     }
     var before = blocks.head();
@@ -120,10 +120,10 @@ public final class Sequencer {
     if (blocks.next().takeMove()) {
       state = headMoved(now);
     }
-    if (!tenure.isLost()) {
-      pursue(now);
+    if (!election.isLost()) {
+      advance(now);
     }
-    wakeAt = tenure.isLost() ? Optional.empty() : nextAlarm(now);
+    wakeAt = election.isLost() ? Optional.empty() : nextAlarm(now);
     var todo = List.copyOf(effects);
     effects.clear();
     return todo;
@@ -145,7 +145,7 @@ public final class Sequencer {
   }
 
   private Optional<String> outOfStep(Instant now) {
-    if (tenure.isLost()) {
+    if (election.isLost()) {
       return Optional.of("another process is the rollup's sequencer");
     }
     if (state instanceof Waiting(var reason)) {
@@ -165,12 +165,12 @@ public final class Sequencer {
       case When(_, SlotRecordRead(var record)) when isReading() -> remember(record);
       case When(_, OwnRecordRead e) when isReading() -> remember(e);
       case When(_, HistoryRead _) when isReading() -> {
-        effects.add(tenure.claim(now));
+        effects.add(election.claim(now));
         yield state;
       }
       case When(_, ClaimRead e) -> {
-        tenure.read(e, now).ifPresent(effects::add);
-        yield tenure.isHeld() && isReading() ? join() : state;
+        election.read(e, now).ifPresent(effects::add);
+        yield election.isHeld() && isReading() ? join() : state;
       }
 
       // Q1, Q1b
@@ -188,18 +188,19 @@ public final class Sequencer {
         yield s;
       }
 
-      // One run of an xT
-      case When(BuildingLocked(Taken run), CircReceived(var circ))
-          when circ.instance().equals(run.instance()) ->
-          new BuildingLocked(run.with(run.legs().receiving(circ.messages())));
+      // Executing a leg
+      case When(BuildingLocked(Taken participation), CircReceived(var circ))
+          when circ.instance().equals(participation.instance()) ->
+          new BuildingLocked(participation.with(participation.legs().receiving(circ.messages())));
       case When(_, CircReceived(var circ)) when outstanding.isOpen(circ.instance()) -> {
         early.add(circ);
         yield state;
       }
 
       // Q5: the xT joins the draft, or the candidate block takes the place of blocks kept back
-      case When(BuildingLocked(var run), SlotRecordRead(Decided r)) when isOf(run, r) -> {
-        if (run instanceof Voted voted && r.decision().isCommit()) {
+      case When(BuildingLocked(var participation), SlotRecordRead(Decided r))
+          when isOf(participation, r) -> {
+        if (participation instanceof Voted voted && r.decision().isCommit()) {
           blocks.next().commit(voted.legs().top());
         }
         outstanding.read(r);
@@ -211,10 +212,11 @@ public final class Sequencer {
       }
 
       // Q7
-      case When(BuildingLocked(Voted run), BlockDue(var attributes))
+      case When(BuildingLocked(Voted participation), BlockDue(var attributes))
           when blocks.next().awaits(attributes) -> {
         blocks.next().start(attributes, withheld(), now);
-        yield new BuildingLocked(voting.withdraw(run, now.plus(SequencerRules.ANSWER_PATIENCE)));
+        yield new BuildingLocked(
+            voting.withdraw(participation, now.plus(SequencerRules.ANSWER_PATIENCE)));
       }
       // Q6
       case When(_, BlockDue(var attributes)) when blocks.next().awaits(attributes) -> {
@@ -227,14 +229,17 @@ public final class Sequencer {
       }
 
       // Q7, Q8
-      case When(BuildingLocked(Withdrawn run), SlotRecordRead(VoteReleased r))
-          when answers(run, r) ->
-          new BuildingLocked(new Unvoted(run.legs().toExecuteAgain(), run.number()));
-      case When(BuildingLocked(Inherited run), SlotRecordRead(VoteReleased r))
-          when answers(run, r) -> {
+      case When(BuildingLocked(Withdrawn participation), SlotRecordRead(VoteReleased r))
+          when answers(participation, r) ->
+          new BuildingLocked(
+              new Unvoted(participation.legs().toExecuteAgain(), participation.number()));
+      case When(BuildingLocked(Inherited participation), SlotRecordRead(VoteReleased r))
+          when answers(participation, r) -> {
         var why =
             new Vote.Ballot.Abort(new VoteRefusal(RECOVERING, "the sequencer was started again"));
-        yield new BuildingLocked(voting.refuse(run.instance(), run.xt(), run.number(), why));
+        yield new BuildingLocked(
+            voting.refuse(
+                participation.instance(), participation.xt(), participation.number(), why));
       }
 
       // Submission
@@ -262,7 +267,8 @@ public final class Sequencer {
         yield settled();
       }
 
-      case When(_, ClientAnswered e) -> client.answered(e).map(o -> go(o, e, now)).orElse(state);
+      case When(_, ClientAnswered e) ->
+          client.answered(e).map(o -> answered(o, e, now)).orElse(state);
       case When(_, BlockFetched(var block)) -> {
         blocks.know(block);
         yield state;
@@ -304,14 +310,14 @@ public final class Sequencer {
         && outstanding.isOpen(end.instance());
   }
 
-  private static boolean isOf(BundleParticipation run, Decided end) {
-    return run.instance().equals(end.instance());
+  private static boolean isOf(BundleParticipation participation, Decided end) {
+    return participation.instance().equals(end.instance());
   }
 
-  private boolean answers(Unanswered run, VoteReleased release) {
+  private boolean answers(Unanswered participation, VoteReleased release) {
     return release.chain().equals(rules.chain())
-        && release.instance().equals(run.instance())
-        && release.number().equals(run.number());
+        && release.instance().equals(participation.instance())
+        && release.number().equals(participation.number());
   }
 
   private SequencerState remember(SlotRecord record) {
@@ -320,7 +326,7 @@ public final class Sequencer {
         opening = Optional.of(r.opening());
         outstanding.read(r.opening());
         if (r.opening().headOf(rules.chain()).isPresent()) {
-          tenure.repeat().ifPresent(effects::add);
+          election.repeat().ifPresent(effects::add);
         }
       }
       case StartSc r when startsHere(r) -> history.start(r.instance(), r.bundle().firstId());
@@ -337,7 +343,7 @@ public final class Sequencer {
   }
 
   private SequencerState remember(OwnRecordRead own) {
-    tenure.note(own.term());
+    election.note(own.term());
     switch (own.message()) {
       case Vote vote -> {
         history.start(vote.instance(), vote.xt());
@@ -345,7 +351,7 @@ public final class Sequencer {
       }
       case VoteWithdrawn withdrawal -> history.vote(withdrawal.instance(), withdrawal.number());
       case CandidateBlock candidate -> blocks.know(candidate.block());
-      case L2Block block when tenure.countsBlocksOf(own.term()) -> blocks.inherit(block);
+      case L2Block block when election.countsBlocksOf(own.term()) -> blocks.inherit(block);
       default -> {}
     }
     return state;
@@ -355,7 +361,8 @@ public final class Sequencer {
   private SequencerState join() {
     opening.flatMap(slot -> slot.headOf(rules.chain())).ifPresent(blocks::join);
     var running = opening.flatMap(slot -> history.running(slot.slot()));
-    running.ifPresent(run -> voting.withdraw(run.instance(), run.number()));
+    running.ifPresent(
+        participation -> voting.withdraw(participation.instance(), participation.number()));
     return running.<SequencerState>map(BuildingLocked::new).orElseGet(this::ready);
   }
 
@@ -398,33 +405,39 @@ public final class Sequencer {
 
   /** Q3, Q4: the client has executed the bundle, or could not. */
   private BundleParticipation simulated(
-      Unvoted run, Build order, ClientAnswer answer, Instant now) {
+      Unvoted participation, Build order, ClientAnswer answer, Instant now) {
     // Blocks may go on while every xT fails, for example when the coordinator has no funds.
-    if (answer instanceof Failed(var why) && !hasRunFailed) {
+    if (answer instanceof Failed(var why) && !hasTrialFailed) {
       effects.add(new Report(new SequencerAlert.ClientFailed(why)));
     }
-    hasRunFailed = answer instanceof Failed;
+    hasTrialFailed = answer instanceof Failed;
     return switch (answer) {
-      case Built built -> executed(run, order, built, now);
+      case Built built -> executed(participation, order, built, now);
       case TopRefused(_, var why, _)
           when why.cause() == VoteRefusal.Cause.BLOCK_FULL
-              && order.top().size() > run.legs().top().size()
-              && !blocks.next().isDueAfter(run.legs().deadline()) -> {
+              && order.top().size() > participation.legs().top().size()
+              && !blocks.next().isDueAfter(participation.legs().deadline()) -> {
         blocks.next().noteFull();
-        yield run;
+        yield participation;
       }
-      case TopRefused(var instance, var why, var blamed) when instance.equals(run.instance()) ->
-          voting.refuse(run, why, blamed);
-      case Failed(var why) -> voting.refuse(run, new VoteRefusal(NODE_UNAVAILABLE, why), List.of());
+      case TopRefused(var instance, var why, var blamed)
+          when instance.equals(participation.instance()) ->
+          voting.refuse(participation, why, blamed);
+      case Failed(var why) ->
+          voting.refuse(participation, new VoteRefusal(NODE_UNAVAILABLE, why), List.of());
       default ->
-          voting.refuse(run, new VoteRefusal(NODE_UNAVAILABLE, answer.toString()), List.of());
+          voting.refuse(
+              participation, new VoteRefusal(NODE_UNAVAILABLE, answer.toString()), List.of());
     };
   }
 
-  private BundleParticipation executed(Unvoted run, Build order, Built built, Instant now) {
+  private BundleParticipation executed(
+      Unvoted participation, Build order, Built built, Instant now) {
     blocks.next().noteTrial(order, Duration.between(client.givenAt(), now));
     var end = built.results().size();
-    var next = voting.executed(run, built.results().subList(end - run.legs().top().size(), end));
+    var next =
+        voting.executed(
+            participation, built.results().subList(end - participation.legs().top().size(), end));
     if (!(next instanceof Unvoted done)
         || !blocks.next().isDueAfter(now.plus(SequencerRules.VOTE_MARGIN))) {
       return next;
@@ -439,32 +452,34 @@ public final class Sequencer {
   }
 
   /** One xT whose message never comes must not make its whole bundle miss the timer. */
-  private void blameOverdue(Unvoted run, Instant now) {
-    var overdue = run.legs().overdue(now);
+  private void blameOverdue(Unvoted participation, Instant now) {
+    var overdue = participation.legs().overdue(now);
     if (overdue.isEmpty()) {
       return;
     }
     var why = new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, "the rest of the bundle is done");
-    state = new BuildingLocked(voting.refuse(run, why, overdue));
+    state = new BuildingLocked(voting.refuse(participation, why, overdue));
   }
 
   /** Trials and votes on the old head no longer count. */
   private SequencerState headMoved(Instant now) {
     effects.add(new HeadMoved(blocks.head(), blocks.next().timestamp()));
     return switch (state) {
-      case BuildingLocked(Unvoted run) -> new BuildingLocked(run.with(run.legs().toExecuteAgain()));
-      case BuildingLocked(Voted run) -> new BuildingLocked(voting.withdraw(run, now));
+      case BuildingLocked(Unvoted participation) ->
+          new BuildingLocked(participation.with(participation.legs().toExecuteAgain()));
+      case BuildingLocked(Voted participation) ->
+          new BuildingLocked(voting.withdraw(participation, now));
       case BuildingLocked _, Ready _, Waiting _ -> state;
     };
   }
 
-  private SequencerState go(ClientOrder order, ClientAnswered answered, Instant now) {
+  private SequencerState answered(ClientOrder order, ClientAnswered answered, Instant now) {
     var answer = answered.answer();
     if (order instanceof Build build
         && !blocks.next().isBuilding(build)
         && !(answer instanceof HeadIs)
-        && state instanceof BuildingLocked(Unvoted run)) {
-      return new BuildingLocked(simulated(run, build, answer, now));
+        && state instanceof BuildingLocked(Unvoted participation)) {
+      return new BuildingLocked(simulated(participation, build, answer, now));
     }
     var trouble = blocks.answered(order, answer, now);
     if (trouble.isEmpty()) {
@@ -476,9 +491,9 @@ public final class Sequencer {
   }
 
   /** Runs after every input, and adds the effects that the current state needs. */
-  private void pursue(Instant now) {
-    if (state instanceof BuildingLocked(Unvoted run)) {
-      blameOverdue(run, now);
+  private void advance(Instant now) {
+    if (state instanceof BuildingLocked(Unvoted participation)) {
+      blameOverdue(participation, now);
     }
     // Q6: an open vote may still add to the draft.
     if (blocks.next().mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
@@ -494,7 +509,9 @@ public final class Sequencer {
   }
 
   private Optional<ClientOrder> order(Instant now) {
-    var mustWait = state instanceof BuildingLocked(Withdrawn run) && now.isBefore(run.until());
+    var mustWait =
+        state instanceof BuildingLocked(Withdrawn participation)
+            && now.isBefore(participation.until());
     return blocks
         .order(!mustWait, maySend())
         .or(() ->
@@ -516,8 +533,8 @@ public final class Sequencer {
   /** Lists the running legs' transactions, so that no block takes one alone from the mempool. */
   private SortedSet<Bytes> withheld() {
     var legs = new TreeSet<Bytes>();
-    if (state instanceof BuildingLocked(Taken run)) {
-      for (var each : run.legs().all()) {
+    if (state instanceof BuildingLocked(Taken participation)) {
+      for (var each : participation.legs().all()) {
         legs.addAll(each.leg().transactions());
       }
     }
@@ -525,19 +542,19 @@ public final class Sequencer {
   }
 
   private Optional<Instant> nextAlarm(Instant now) {
-    var run =
+    var participation =
         switch (state) {
           case BuildingLocked(Withdrawn vote) -> Stream.of(vote.until());
           case BuildingLocked(Unvoted(var legs, _)) -> Stream.of(legs.deadline());
           case BuildingLocked _, Ready _, Waiting _ -> Stream.<Instant>empty();
         };
-    return Stream.of(blocks.alarms(), run, Stream.of(client.pausedUntil()))
+    return Stream.of(blocks.alarms(), participation, Stream.of(client.pausedUntil()))
         .flatMap(alarms -> alarms)
         .filter(alarm -> alarm.isAfter(now))
         .min(Instant::compareTo);
   }
 
   private void send(ProtocolMessage message) {
-    effects.add(new Send(tenure.term(), message));
+    effects.add(new Send(election.term(), message));
   }
 }

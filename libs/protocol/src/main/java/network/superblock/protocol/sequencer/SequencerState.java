@@ -37,5 +37,5 @@ public sealed interface SequencerState {
   record Submission() implements Ready {}
 
   /** An xT of the rollup is running. */
-  record BuildingLocked(BundleParticipation run) implements SequencerState {}
+  record BuildingLocked(BundleParticipation participation) implements SequencerState {}
 }

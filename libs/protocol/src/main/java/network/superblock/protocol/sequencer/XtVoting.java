@@ -44,19 +44,19 @@ final class XtVoting {
    * Takes the result of each leg and sends their new messages. If some cannot commit, it votes
    * against the bundle and blames them.
    */
-  BundleParticipation executed(Unvoted run, List<SimulationResult> results) {
+  BundleParticipation executed(Unvoted participation, List<SimulationResult> results) {
     var running = new ArrayList<Running>();
     var refused = new LinkedHashMap<XtId, VoteRefusal>();
     var messages = new ArrayList<CircMessage>();
     var counts = true;
-    for (var i = 0; i < run.legs().all().size(); i++) {
-      var before = run.legs().all().get(i);
+    for (var i = 0; i < participation.legs().all().size(); i++) {
+      var before = participation.legs().all().get(i);
       if (!counts || i >= results.size()) {
         running.add(ScpParticipant.again(before));
         continue;
       }
       var step = ScpParticipant.executed(before, results.get(i));
-      counts = !run.legs().inTurn() || step.state() instanceof ParticipantState.Executed;
+      counts = !participation.legs().inTurn() || step.state() instanceof ParticipantState.Executed;
       messages.addAll(step.effects());
       switch (step.state()) {
         case Running leg -> running.add(leg);
@@ -64,24 +64,33 @@ final class XtVoting {
       }
     }
     if (!refused.isEmpty()) {
-      return refuse(run, refused.firstEntry().getValue(), List.copyOf(refused.keySet()));
+      return refuse(participation, refused.firstEntry().getValue(), List.copyOf(refused.keySet()));
     }
-    CircBatch.pack(run.instance(), messages).forEach(topics);
-    return run.with(run.legs().with(running));
+    CircBatch.pack(participation.instance(), messages).forEach(topics);
+    return participation.with(participation.legs().with(running));
   }
 
   /** Votes for the bundle with the block that holds it. */
-  Voted vote(Unvoted run, Digests digests, L2Block candidate) {
-    var number = run.number().next();
+  Voted vote(Unvoted participation, Digests digests, L2Block candidate) {
+    var number = participation.number().next();
     var ref = new CandidateRef(candidate.number(), candidate.hash(), candidate.parentHash());
-    topics.accept(new CandidateBlock(run.instance(), number, candidate));
+    topics.accept(new CandidateBlock(participation.instance(), number, candidate));
     topics.accept(
-        new Vote(run.instance(), run.xt(), chain, number, new Ballot.Commit(ref, digests)));
-    return new Voted(run.legs(), number);
+        new Vote(
+            participation.instance(),
+            participation.xt(),
+            chain,
+            number,
+            new Ballot.Commit(ref, digests)));
+    return new Voted(participation.legs(), number);
   }
 
-  Refused refuse(Unvoted run, VoteRefusal refusal, List<XtId> blamed) {
-    return refuse(run.instance(), run.xt(), run.number(), new Ballot.Abort(refusal, blamed));
+  Refused refuse(Unvoted participation, VoteRefusal refusal, List<XtId> blamed) {
+    return refuse(
+        participation.instance(),
+        participation.xt(),
+        participation.number(),
+        new Ballot.Abort(refusal, blamed));
   }
 
   /** Votes against the bundle, after a vote or withdrawal with the number {@code last}. */
@@ -91,9 +100,9 @@ final class XtVoting {
   }
 
   /** Takes the vote back. A due block waits for the answer until {@code until}. */
-  Withdrawn withdraw(Voted run, Instant until) {
-    withdraw(run.instance(), run.number());
-    return new Withdrawn(run.legs(), run.number(), until);
+  Withdrawn withdraw(Voted participation, Instant until) {
+    withdraw(participation.instance(), participation.number());
+    return new Withdrawn(participation.legs(), participation.number(), until);
   }
 
   void withdraw(InstanceId instance, VoteNumber number) {

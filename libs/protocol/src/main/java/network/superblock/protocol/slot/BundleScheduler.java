@@ -72,7 +72,7 @@ final class BundleScheduler {
     for (var instance : s.running().values()) {
       room -= instance.start().bundle().size();
     }
-    var offers = readyOffers(s.run(), now);
+    var offers = readyOffers(s.openSlot(), now);
     var passedOver = new HashSet<WalletOnChain>();
     for (var i = 0; i < offers.size() && room > 0; i++) {
       if (s.running().size() + starting.size() >= rules.maxConcurrentInstances()) {
@@ -82,7 +82,7 @@ final class BundleScheduler {
       var chains = offer.xt().chains();
       if (Collections.disjoint(taken, chains)
           && Collections.disjoint(passedOver, accountsOf(offer))) {
-        starting.add(fill(offers.subList(i, offers.size()), passedOver, s.run(), now));
+        starting.add(fill(offers.subList(i, offers.size()), passedOver, s.openSlot(), now));
         room -= starting.getLast().size();
         taken.addAll(chains);
       } else {
@@ -110,10 +110,11 @@ final class BundleScheduler {
   }
 
   /** An offer that waits for a rollup to catch up must not hold the others meanwhile. */
-  private List<XtOffer> readyOffers(OpenSlotState run, Instant now) {
+  private List<XtOffer> readyOffers(OpenSlotState openSlot, Instant now) {
     var known = new HashMap<ChainId, Boolean>();
-    Predicate<ChainId> ready = chain -> known.computeIfAbsent(chain, _ -> keepsUp(run, chain, now));
-    return run.offers().byRank().stream()
+    Predicate<ChainId> ready =
+        chain -> known.computeIfAbsent(chain, _ -> keepsUp(openSlot, chain, now));
+    return openSlot.offers().byRank().stream()
         .filter(offer -> now.isBefore(offer.expiresAt()))
         .filter(offer -> offer.xt().chains().stream().allMatch(ready))
         .toList();
@@ -123,8 +124,8 @@ final class BundleScheduler {
    * Bundles the first offer with later ones for the same rollups, and keeps each wallet's order.
    */
   private Bundle fill(
-      List<XtOffer> offers, Set<WalletOnChain> earlier, OpenSlotState run, Instant now) {
-    var history = run.offers();
+      List<XtOffer> offers, Set<WalletOnChain> earlier, OpenSlotState openSlot, Instant now) {
+    var history = openSlot.offers();
 
     var first = offers.getFirst();
     var mode = modeOf(first, history);
@@ -138,7 +139,7 @@ final class BundleScheduler {
     var largest =
         mode == Mode.IN_TURN
             ? Math.min(TURNS, rules.maxBundleSize())
-            : pastBundles.limitOf(chains, run.slot(), now);
+            : pastBundles.limitOf(chains, openSlot.slot(), now);
     var limit = Math.max(1, largest >> Math.clamp(putOffs - 1, 0, 10));
     var xts = new ArrayList<XtRequest>();
     var passedOver = new HashSet<>(earlier);
@@ -170,19 +171,20 @@ final class BundleScheduler {
   }
 
   /** Whether xTs may start with the rollup. */
-  boolean isReady(OpenSlotState run, ChainId chain, Instant now) {
-    return keepsUp(run, chain, now)
-        && !pastBundles.isFull(chain, requireNonNull(run.ledger().rollups().get(chain)));
+  boolean isReady(OpenSlotState openSlot, ChainId chain, Instant now) {
+    return keepsUp(openSlot, chain, now)
+        && !pastBundles.isFull(chain, requireNonNull(openSlot.ledger().rollups().get(chain)));
   }
 
-  private boolean keepsUp(OpenSlotState run, ChainId chain, Instant now) {
-    var ledger = run.ledger();
+  private boolean keepsUp(OpenSlotState openSlot, ChainId chain, Instant now) {
+    var ledger = openSlot.ledger();
     var rollup = ledger.rollups().get(chain);
     return rollup != null
         && rollup.membership() == Membership.ACTIVE
         && !RollupLedgers.owes(rollup, ledger.sealed())
         && rollup.head().timestamp().plus(rules.schedule().duration()).isAfter(now)
-        && (!run.leftOut().contains(chain) || ledger.countUnsettledXts() < rules.maxUnsettled());
+        && (!openSlot.leftOut().contains(chain)
+            || ledger.countUnsettledXts() < rules.maxUnsettled());
   }
 
   /** An old xT reserves its chains until it can start, so one with many chains cannot starve. */

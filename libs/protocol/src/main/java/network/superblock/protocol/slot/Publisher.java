@@ -53,7 +53,7 @@ public final class Publisher {
   private boolean isLogKnown;
   private boolean isCaughtUp;
   private boolean isAppending;
-  private LeadershipState standing = new FollowerState(new Term(0), Instant.EPOCH);
+  private LeadershipState leadershipState = new FollowerState(new Term(0), Instant.EPOCH);
   private Optional<SlotDriver> leader = Optional.empty();
   private Instant alarm = Instant.MIN;
 
@@ -79,7 +79,7 @@ public final class Publisher {
       case LogRead(var record) -> follow(record, now);
       case LogCaughtUp(var term) -> {
         isCaughtUp = true;
-        standing = Leadership.caughtUp(term, now);
+        leadershipState = Leadership.caughtUp(term, now);
       }
       case HeartbeatRead(var term) -> apply(new LeadershipEvent.HeartbeatHeard(term), now);
       case InputRead read -> leaderOf(read.term()).ifPresent(l -> l.read(read, now));
@@ -96,7 +96,7 @@ public final class Publisher {
       case TimePassed _ -> alarm = Instant.MIN;
     }
     if (isCaughtUp) {
-      goOn(now);
+      advance(now);
     }
     var ordered = List.copyOf(effects);
     effects.clear();
@@ -104,8 +104,8 @@ public final class Publisher {
   }
 
   /** Returns this replica's role. */
-  public LeadershipState standing() {
-    return standing;
+  public LeadershipState leadershipState() {
+    return leadershipState;
   }
 
   /** Returns the network's state, as far as this replica knows it. */
@@ -131,7 +131,7 @@ public final class Publisher {
     }
   }
 
-  private void goOn(Instant now) {
+  private void advance(Instant now) {
     leader.ifPresent(l -> {
       l.pass(now);
       l.takeRecords().forEach(this::write);
@@ -149,16 +149,16 @@ public final class Publisher {
   /** A reader that starts after retention has deleted the first claim needs it again. */
   private void write(SlotRecord record) {
     if (record instanceof SlotRecord.Opens) {
-      unwritten.add(new SlotRecord.LeaderClaim(standing.term(), replicas.replica()));
+      unwritten.add(new SlotRecord.LeaderClaim(leadershipState.term(), replicas.replica()));
     }
     unwritten.add(record);
   }
 
   private void append() {
     var term =
-        switch (standing) {
+        switch (leadershipState) {
           case ClaimantState s -> s.claimed();
-          case FollowerState _, LeaderState _ -> standing.term();
+          case FollowerState _, LeaderState _ -> leadershipState.term();
         };
     effects.add(new Append(term, unwritten));
     unwritten.clear();
@@ -169,7 +169,7 @@ public final class Publisher {
     var next = leader.map(l -> l.next(now)).orElse(Instant.MAX);
     if (!isAppending) {
       var turn =
-          switch (standing) {
+          switch (leadershipState) {
             case FollowerState s -> s.heardAt().plus(replicas.silence());
             case ClaimantState s -> s.claimedAt().plus(replicas.silence());
             case LeaderState s -> s.wroteAt().plus(replicas.heartbeat());
@@ -188,8 +188,8 @@ public final class Publisher {
   }
 
   private void apply(LeadershipEvent event, Instant now) {
-    var step = leadership.on(standing, event, now);
-    standing = step.state();
+    var step = leadership.on(leadershipState, event, now);
+    leadershipState = step.state();
     for (var effect : step.effects()) {
       carryOut(effect, now);
     }
@@ -209,7 +209,7 @@ public final class Publisher {
       }
       case LeadershipEffect.BecomeLeader _ -> {
         leader = Optional.of(new SlotDriver(rules, rollups, followed, inputs, now));
-        effects.add(new ReadInputs(standing.term(), inputs));
+        effects.add(new ReadInputs(leadershipState.term(), inputs));
       }
       case LeadershipEffect.StepDown _ -> {
         leader = Optional.empty();
@@ -220,6 +220,6 @@ public final class Publisher {
   }
 
   private Optional<SlotDriver> leaderOf(Term term) {
-    return leader.filter(_ -> standing.term().equals(term));
+    return leader.filter(_ -> leadershipState.term().equals(term));
   }
 }

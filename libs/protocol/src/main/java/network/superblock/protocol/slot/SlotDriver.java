@@ -103,7 +103,7 @@ final class SlotDriver {
       }
     }
     if (state instanceof InSlot open && !now.isBefore(nextOf(open))) {
-      var slot = open.run().slot();
+      var slot = open.openSlot().slot();
       on(
           now.isBefore(schedule.cutoverOf(slot)) ? new CutoverNear(slot) : new CutoverReached(slot),
           now);
@@ -133,7 +133,7 @@ final class SlotDriver {
   }
 
   private Instant nextOf(InSlot open) {
-    var cutover = schedule.cutoverOf(open.run().slot());
+    var cutover = schedule.cutoverOf(open.openSlot().slot());
     return switch (open) {
       case Building _ -> cutover.minus(rules.sealGrace());
       case Sealing _ -> cutover;

@@ -48,7 +48,7 @@ public final class SlotLogApplier {
           when state instanceof StartingSlot s && opens.slot().isAfter(s.ledger().sealed()) ->
           startingWith(opens);
       case StartSc start
-          when state instanceof InSlot s && start.instance().equals(s.run().nextInstance()) ->
+          when state instanceof InSlot s && start.instance().equals(s.openSlot().nextInstance()) ->
           start(s, start);
       case Decided decided
           when state instanceof InSlot s && s.running().containsKey(decided.instance()) ->
@@ -56,7 +56,7 @@ public final class SlotLogApplier {
       case RequestSeal seal
           when state instanceof InSlot s
               && s.running().isEmpty()
-              && seal.slot().equals(s.run().slot())
+              && seal.slot().equals(s.openSlot().slot())
               && s.ledger().isClosed() ->
           new StartingSlot(s.ledger().sealed(seal.slot()));
       case SlotClosed closed
@@ -75,12 +75,12 @@ public final class SlotLogApplier {
   private static InSlot start(InSlot s, StartSc start) {
     var running = new TreeMap<>(s.running());
     running.put(start.instance(), new Instance(start, ScpLeader.of(start.bundle())));
-    return s.with(s.run().started(), running);
+    return s.with(s.openSlot().started(), running);
   }
 
   private static InSlot decide(InSlot s, Decided decided) {
     var running = new TreeMap<>(s.running());
     running.remove(decided.instance());
-    return s.with(s.run().decided(decided), running);
+    return s.with(s.openSlot().decided(decided), running);
   }
 }

@@ -66,10 +66,10 @@ final class SlotProtocol {
       // P1, P10
       case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
       // P2
-      case When(InSlot s, Received(XtOffer offer)) when offer.slot().equals(s.run().slot()) ->
+      case When(InSlot s, Received(XtOffer offer)) when offer.slot().equals(s.openSlot().slot()) ->
           offer(s, offer, now);
-      case When(InSlot s, Received(XtWithdrawal e)) when e.slot().equals(s.run().slot()) ->
-          Step.to(s.with(s.run().with(s.run().offers().without(e.xt()))));
+      case When(InSlot s, Received(XtWithdrawal e)) when e.slot().equals(s.openSlot().slot()) ->
+          Step.to(s.with(s.openSlot().with(s.openSlot().offers().without(e.xt()))));
       // P3
       case When(InSlot s, Received(Vote vote)) when s.running().containsKey(vote.instance()) ->
           count(s, vote.instance(), voting -> voting.voted(vote), now);
@@ -82,12 +82,12 @@ final class SlotProtocol {
       case When(InSlot s, Received(VoteWithdrawn e)) when isNew(s, e) -> release(s, e);
       // P5
       case When(InSlot s, VotingTimedOut(var instance)) when s.running().containsKey(instance) ->
-          goOn(timeOut(s, instance, now), now);
+          startOrSeal(timeOut(s, instance, now), now);
       // P6
-      case When(Building s, CutoverNear(var slot)) when slot.equals(s.run().slot()) ->
-          goOn(Step.to(new Sealing(s.run(), s.running())), now);
+      case When(Building s, CutoverNear(var slot)) when slot.equals(s.openSlot().slot()) ->
+          startOrSeal(Step.to(new Sealing(s.openSlot(), s.running())), now);
       // P7
-      case When(InSlot s, CutoverReached(var slot)) when slot.equals(s.run().slot()) ->
+      case When(InSlot s, CutoverReached(var slot)) when slot.equals(s.openSlot().slot()) ->
           abortRunning(s, new AbortReason.CutOff(), now).then(next -> seal((InSlot) next));
       // P8
       case When(SlotState s, Received(Accepted block)) -> accept(s, block, now);
@@ -131,17 +131,19 @@ final class SlotProtocol {
   }
 
   private Step<SlotState, SlotRecord> offer(InSlot s, XtOffer offer, Instant now) {
-    var offers = s.run().offers().with(offer, rules.maxWaiting());
-    var step = Step.<SlotState, SlotRecord>to(s.with(s.run().with(offers)));
-    return Collections.disjoint(s.busyChains(), offer.xt().chains()) ? goOn(step, now) : step;
+    var offers = s.openSlot().offers().with(offer, rules.maxWaiting());
+    var step = Step.<SlotState, SlotRecord>to(s.with(s.openSlot().with(offers)));
+    return Collections.disjoint(s.busyChains(), offer.xt().chains())
+        ? startOrSeal(step, now)
+        : step;
   }
 
   /** Starts what can start now. A slot that is being sealed needs only its last decision. */
-  private Step<SlotState, SlotRecord> goOn(Step<SlotState, SlotRecord> step, Instant now) {
+  private Step<SlotState, SlotRecord> startOrSeal(Step<SlotState, SlotRecord> step, Instant now) {
     return switch (step.state()) {
       case Building s -> {
         var next = step;
-        var instance = s.run().nextInstance();
+        var instance = s.openSlot().nextInstance();
         for (var bundle : scheduler.startable(s, now)) {
           next = write(next, new StartSc(instance, bundle));
           pastBundles.started(instance, now);
@@ -161,7 +163,7 @@ final class SlotProtocol {
     return next.instance(id)
         .voting()
         .decision()
-        .map(decision -> goOn(decide(Step.to(next), id, decision, now), now))
+        .map(decision -> startOrSeal(decide(Step.to(next), id, decision, now), now))
         .orElseGet(() -> Step.to(next));
   }
 
@@ -197,7 +199,7 @@ final class SlotProtocol {
 
   /** Seals the slot, in which no instance runs any more. */
   private Step<SlotState, SlotRecord> seal(InSlot s) {
-    var slot = s.run().slot();
+    var slot = s.openSlot().slot();
     // P9
     var before = s.ledger().isClosed() ? Step.<SlotState, SlotRecord>to(s) : close(Step.to(s));
     var sealed = write(before, new RequestSeal(slot, before.state().ledger().committedIn(slot)));
@@ -233,9 +235,9 @@ final class SlotProtocol {
     Step<SlotState, SlotRecord> step = isLast ? close(Step.to(next)) : Step.to(next);
     return s instanceof InSlot before
             && next instanceof InSlot after
-            && !scheduler.isReady(before.run(), block.chain(), now)
-            && scheduler.isReady(after.run(), block.chain(), now)
-        ? goOn(step, now)
+            && !scheduler.isReady(before.openSlot(), block.chain(), now)
+            && scheduler.isReady(after.openSlot(), block.chain(), now)
+        ? startOrSeal(step, now)
         : step;
   }
 

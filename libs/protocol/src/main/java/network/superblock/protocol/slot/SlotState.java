@@ -32,20 +32,20 @@ public sealed interface SlotState {
   }
 
   sealed interface InSlot extends SlotState {
-    OpenSlotState run();
+    OpenSlotState openSlot();
 
     SortedMap<InstanceId, Instance> running();
 
-    InSlot with(OpenSlotState run, SortedMap<InstanceId, Instance> running);
+    InSlot with(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running);
 
     @Override
     default LedgerState ledger() {
-      return run().ledger();
+      return openSlot().ledger();
     }
 
     @Override
     default InSlot with(LedgerState next) {
-      return with(run().with(next));
+      return with(openSlot().with(next));
     }
 
     default InSlot with(OpenSlotState next) {
@@ -61,7 +61,7 @@ public sealed interface SlotState {
     default InSlot with(InstanceId id, UnaryOperator<ScpLeader> reading) {
       var next = new TreeMap<>(running());
       next.put(id, new Instance(instance(id).start(), reading.apply(instance(id).voting())));
-      return with(run(), next);
+      return with(openSlot(), next);
     }
 
     /** The instance that the chain takes part in; it is one at most. */
@@ -83,19 +83,20 @@ public sealed interface SlotState {
   sealed interface Building extends InSlot {
 
     @Override
-    default Building with(OpenSlotState run, SortedMap<InstanceId, Instance> running) {
-      return running.isEmpty() ? new Free(run) : new Locked(run, running);
+    default Building with(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running) {
+      return running.isEmpty() ? new Free(openSlot) : new Locked(openSlot, running);
     }
   }
 
-  record Free(OpenSlotState run) implements Building {
+  record Free(OpenSlotState openSlot) implements Building {
     @Override
     public SortedMap<InstanceId, Instance> running() {
       return Collections.emptySortedMap();
     }
   }
 
-  record Locked(OpenSlotState run, SortedMap<InstanceId, Instance> running) implements Building {
+  record Locked(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running)
+      implements Building {
     public Locked {
       if (running.isEmpty()) {
         throw new IllegalArgumentException("nothing is being voted on");
@@ -108,14 +109,15 @@ public sealed interface SlotState {
    * The cutover is near, so no xT starts, but running ones are still decided. Only the leader has
    * this state. Readers of the log see Free or Locked until the seal.
    */
-  record Sealing(OpenSlotState run, SortedMap<InstanceId, Instance> running) implements InSlot {
+  record Sealing(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running)
+      implements InSlot {
     public Sealing {
       running = Collections.unmodifiableSortedMap(new TreeMap<>(running));
     }
 
     @Override
-    public Sealing with(OpenSlotState nextRun, SortedMap<InstanceId, Instance> nextRunning) {
-      return new Sealing(nextRun, nextRunning);
+    public Sealing with(OpenSlotState nextOpenSlot, SortedMap<InstanceId, Instance> nextRunning) {
+      return new Sealing(nextOpenSlot, nextRunning);
     }
   }
 

@@ -20,7 +20,7 @@ import org.pcollections.TreePSet;
  * @param blamed the xTs that have spoiled a bundle in this slot and must run alone
  */
 public record WaitingOffers(
-    PMap<XtId, XtOffer> standing,
+    PMap<XtId, XtOffer> byId,
     PMap<XtId, Integer> firstAttempts,
     PMap<XtId, Integer> decisions,
     PMap<XtId, Integer> putOffs,
@@ -31,14 +31,14 @@ public record WaitingOffers(
           TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePSet.empty());
 
   List<XtOffer> byRank() {
-    return standing.values().stream().sorted(XtOffer.BY_RANK).toList();
+    return byId.values().stream().sorted(XtOffer.BY_RANK).toList();
   }
 
   /** Adds the offer unless it is used already. Above {@code limit} it drops the worst-ranked. */
   WaitingOffers with(XtOffer offer, int limit) {
     var first = firstAttempts.getOrDefault(offer.id(), offer.attempt());
     var isUsed = offer.attempt() - first < decisions.getOrDefault(offer.id(), 0);
-    var kept = isUsed ? standing : standing.plus(offer.id(), offer);
+    var kept = isUsed ? byId : byId.plus(offer.id(), offer);
     if (kept.size() > limit) {
       kept = kept.minus(Collections.max(kept.values(), XtOffer.BY_RANK).id());
     }
@@ -47,17 +47,17 @@ public record WaitingOffers(
   }
 
   WaitingOffers without(XtId xt) {
-    return new WaitingOffers(standing.minus(xt), firstAttempts, decisions, putOffs, blamed);
+    return new WaitingOffers(byId.minus(xt), firstAttempts, decisions, putOffs, blamed);
   }
 
   WaitingOffers used(List<XtId> xts) {
     return new WaitingOffers(
-        standing.minusAll(xts), firstAttempts, raised(decisions, xts), putOffs, blamed);
+        byId.minusAll(xts), firstAttempts, raised(decisions, xts), putOffs, blamed);
   }
 
   WaitingOffers putOff(List<XtId> xts, List<XtId> culprits) {
     return new WaitingOffers(
-        standing, firstAttempts, decisions, raised(putOffs, xts), blamed.plusAll(culprits));
+        byId, firstAttempts, decisions, raised(putOffs, xts), blamed.plusAll(culprits));
   }
 
   /** An xT runs alone if it was blamed in this slot, or has failed an earlier attempt. */

@@ -1,7 +1,7 @@
 package network.superblock.protocol.block;
 
 import static network.superblock.protocol.block.BlockFault.*;
-import static network.superblock.protocol.block.ChainStory.run;
+import static network.superblock.protocol.block.ChainStory.instance;
 import static network.superblock.protocol.block.SyntheticBlock.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,8 +50,8 @@ import org.junit.jupiter.api.Test;
 /** Which blocks a rollup's chain takes, and when. */
 class BlockJudgeTest {
 
-  private static final InstanceId FIRST = run(0);
-  private static final InstanceId SECOND = run(1);
+  private static final InstanceId FIRST = instance(0);
+  private static final InstanceId SECOND = instance(1);
   private static final MailboxMessage PING = message(CHAIN, PEER, "PING", "ping");
   private static final MailboxMessage PONG = message(PEER, CHAIN, "PONG", "pong");
 

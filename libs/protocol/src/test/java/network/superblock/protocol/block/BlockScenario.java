@@ -50,8 +50,8 @@ final class BlockScenario {
   private static final PairRoots BEFORE =
       new PairRoots(Vectors.hash("inbox"), Vectors.hash("outbox"));
 
-  final InstanceId firstRun = new InstanceId(new Slot(3), new SequenceNumber(4));
-  final InstanceId secondRun = new InstanceId(new Slot(3), new SequenceNumber(6));
+  final InstanceId firstInstance = new InstanceId(new Slot(3), new SequenceNumber(4));
+  final InstanceId secondInstance = new InstanceId(new Slot(3), new SequenceNumber(6));
   final XtRequest first = xt(PEER, "first");
   final XtRequest second = xt(THIRD, "second a", "second b");
   final ChainHead parent =
@@ -72,7 +72,7 @@ final class BlockScenario {
     return new ExpectedBlock(
         CHAIN,
         parent,
-        new TreeMap<>(Map.of(firstRun, Bundle.of(first), secondRun, Bundle.of(second))),
+        new TreeMap<>(Map.of(firstInstance, Bundle.of(first), secondInstance, Bundle.of(second))),
         parent.timestamp().plusSeconds(2));
   }
 
@@ -101,8 +101,8 @@ final class BlockScenario {
         new ChainHead(sealed.number(), sealed.hash(), block.timestamp, new MailboxRoots(changed)),
         new TreeMap<>(
             Map.of(
-                firstRun, new Digests(new TreeMap<>(Map.of(PEER, List.of(ofFirst)))),
-                secondRun, new Digests(new TreeMap<>(Map.of(THIRD, List.of(ofSecond)))))));
+                firstInstance, new Digests(new TreeMap<>(Map.of(PEER, List.of(ofFirst)))),
+                secondInstance, new Digests(new TreeMap<>(Map.of(THIRD, List.of(ofSecond)))))));
   }
 
   /** Puts the body in this order of its present positions, receipts alike. */

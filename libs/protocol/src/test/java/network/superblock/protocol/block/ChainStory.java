@@ -78,7 +78,7 @@ final class ChainStory {
     return new ChainStory(CheckedBy.EVIDENCE).reads(opening(SLOT, ANCHOR));
   }
 
-  static InstanceId run(int sequence) {
+  static InstanceId instance(int sequence) {
     return new InstanceId(SLOT, new SequenceNumber(sequence));
   }
 

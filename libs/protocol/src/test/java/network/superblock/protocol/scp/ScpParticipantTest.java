@@ -42,7 +42,7 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import org.junit.jupiter.api.Test;
 
-/** One run of an xT of chains A, B and C from the side of A. */
+/** One instance of an xT of chains A, B and C, from the side of A. */
 class ScpParticipantTest {
 
   private static final ChainId A = new ChainId(77777);

@@ -266,9 +266,9 @@ class SequencerTest {
     var rollup = TestRollup.inStep();
     rollup.holdClient();
     rollup.start("x");
-    var run = rollup.heldOrder();
+    var trial = rollup.heldOrder();
     rollup.blockDue();
-    assertThat(rollup.heldOrder()).isNotEqualTo(run);
+    assertThat(rollup.heldOrder()).isNotEqualTo(trial);
     rollup.releaseClient();
     rollup.assertSentUpTo(1);
     assertThat(rollup.lastSent(CandidateBlock.class).block().number().value()).isEqualTo(2);

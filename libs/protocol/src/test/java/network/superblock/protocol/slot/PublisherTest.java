@@ -91,7 +91,7 @@ class PublisherTest {
         .containsExactly(new LeaderClaim(new Term(1), "one"));
     assertThat(world.log.subList(world.log.size() - 2, world.log.size()))
         .hasExactlyElementsOfTypes(LeaderClaim.class, StartSlot.class);
-    assertThat(follower.publisher.standing()).isInstanceOf(FollowerState.class);
+    assertThat(follower.publisher.leadershipState()).isInstanceOf(FollowerState.class);
   }
 
   @Test
@@ -130,8 +130,8 @@ class PublisherTest {
     world.run(Duration.ofSeconds(2));
     one.isPaused = false;
     world.run(Duration.ofSeconds(1));
-    assertThat(one.publisher.standing()).isInstanceOf(FollowerState.class);
-    assertThat(two.publisher.standing()).isInstanceOf(LeaderState.class);
+    assertThat(one.publisher.leadershipState()).isInstanceOf(FollowerState.class);
+    assertThat(two.publisher.leadershipState()).isInstanceOf(LeaderState.class);
     assertThat(SlotScenario.logged(one.publisher.state()))
         .isEqualTo(SlotScenario.logged(two.publisher.state()));
   }
@@ -141,10 +141,10 @@ class PublisherTest {
     var one = voting();
     one.appendsOnly = Optional.of(0);
     world.run(Duration.ofSeconds(1));
-    assertThat(one.publisher.standing()).isInstanceOf(FollowerState.class);
+    assertThat(one.publisher.leadershipState()).isInstanceOf(FollowerState.class);
     one.appendsOnly = Optional.empty();
     world.run(Duration.ofSeconds(2));
-    assertThat(one.publisher.standing()).isInstanceOf(LeaderState.class);
+    assertThat(one.publisher.leadershipState()).isInstanceOf(LeaderState.class);
     assertThat(world.logged(Decided.class))
         .containsExactly(aborts(FIRST, AB, new AbortReason.LeaderChanged()));
   }

@@ -79,7 +79,8 @@ final class PublisherWorld {
 
   Optional<Replica> leader() {
     return replicas.values().stream()
-        .filter(replica -> replica.publisher.standing() instanceof LeadershipState.LeaderState)
+        .filter(
+            replica -> replica.publisher.leadershipState() instanceof LeadershipState.LeaderState)
         .findFirst();
   }
 

@@ -108,9 +108,9 @@ final class SlotScenario {
       case SlotState.InSlot s ->
           List.of(
               common,
-              s.run().nextInstance(),
-              s.run().offers().decisions(),
-              s.run().offers().blamed(),
+              s.openSlot().nextInstance(),
+              s.openSlot().offers().decisions(),
+              s.openSlot().offers().blamed(),
               s.running().keySet());
     };
   }

@@ -37,11 +37,11 @@ import network.superblock.protocol.message.XtRequest;
 public final class DecisionBenchmark implements Benchmark {
 
   private static final int XTS = 40_000;
-  private static final int STANDING_OFFERS = 768;
+  private static final int OPEN_OFFERS = 768;
   private static final int TRANSACTION_BYTES = 200;
   private static final Duration SLOT = Duration.ofMinutes(20);
 
-  private final Semaphore room = new Semaphore(STANDING_OFFERS);
+  private final Semaphore room = new Semaphore(OPEN_OFFERS);
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
@@ -110,8 +110,8 @@ public final class DecisionBenchmark implements Benchmark {
       awaitRoom(1, rollups);
       rollups.offer(offer);
     }
-    awaitRoom(STANDING_OFFERS, rollups);
-    room.release(STANDING_OFFERS);
+    awaitRoom(OPEN_OFFERS, rollups);
+    room.release(OPEN_OFFERS);
   }
 
   private void awaitRoom(int offers, ScriptedRollups rollups) throws InterruptedException {

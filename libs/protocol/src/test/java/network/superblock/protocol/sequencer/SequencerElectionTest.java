@@ -9,7 +9,7 @@ import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
 import org.junit.jupiter.api.Test;
 
-class TenureTest {
+class SequencerElectionTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
   private static final SlotSchedule SCHEDULE =
@@ -22,9 +22,9 @@ class TenureTest {
   }
 
   private static Term claimAt(Instant now) {
-    var tenure =
+    var election =
         new SequencerElection(new SequencerRules(new ChainId(1), "process", SCHEDULE, true));
-    tenure.claim(now);
-    return tenure.term();
+    election.claim(now);
+    return election.term();
   }
 }

@@ -13,7 +13,7 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 
 /**
- * One run of a bundle.
+ * One attempt at a bundle.
  *
  * @param xtId its first xT
  * @param xtCount how many xTs it has
@@ -22,7 +22,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
  * @param reason of an abort, for people
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
-public record BundleRunReport(
+public record InstanceReport(
     XtId xtId,
     int xtCount,
     SequenceNumber sequence,
@@ -32,8 +32,8 @@ public record BundleRunReport(
     Optional<String> reason,
     Optional<Instant> decidedAt) {
 
-  static BundleRunReport started(StartSc start, Instant at) {
-    return new BundleRunReport(
+  static InstanceReport started(StartSc start, Instant at) {
+    return new InstanceReport(
         start.bundle().firstId(),
         start.bundle().size(),
         start.instance().sequence(),
@@ -44,12 +44,12 @@ public record BundleRunReport(
         Optional.empty());
   }
 
-  BundleRunReport decided(SlotRecord.Decided end, Instant at) {
+  InstanceReport decided(SlotRecord.Decided end, Instant at) {
     var why =
         end.decision() instanceof Decision.Abort abort
             ? Optional.of(ReasonText.of(abort.reason()))
             : Optional.<String>empty();
-    return new BundleRunReport(
+    return new InstanceReport(
         xtId, xtCount, sequence, chains, startedAt, decisionOf(end), why, Optional.of(at));
   }
 
