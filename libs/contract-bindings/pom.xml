@@ -31,6 +31,9 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <configuration>
+          <workingDirectory>${maven.multiModuleProjectDirectory}/contracts</workingDirectory>
+        </configuration>
         <executions>
           <execution>
             <id>artifacts-match-sources</id>
@@ -40,10 +43,19 @@
             </goals>
             <configuration>
               <executable>node</executable>
-              <workingDirectory>${maven.multiModuleProjectDirectory}/contracts</workingDirectory>
-              <arguments>
-                <argument>ready.mjs</argument>
-              </arguments>
+              <commandlineArgs>scripts/ready.mjs</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>forge-test</id>
+            <phase>test</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>npm</executable>
+              <commandlineArgs>test --silent</commandlineArgs>
+              <skip>${skipTests}</skip>
             </configuration>
           </execution>
         </executions>

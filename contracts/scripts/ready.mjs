@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const root = dirname(fileURLToPath(import.meta.url));
+const root = fileURLToPath(new URL('..', import.meta.url));
 const windows = process.platform === 'win32';
 
 function digest(paths) {
@@ -46,9 +46,10 @@ once(
   'target/artifacts-checked',
   [
     'package-lock.json',
-    'compile.mjs',
+    'foundry.toml',
+    ...filesIn('scripts'),
     ...filesIn('src'),
     ...filesIn('../libs/contract-bindings/src/main/resources/contracts'),
   ],
-  () => run(process.execPath, ['compile.mjs', '--check']),
+  () => run('npm', ['run', '--silent', 'check']),
 );

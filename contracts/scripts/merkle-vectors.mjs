@@ -1,5 +1,5 @@
-// Writes src/test/resources/merkle-vectors.json: trees over (chainId, blockNumber, blockHash) with a
-// proof for each leaf, as @openzeppelin/merkle-tree makes them. The tests' oracle; the same each time.
+// Writes merkle-vectors.json for the tests of libs/contract-bindings: trees over (chainId, blockNumber, blockHash)
+// with a proof for each leaf, as @openzeppelin/merkle-tree makes them. The output is the same each time.
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -29,5 +29,5 @@ function vector(size) {
 }
 
 const here = dirname(fileURLToPath(import.meta.url));
-const target = join(here, '../resources/merkle-vectors.json');
+const target = join(here, '../../libs/contract-bindings/src/test/resources/merkle-vectors.json');
 writeFileSync(target, `${JSON.stringify(sizes.map(vector), null, 2)}\n`);

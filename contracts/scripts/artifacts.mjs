@@ -1,0 +1,69 @@
+// Copies what the Java code needs from forge's output to libs/contract-bindings, one artifact for each contract.
+// With --check it writes nothing and fails when an artifact differs.
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const artifacts = join(root, '../libs/contract-bindings/src/main/resources/contracts');
+
+function compiled() {
+  const contracts = readdirSync(join(root, 'src')).map((file) => file.replace(/\.sol$/, ''));
+  return new Map(contracts.flatMap(artifactOf));
+}
+
+/** Each source file holds one contract of its own name. An interface has no bytecode, and so no artifact. */
+function artifactOf(contract) {
+  const output = readFileSync(join(root, `target/out/${contract}.sol/${contract}.json`), 'utf8');
+  const { abi, bytecode, metadata, storageLayout } = JSON.parse(output);
+  if (bytecode.object === '0x') return [];
+  const artifact = {
+    contract,
+    compiler: metadata.compiler.version,
+    evmVersion: metadata.settings.evmVersion,
+    abi,
+    bytecode: bytecode.object,
+  };
+  if (contract === 'Mailbox') artifact.storageLayout = layoutOf(storageLayout);
+  return [[`${contract}.json`, `${JSON.stringify(artifact, null, 2)}\n`]];
+}
+
+/** The part of solc's storage layout that is stable: its type ids count syntax nodes. */
+function layoutOf(layout) {
+  return layout.storage.map(({ label, slot, offset, type }) => ({
+    label,
+    slot: Number(slot),
+    offset,
+    bytes: Number(layout.types[type].numberOfBytes),
+    type: layout.types[type].label,
+  }));
+}
+
+function committed() {
+  const names = readdirSync(artifacts).filter((name) => name.endsWith('.json'));
+  return new Map(names.map((name) => [name, readFileSync(join(artifacts, name), 'utf8')]));
+}
+
+function differences(fresh, old) {
+  const names = new Set([...fresh.keys(), ...old.keys()]);
+  return [...names].filter((name) => fresh.get(name) !== old.get(name)).sort();
+}
+
+try {
+  const fresh = compiled();
+  const old = committed();
+  const changed = differences(fresh, old);
+  if (!process.argv.includes('--check')) {
+    for (const name of changed) {
+      const path = join(artifacts, name);
+      if (fresh.has(name)) writeFileSync(path, fresh.get(name));
+      else rmSync(path);
+    }
+    console.log(`${changed.length} of ${fresh.size} artifacts changed`);
+  } else if (changed.length > 0) {
+    throw new Error(`artifacts differ from their sources: ${changed.join(', ')}; run npm run compile`);
+  }
+} catch (failure) {
+  console.error(failure.message);
+  process.exitCode = 1;
+}
