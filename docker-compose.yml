@@ -11,7 +11,8 @@ x-service: &service
   environment: { JAVA_TOOL_OPTIONS: "-XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx192m -XX:+ExitOnOutOfMemoryError" }
   volumes: ["./deploy/compose/services.yml:/etc/superblock/config/config.yml:ro", /var/lib/superblock]
   depends_on: { contracts: { condition: service_completed_successfully } }
-x-sequencer: &sequencer { <<: *service, build: { context: ., args: [SERVICE=sequencer-service] } }
+x-image: &image { context: ., dockerfile: deploy/images/service.Dockerfile }
+x-sequencer: &sequencer { <<: *service, build: { <<: *image, args: [SERVICE=sequencer-service] } }
 x-devnet: &devnet { <<: *locked, build: { context: ., dockerfile: deploy/images/devnet.Dockerfile } }
 x-anvil: &anvil
   <<: *devnet
@@ -22,12 +23,12 @@ x-anvil: &anvil
 x-healthy: &healthy { condition: service_healthy }
 
 services:
-  console: { <<: *service, build: { context: ., args: [SERVICE=console] }, ports: ["127.0.0.1:8080:8080"] }
-  slot-service: { <<: *service, build: { context: ., args: [SERVICE=slot-service] } }
-  xt-queue-service: { <<: *service, build: { context: ., args: [SERVICE=xt-queue-service] } }
-  block-store-service: { <<: *service, build: { context: ., args: [SERVICE=block-store-service] } }
-  superblock-service: { <<: *service, build: { context: ., args: [SERVICE=superblock-service] } }
-  p2p-gateway: { <<: *service, build: { context: ., args: [SERVICE=p2p-gateway] } }
+  console: { <<: *service, build: { <<: *image, args: [SERVICE=console] }, ports: ["127.0.0.1:8080:8080"] }
+  slot-service: { <<: *service, build: { <<: *image, args: [SERVICE=slot-service] } }
+  xt-queue-service: { <<: *service, build: { <<: *image, args: [SERVICE=xt-queue-service] } }
+  block-store-service: { <<: *service, build: { <<: *image, args: [SERVICE=block-store-service] } }
+  superblock-service: { <<: *service, build: { <<: *image, args: [SERVICE=superblock-service] } }
+  p2p-gateway: { <<: *service, build: { <<: *image, args: [SERVICE=p2p-gateway] } }
   sequencer-a: { <<: *sequencer, command: --spring.profiles.active=sequencer-a }
   sequencer-b: { <<: *sequencer, command: --spring.profiles.active=sequencer-b }
 

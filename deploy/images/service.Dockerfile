@@ -1,5 +1,5 @@
 # The image of one service. Build the jars first, with ./mvnw package -DskipTests.
-#   docker build --build-arg SERVICE=slot-service -t superblock-slot-service .
+#   docker build -f deploy/images/service.Dockerfile --build-arg SERVICE=slot-service -t superblock-slot-service .
 FROM eclipse-temurin:25-jdk AS layers
 ARG SERVICE
 WORKDIR /build

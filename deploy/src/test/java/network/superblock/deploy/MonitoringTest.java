@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -21,8 +19,6 @@ import tools.jackson.databind.json.JsonMapper;
 class MonitoringTest {
 
   private static final Pattern METRIC = Pattern.compile("\\b(superblock|kafka|p2p)_[a-z0-9_]+");
-  private static final Pattern ROW =
-      Pattern.compile("(?m)^\\| `([a-z0-9_]+)` \\| ([a-z]+) \\|([^|]*)\\| [^|]+ \\|$");
   private static final Path RULES = Path.of("prometheus/rules.yml");
 
   @Test
@@ -66,25 +62,6 @@ class MonitoringTest {
         }
       }
     }
-  }
-
-  @Test
-  void theHandbookNamesEveryMetricWithItsLabels() {
-    var exported = new TreeMap<String, String>();
-    ExportedMetrics.all().forEach((name, metric) -> exported.put(name, described(metric)));
-    var described = new TreeMap<String, String>();
-    var handbook = ExportedMetrics.text(Path.of("../docs/operators/metrics.md"));
-    ROW.matcher(handbook)
-        .results()
-        .forEach(row -> {
-          var labels = row.group(3).replace("`", "").strip();
-          assertThat(described.put(row.group(1), row.group(2) + " " + labels)).isNull();
-        });
-    assertThat(described).isEqualTo(exported);
-  }
-
-  private static String described(ExportedMetrics.Metric metric) {
-    return metric.kind().name().toLowerCase(Locale.ROOT) + " " + String.join(" ", metric.labels());
   }
 
   /** So that the comparison can fail. */

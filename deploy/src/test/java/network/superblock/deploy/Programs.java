@@ -26,7 +26,9 @@ public final class Programs {
    * @param directory where it runs
    */
   public static Ended run(Path directory, String... command) throws IOException {
-    assumeTrue(isOnPath(command[0]), () -> command[0] + " is not on the PATH: left out");
+    assumeTrue(
+        isOnPath(command[0]),
+        () -> command[0] + " is not on the PATH; CONTRIBUTING.md says how to install it");
     return runAnyway(directory, List.of(command));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -14,12 +15,14 @@ class RulesTest {
   private static final Path PROMETHEUS = Path.of("prometheus");
 
   @Test
+  @Tag("acceptance")
   void everyAlertFiresWhenItShouldAndNotOtherwise() throws IOException {
     var ended = Programs.run(PROMETHEUS, "promtool", "test", "rules", "rules.test.yml");
     assertThat(ended.code()).as(ended.output()).isZero();
   }
 
   @Test
+  @Tag("acceptance")
   void prometheusTakesRulesAndConfiguration() throws IOException {
     var ended = Programs.run(PROMETHEUS, "promtool", "check", "config", "prometheus.yml");
     assertThat(ended.code()).as(ended.output()).isZero();

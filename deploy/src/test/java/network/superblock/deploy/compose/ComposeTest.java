@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import network.superblock.deploy.Programs;
 import network.superblock.deploy.YamlFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Checks the compose file's form. ComposeNetworkTest in devnet runs its network. */
+/** Checks the compose file's form. ComposeNetworkTest runs its network. */
 class ComposeTest {
 
   private static final Path ROOT = Path.of("..");
@@ -17,6 +18,7 @@ class ComposeTest {
       YamlFile.read(ROOT.resolve("docker-compose.yml")).path("services");
 
   @Test
+  @Tag("acceptance")
   void dockerComposeReadsIt() throws IOException {
     var ended = Programs.run(ROOT, "docker-compose", "config", "--quiet");
     assertThat(ended.code()).as(ended.output()).isZero();

@@ -1,2 +1,2 @@
-/** Checks the compose file and the Dockerfiles without a container engine. */
+/** Checks the compose file and the images' health check without a container engine. */
 package network.superblock.deploy.compose;
