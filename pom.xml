@@ -69,6 +69,8 @@
     <module.test.seconds>2400</module.test.seconds>
     <!-- Most tests start services and wait, which is cheapest with the quick compiler alone. -->
     <test.jit.level>1</test.jit.level>
+    <!-- JaCoCo sets this in the profile coverage. -->
+    <coverage.agent/>
     <!-- With -Dtest and -am, most modules do not have the named test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
@@ -93,6 +95,7 @@
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
+    <jacoco.version>0.8.15</jacoco.version>
     <spotless.version>3.11.0</spotless.version>
     <exec-maven-plugin.version>3.6.2</exec-maven-plugin.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
@@ -400,7 +403,7 @@
             <argLine>
               -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -Xmx1g
               -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
-              --enable-native-access=ALL-UNNAMED
+              --enable-native-access=ALL-UNNAMED @{coverage.agent}
             </argLine>
             <excludedGroups>${excluded.tags}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -570,6 +573,40 @@
         <excluded.tags/>
         <module.test.seconds>0</module.test.seconds>
       </properties>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <modules>
+        <module>tests/coverage</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <configuration>
+              <propertyName>coverage.agent</propertyName>
+              <excludes>
+                <!-- The classes that protoc generates. -->
+                <exclude>**/RollupV1*</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>network.superblock.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Every history that the bounds allow keeps the invariants of docs/protocol.md. If one of its rules
  * is left out TLC finds a history that breaks them, so its silence means something.
  */
+@Tag("acceptance")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ContinuousBlocksTest {
 

@@ -1,0 +1,26 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directory: /
+    schedule: { interval: weekly }
+    groups:
+      minor-versions: { update-types: [minor, patch] }
+  - package-ecosystem: npm
+    directories:
+      - /contracts
+      - /examples
+      - /libs/ethereum-types/src/test/vectors
+      - /libs/libp2p/interop
+      - /tests/acceptance/src/test/wallets
+    schedule: { interval: weekly }
+    groups:
+      minor-versions: { update-types: [minor, patch] }
+  - package-ecosystem: pip
+    directory: /tests/acceptance/src/test/wallets
+    schedule: { interval: monthly }
+  - package-ecosystem: docker
+    directory: /deploy/images
+    schedule: { interval: monthly }
+  - package-ecosystem: github-actions
+    directory: /
+    schedule: { interval: monthly }

@@ -1,0 +1,57 @@
+name: Tests
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  schedule:
+    - cron: "17 1 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  # The first tier, with the official images of Kafka and Postgres and with a coverage report.
+  first-tier:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: actions/setup-node@v5
+        with: { node-version: 20 }
+      - run: ./mvnw verify -Pcontainers,coverage
+      - uses: actions/upload-artifact@v4
+        with: { name: coverage, path: tests/coverage/target/site/jacoco-aggregate }
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with: { name: first-tier-reports, path: "**/target/surefire-reports" }
+
+  # The first two tiers for each change, and all three at night or on request.
+  higher-tiers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    env:
+      TIER: ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && 'nightly' || 'acceptance' }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: actions/setup-node@v5
+        with: { node-version: 20 }
+      - uses: actions/setup-go@v6
+        with: { go-version: stable, cache: false }
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/superblock/geth
+          key: geth-${{ hashFiles('.ci/run') }}
+      - run: .ci/run "$TIER"
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with: { name: higher-tiers-reports, path: "**/target/surefire-reports" }
