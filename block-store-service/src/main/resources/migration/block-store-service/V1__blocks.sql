@@ -1,15 +1,9 @@
--- One row: which replica writes, and how far the topics were read.
-CREATE TABLE store (
-    epoch            bigint   NOT NULL,
-    next_slot_offset bigint   NOT NULL,
-    term             bigint   NOT NULL,
-    leader           text     NOT NULL,
-    l1_block         bigint   NOT NULL,
-    partitions       text[]   NOT NULL,
-    next_offsets     bigint[] NOT NULL,
-    pruned_event     bigint   NOT NULL
-);
-INSERT INTO store VALUES (0, 0, 0, '', 0, '{}', '{}', 0);
+-- How far the leading replica has read the topics. The epoch fences off earlier leaders.
+CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL);
+
+-- One row: how far the events were pruned.
+CREATE TABLE store (pruned_event bigint NOT NULL);
+INSERT INTO store VALUES (0);
 COMMENT ON COLUMN store.pruned_event IS 'events up to this one are not all kept';
 
 -- A rollup's chain up to its last accepted block.
@@ -26,8 +20,8 @@ COMMENT ON COLUMN chain.since IS 'the head from which this store follows the rol
 COMMENT ON COLUMN chain.head IS 'the last accepted block as a verdict, with all mailbox roots; null until a slot names the rollup';
 COMMENT ON COLUMN chain.next_sequence IS 'with next_slot: the first instance that the log may still start';
 
--- An xT that runs, or is decided 1 and in no accepted block of the rollup yet.
-CREATE TABLE run (
+-- An instance that is undecided, or is decided 1 and in no accepted block of the rollup yet.
+CREATE TABLE instance (
     chain_id       bigint  NOT NULL,
     slot           bigint  NOT NULL,
     sequence       bigint  NOT NULL,
@@ -40,9 +34,9 @@ CREATE TABLE run (
     verdict        bytea,
     PRIMARY KEY (chain_id, slot, sequence)
 );
-COMMENT ON COLUMN run.candidate IS 'the CandidateBlock that was voted on, if it is accepted';
-COMMENT ON COLUMN run.verdict IS 'that on the candidate block: it holds the messages of the xT';
-ALTER TABLE run ALTER COLUMN candidate SET STORAGE EXTERNAL;
+COMMENT ON COLUMN instance.candidate IS 'the CandidateBlock that was voted on, if it is accepted';
+COMMENT ON COLUMN instance.verdict IS 'that on the candidate block: it holds the messages of the xT';
+ALTER TABLE instance ALTER COLUMN candidate SET STORAGE EXTERNAL;
 
 -- A block or candidate block without a verdict yet.
 CREATE TABLE waiting (
@@ -58,8 +52,8 @@ CREATE TABLE waiting (
 COMMENT ON COLUMN waiting.vote IS 'that of a candidate block; 0 for a block';
 ALTER TABLE waiting ALTER COLUMN message SET STORAGE EXTERNAL;
 
--- Verdicts that may not stand in the verdict topic yet.
-CREATE TABLE untold (
+-- Verdicts that may not be in the verdict topic yet.
+CREATE TABLE unsent_verdict (
     id      bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     message bytea NOT NULL
 );
@@ -127,17 +121,25 @@ $$;
 CREATE TRIGGER tell_news AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION tell_news();
 
 -- What became of each block: the first superblock that reaches up to it settles it.
-CREATE VIEW block_standing AS
+CREATE VIEW block_finality AS
 SELECT b.chain_id, b.number, b.hash, b.parent_hash, b.slot, b.sealed_at, b.state_root,
        b.transactions_root, b.receipts_root, b.transactions, b.size, b.included_xts, b.checked_by,
        b.stored_at, s.superblock,
        CASE WHEN s.superblock IS NULL THEN 'ACCEPTED'
             WHEN s.finalized_at IS NULL THEN 'INCLUDED'
             ELSE 'FINALIZED'
-       END AS standing
+       END AS finality
   FROM block b
   LEFT JOIN LATERAL (SELECT superblock, finalized_at
                        FROM settled
                       WHERE settled.chain_id = b.chain_id AND settled.number >= b.number
                       ORDER BY settled.number
                       LIMIT 1) s ON true;
+
+-- The slot topic's last records, for the day that Kafka loses them.
+CREATE TABLE slot_record (
+    log_offset bigint      PRIMARY KEY,
+    at         timestamptz NOT NULL,
+    record     bytea       NOT NULL
+);
+COMMENT ON COLUMN slot_record.record IS 'as in Kafka: key, value and headers';

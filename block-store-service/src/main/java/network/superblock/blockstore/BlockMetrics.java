@@ -5,9 +5,9 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;
+import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
@@ -52,9 +52,14 @@ final class BlockMetrics {
     return validation.record(check);
   }
 
-  /** Measures the time from reading a block to its verdict. */
-  void told(Instant readAt) {
-    verdict.record(Duration.between(readAt, clock.instant()));
+  /** Measures how long each verdict of the step took, from the reading of its block. */
+  void stepped(ChainStep step) {
+    var readAt = step.readAt();
+    for (var effect : step.effects()) {
+      if (effect instanceof PublishVerdict(var block, _) && readAt.containsKey(block.hash())) {
+        verdict.record(Duration.between(readAt.get(block.hash()), clock.instant()));
+      }
+    }
   }
 
   void judged(BlockWithVerdict judgement) {

@@ -37,7 +37,7 @@ public record BlockReport(
     int size,
     List<XtId> includedXts,
     CheckedBy checkedBy,
-    Finality standing,
+    Finality finality,
     @Nullable SuperblockNumber superblock,
     Instant storedAt) {
 

@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.blockstore.postgres.BlockQueries;
-import network.superblock.blockstore.postgres.ChainAndBlockStore;
 import network.superblock.ethereum.Vectors;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
@@ -53,7 +53,7 @@ class BlockApiTest {
     var block = included(A);
     for (var name : List.of(block.number().toString(), block.hash().toString(), "latest")) {
       var path = "/chains/11111/blocks/" + name;
-      await().untilAsserted(() -> assertThat(get(path)).contains("\"standing\":\"INCLUDED\""));
+      await().untilAsserted(() -> assertThat(get(path)).contains("\"finality\":\"INCLUDED\""));
       assertThat(get(path)).contains(hashOf(block), "\"chainId\":11111", "\"superblock\":");
     }
     var rlp = bytes("/chains/11111/blocks/" + block.hash());
@@ -119,7 +119,7 @@ class BlockApiTest {
     await()
         .untilAsserted(() ->
             assertThat(get("/chains/11111/blocks/" + block.hash()))
-                .contains("\"standing\":\"FINALIZED\""));
+                .contains("\"finality\":\"FINALIZED\""));
   }
 
   @Test
@@ -134,7 +134,7 @@ class BlockApiTest {
       included(A);
       var inAYear = Instant.now().plus(Duration.ofDays(365));
       var retention = store.bean(BlockStoreProperties.class).retention();
-      assertThat(store.bean(ChainAndBlockStore.class).prune(retention, inAYear)).isZero();
+      assertThat(store.bean(BlockArchive.class).prune(retention, inAYear)).isZero();
       assertThat(bytes(old).statusCode()).isEqualTo(200);
 
       store.restartWithRetention("1ms");
@@ -152,9 +152,9 @@ class BlockApiTest {
     var last = publisher.superblock();
     var block = included(A);
     var path = "/chains/11111/blocks/" + block.hash();
-    await().untilAsserted(() -> assertThat(get(path)).contains("\"standing\":\"INCLUDED\""));
+    await().untilAsserted(() -> assertThat(get(path)).contains("\"finality\":\"INCLUDED\""));
     publisher.rollBackTo(last);
-    await().untilAsserted(() -> assertThat(get(path)).contains("\"standing\":\"ACCEPTED\""));
+    await().untilAsserted(() -> assertThat(get(path)).contains("\"finality\":\"ACCEPTED\""));
   }
 
   @Test
@@ -209,7 +209,7 @@ class BlockApiTest {
     var path = "/chains/" + rollup.chain() + "/blocks/" + block.hash();
     await()
         .atMost(Duration.ofSeconds(60))
-        .untilAsserted(() -> assertThat(get(path)).contains("\"standing\":\"INCLUDED\""));
+        .untilAsserted(() -> assertThat(get(path)).contains("\"finality\":\"INCLUDED\""));
     return block;
   }
 

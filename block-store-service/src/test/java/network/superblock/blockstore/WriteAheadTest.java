@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import network.superblock.blockstore.postgres.ChainAndBlockStore;
+import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.service.failpoint.HeldPoint;
@@ -51,7 +51,7 @@ class WriteAheadTest {
     store.bean(LeaderElection.class).stop();
     store
         .bean(DatabaseClient.class)
-        .sql("INSERT INTO untold (message) SELECT verdict FROM block WHERE hash = $1")
+        .sql("INSERT INTO unsent_verdict (message) SELECT verdict FROM block WHERE hash = $1")
         .bind(0, ByteBuffer.wrap(block.hash().toArray()))
         .then()
         .block();
@@ -63,9 +63,6 @@ class WriteAheadTest {
   }
 
   private boolean isRecorded(L2Block block) {
-    return store
-        .bean(ChainAndBlockStore.class)
-        .acceptanceOf(block.chain(), block.hash())
-        .isPresent();
+    return store.bean(BlockArchive.class).acceptanceOf(block.chain(), block.hash()).isPresent();
   }
 }

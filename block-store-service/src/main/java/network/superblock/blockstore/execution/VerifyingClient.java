@@ -6,7 +6,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import network.superblock.blockstore.postgres.ChainAndBlockStore;
+import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
@@ -33,14 +33,14 @@ final class VerifyingClient implements AutoCloseable {
 
   private final ChainId chain;
   private final ExecutionClient client;
-  private final ChainAndBlockStore store;
+  private final BlockArchive archive;
   private final ExecutorService tasks;
   private volatile Optional<String> trouble = Optional.empty();
 
-  VerifyingClient(ChainId chain, ExecutionClient client, ChainAndBlockStore store) {
+  VerifyingClient(ChainId chain, ExecutionClient client, BlockArchive archive) {
     this.chain = chain;
     this.client = client;
-    this.store = store;
+    this.archive = archive;
     this.tasks =
         Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("verifying-client-" + chain).factory());
@@ -117,7 +117,7 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   private Optional<L2Block> parentOf(L2Block block) {
-    return store.find(chain, block.parentHash());
+    return archive.find(chain, block.parentHash());
   }
 
   private static Payload payload(L2Block block) {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.superblock.blockstore.BlockStoreProperties;
-import network.superblock.blockstore.postgres.ChainAndBlockStore;
+import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
@@ -47,7 +47,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
   VerifyingClients(
       BlockStoreProperties settings,
-      ChainAndBlockStore store,
+      BlockArchive archive,
       RegistryReader registry,
       CallGuardFactory guards,
       InstantSource clock,
@@ -61,7 +61,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
           var engine =
               new JsonRpcClient(client.engine(), client.timeout(), LARGEST_ANSWER, guard, token);
           clients.put(
-              chain, new VerifyingClient(chain, new GethClient(engine, engine, chain), store));
+              chain, new VerifyingClient(chain, new GethClient(engine, engine, chain), archive));
         });
     this.registry = registry;
     this.meters = meters;

@@ -18,9 +18,9 @@ public interface BlockQueries extends Repository<BlockReport, Hash32> {
   String REPORTS =
       """
       SELECT chain_id, number, hash, parent_hash, slot, sealed_at AS timestamp, state_root,
-             transactions_root, receipts_root, transactions, size, checked_by, standing, superblock,
+             transactions_root, receipts_root, transactions, size, checked_by, finality, superblock,
              stored_at, ARRAY(SELECT decode(substr(unnest(included_xts), 3), 'hex')) AS included_xts
-      FROM block_standing WHERE chain_id = :chain
+      FROM block_finality WHERE chain_id = :chain
       """;
 
   record BlockBody(L2Block message, BlockVerdict verdict) {}

@@ -17,11 +17,11 @@ import network.superblock.protocol.block.ChainState.Known;
 /** The rows in which the rollups' current states differ from the stored ones. */
 public final class ChainChanges {
 
-  record RunKey(ChainId chainId, Slot slot, SequenceNumber sequence) {}
+  record InstanceKey(ChainId chainId, Slot slot, SequenceNumber sequence) {}
 
   final List<ChainRow> chains = new ArrayList<>();
-  final List<BundleAndCandidateBlockRow> runs = new ArrayList<>();
-  final List<RunKey> endedRuns = new ArrayList<>();
+  final List<InstanceRow> instances = new ArrayList<>();
+  final List<InstanceKey> endedInstances = new ArrayList<>();
   final List<WaitingBlockRow> waiting = new ArrayList<>();
   final List<WaitingBlockRow.Key> judged = new ArrayList<>();
 
@@ -33,23 +33,23 @@ public final class ChainChanges {
         continue;
       }
       chains.add(ChainRow.of(after));
-      compareRuns(state.chain(), runsOf(before), runsOf(after));
+      compareInstances(state.chain(), instancesOf(before), instancesOf(after));
       compareWaiting(waitingOf(before), waitingOf(after));
     }
   }
 
-  private void compareRuns(
+  private void compareInstances(
       ChainId chain,
       Map<InstanceId, BundleProgress> before,
       Map<InstanceId, BundleProgress> after) {
-    after.forEach((instance, run) -> {
-      if (!run.equals(before.get(instance))) {
-        runs.add(BundleAndCandidateBlockRow.of(chain, instance, run));
+    after.forEach((instance, progress) -> {
+      if (!progress.equals(before.get(instance))) {
+        instances.add(InstanceRow.of(chain, instance, progress));
       }
     });
     for (var id : before.keySet()) {
       if (!after.containsKey(id)) {
-        endedRuns.add(new RunKey(chain, id.slot(), id.sequence()));
+        endedInstances.add(new InstanceKey(chain, id.slot(), id.sequence()));
       }
     }
   }
@@ -74,7 +74,7 @@ public final class ChainChanges {
     return state instanceof Executing executing ? executing.interrupted() : state;
   }
 
-  private static Map<InstanceId, BundleProgress> runsOf(ChainState state) {
+  private static Map<InstanceId, BundleProgress> instancesOf(ChainState state) {
     return state instanceof Known known ? known.xts() : Map.of();
   }
 

@@ -49,15 +49,14 @@ record ChainRow(
         known.next().sequence());
   }
 
-  ChainState state(
-      Collection<BundleAndCandidateBlockRow> runs, Collection<WaitingBlockRow> blocks) {
+  ChainState state(Collection<InstanceRow> instances, Collection<WaitingBlockRow> blocks) {
     var waiting = blocks.stream().map(WaitingBlockRow::sent).toList();
     if (head == null) {
       return new Unknown(chainId, term, waiting);
     }
     var xts = new TreeMap<InstanceId, BundleProgress>();
-    for (var row : runs) {
-      xts.put(row.start().instance(), row.run());
+    for (var row : instances) {
+      xts.put(row.start().instance(), row.progress());
     }
     var next = new InstanceId(requireNonNull(nextSlot), requireNonNull(nextSequence));
     return new Known(chainId, term, requireNonNull(since), head.head(), next, xts, waiting);

@@ -50,7 +50,7 @@ public final class BlockStore {
     private long place;
     private final IdentityHashMap<L2Block, ProtocolMessage> received = new IdentityHashMap<>();
     private final Map<ProtocolMessage, BlockVerdict> verdicts = new HashMap<>();
-    private final List<BlockVerdict> untold = new ArrayList<>();
+    private final List<BlockVerdict> unsentVerdicts = new ArrayList<>();
 
     Rollup(ChainId chain, ChainRules rules) {
       judge = new BlockJudge(rules);
@@ -92,7 +92,7 @@ public final class BlockStore {
           .of(chain)
           .watch(message -> {
             if (message instanceof BlockVerdict verdict) {
-              of(chain).untold.remove(verdict);
+              of(chain).unsentVerdicts.remove(verdict);
             }
           });
     }
@@ -103,7 +103,7 @@ public final class BlockStore {
     process = Optional.of(next);
     readingOn.clear();
     rollups.forEach((chain, rollup) -> {
-      for (var verdict : rollup.untold) {
+      for (var verdict : rollup.unsentVerdicts) {
         topics.verdicts().of(chain).send(next, verdict);
       }
       carryOut(chain, rollup.judge.resume(rollup.state));
@@ -196,7 +196,7 @@ public final class BlockStore {
       }
       blocks.put(block.hash(), block);
     }
-    rollup.untold.add(verdict);
+    rollup.unsentVerdicts.add(verdict);
     topics.verdicts().of(verdict.chain()).send(running(), verdict);
   }
 

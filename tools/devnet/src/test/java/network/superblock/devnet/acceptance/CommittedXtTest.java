@@ -185,7 +185,7 @@ class CommittedXtTest {
         Await.within(LIMIT)
             .until(
                 () -> network.storedBlock(chain, number),
-                block -> block.get("standing").asString().equals("FINALIZED"));
+                block -> block.get("finality").asString().equals("FINALIZED"));
     assertThat(stored.get("hash")).isEqualTo(receipt.get("blockHash"));
     assertThat(stored.get("superblock").asLong()).isEqualTo(superblock.get("number").asLong());
   }

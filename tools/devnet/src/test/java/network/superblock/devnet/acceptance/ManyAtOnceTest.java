@@ -120,9 +120,9 @@ class ManyAtOnceTest {
             Await.within(LIMIT)
                 .until(
                     () -> network.storedBlock(rollup.chain(), number),
-                    block -> !block.get("standing").asString().equals("ACCEPTED"));
+                    block -> !block.get("finality").asString().equals("ACCEPTED"));
         assertThat(stored.get("hash")).isEqualTo(rollup.block(number).get("hash"));
-        assertThat(stored.get("standing").asString()).isIn("INCLUDED", "FINALIZED");
+        assertThat(stored.get("finality").asString()).isIn("INCLUDED", "FINALIZED");
       }
     }
   }

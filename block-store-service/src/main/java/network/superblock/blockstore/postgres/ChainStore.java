@@ -7,15 +7,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.BlockWithVerdict;
 import network.superblock.blockstore.SettlementChange;
-import network.superblock.blockstore.postgres.BlockQueries.BlockBody;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Hash32;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.block.ChainState;
@@ -23,8 +20,6 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
-import network.superblock.protocol.message.CandidateBlock;
-import network.superblock.protocol.message.L2Block;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions;
 import network.superblock.service.postgres.TopicPositions.Lease;
@@ -33,32 +28,31 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Stores the rollups' chains and accepted blocks for the leading replica. All calls block. */
+/**
+ * Stores the rollups' chains as the leading replica judges them, and restores them for the next
+ * leader. All calls block.
+ */
 @Component
-public final class ChainAndBlockStore {
+public final class ChainStore {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
   // A block may take 18 MiB as hex, and a jsonb value holds at most 256 MiB.
   private static final int BLOCKS_PER_STATEMENT = 4;
 
   private record SettledRow(ChainId chainId, SuperblockNumber superblock, BlockNumber number) {}
 
-  private final ChainAndBlockStatements rows;
-  private final BlockQueries blocks;
-  private final SlotLogRepository slotLog;
+  private final ChainRepository rows;
+  private final BlockRepository blocks;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
 
-  ChainAndBlockStore(
-      ChainAndBlockStatements rows,
-      BlockQueries blocks,
-      SlotLogRepository slotLog,
+  ChainStore(
+      ChainRepository rows,
+      BlockRepository blocks,
       TopicPositions positions,
       TransactionalOperator transactions) {
     this.rows = rows;
     this.blocks = blocks;
-    this.slotLog = slotLog;
     this.positions = positions;
     this.transactions = transactions;
   }
@@ -68,21 +62,22 @@ public final class ChainAndBlockStore {
   }
 
   public Map<ChainId, ChainState> chains() {
-    var runs = result(rows.runs(null).collectMultimap(BundleAndCandidateBlockRow::chainId));
+    var instances = result(rows.instances(null).collectMultimap(InstanceRow::chainId));
     var waiting = result(rows.waiting().collectMultimap(WaitingBlockRow::chainId));
     var states = new TreeMap<ChainId, ChainState>();
     for (var row : result(rows.chains().collectList())) {
       var id = row.chainId();
       states.put(
-          id, row.state(runs.getOrDefault(id, List.of()), waiting.getOrDefault(id, List.of())));
+          id,
+          row.state(instances.getOrDefault(id, List.of()), waiting.getOrDefault(id, List.of())));
     }
     return states;
   }
 
   /** Lists the verdicts that may not be in Kafka yet. */
-  public List<BlockVerdict> untold() {
+  public List<BlockVerdict> unsentVerdicts() {
     return result(
-        rows.untold().map(ChainAndBlockStatements.UnsentVerdictRow::message).collectList());
+        rows.unsentVerdicts().map(ChainRepository.UnsentVerdictRow::message).collectList());
   }
 
   /**
@@ -112,55 +107,27 @@ public final class ChainAndBlockStore {
             positions.save(lease, position),
             rows.save(
                 new JsonRows(changes.chains),
-                new JsonRows(changes.endedRuns),
+                new JsonRows(changes.endedInstances),
                 new JsonRows(changes.judged),
                 JsonRows.of(judgements, BlockWithVerdict::verdict),
                 new JsonRows(events)),
-            chunks(changes.runs).concatMap(rows::saveRuns),
+            chunks(changes.instances).concatMap(rows::saveInstances),
             chunks(changes.waiting).concatMap(rows::addWaiting),
-            chunks(accepted).concatMap(rows::addBlocks),
+            chunks(accepted).concatMap(blocks::add),
             Flux.fromIterable(settlements).concatMap(change -> apply(change, now)));
     transactions.transactional(work).blockLast(TIMEOUT);
-  }
-
-  /** Finds the verdict that accepted a block. */
-  public Optional<BlockVerdict> acceptanceOf(ChainId chain, Hash32 hash) {
-    return blocks.body(chain, hash).map(BlockBody::verdict).blockOptional(TIMEOUT);
-  }
-
-  /** Finds an accepted block, or an accepted candidate block whose xT no block holds yet. */
-  public Optional<L2Block> find(ChainId chain, Hash32 hash) {
-    var candidates =
-        rows.runs(chain)
-            .flatMap(run -> Mono.justOrEmpty(run.candidate()))
-            .map(CandidateBlock::block);
-    return blocks
-        .body(chain, hash)
-        .map(BlockBody::message)
-        .switchIfEmpty(candidates.filter(block -> block.hash().equals(hash)).next())
-        .blockOptional(TIMEOUT);
-  }
-
-  /**
-   * Deletes old rows, and returns the number of deleted blocks. A retention of 0 keeps all blocks.
-   */
-  public long prune(Duration retention, Instant now) {
-    var isShorter = retention.isPositive() && retention.compareTo(SLOT_LOG_RETENTION) < 0;
-    // There is no timeout: the first run after the retention was lowered may take long.
-    slotLog.keepLast((isShorter ? retention : SLOT_LOG_RETENTION).toSeconds()).block();
-    return retention.isZero() ? 0 : requireNonNull(rows.prune(now.minus(retention)).block());
   }
 
   private Mono<Void> apply(SettlementChange change, Instant now) {
     return switch (change) {
       case SettlementChange.Built(var superblock, var heads) ->
-          rows.settle(
+          blocks.settle(
               JsonRows.of(
                   heads.entrySet(),
                   head -> new SettledRow(head.getKey(), superblock, head.getValue().number())),
               now);
-      case SettlementChange.RolledBack(var lastValid) -> rows.rollBack(lastValid, now);
-      case SettlementChange.Finalized(var superblock) -> rows.markFinal(superblock, now);
+      case SettlementChange.RolledBack(var lastValid) -> blocks.rollBack(lastValid, now);
+      case SettlementChange.Finalized(var superblock) -> blocks.markFinal(superblock, now);
     };
   }
 

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import network.superblock.embedded.postgres.PostgresDatabase;
@@ -31,7 +30,6 @@ import network.superblock.protocol.block.ChainState.Executing;
 import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.block.SyntheticBlock;
-import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.mailbox.MailboxRoots;
@@ -47,42 +45,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What a replica has kept, the next one finds. */
-class ChainAndBlockStoreTest {
+class ChainStoreTest {
 
   private static final ChainId CHAIN = SyntheticBlock.CHAIN;
   private static final Instant AT = Instant.ofEpochSecond(1_700_000_000, 123_456_000);
 
-  private static final PostgresDatabase DATABASE =
-      SharedPostgres.databaseOf(ChainAndBlockStoreTest.class);
+  private static final PostgresDatabase DATABASE = SharedPostgres.databaseOf(ChainStoreTest.class);
   private final TestRepositories database = new TestRepositories(DATABASE, "block-store-service");
-  private final ChainAndBlockStore store =
-      new ChainAndBlockStore(
-          database.of(ChainAndBlockStatements.class),
-          database.of(BlockQueries.class),
-          database.of(SlotLogRepository.class),
+  private final ChainStore store =
+      new ChainStore(
+          database.of(ChainRepository.class),
+          database.of(BlockRepository.class),
           database.positions(),
           database.transactions());
 
   @AfterEach
   void close() {
     database.close();
-  }
-
-  @Test
-  void keepsItsPositionInAnUpgrade() {
-    database.migrateTo("2");
-    database
-        .client()
-        .sql(
-            "UPDATE store SET next_slot_offset = 5, term = 4, leader = 'a', l1_block = 9, partitions = '{p}', next_offsets = '{7}'")
-        .then()
-        .block();
-
-    var position = takeOver().position();
-
-    assertThat(position.slot())
-        .isEqualTo(new SlotLogPosition(5, Optional.of(new Leader(new Term(4), "a")), 9));
-    assertThat(position.others().next()).containsExactly(entry("p", 7L));
   }
 
   @Test
@@ -156,9 +135,9 @@ class ChainAndBlockStoreTest {
 
     var known =
         (Function<List<? extends BundleProgress>, Known>)
-            runs -> {
+            instances -> {
               var xts = new TreeMap<InstanceId, BundleProgress>();
-              runs.forEach(run -> xts.put(instance, run));
+              instances.forEach(progress -> xts.put(instance, progress));
               return new Known(CHAIN, term, anchor.number(), anchor, next, xts, List.of(waits));
             };
     var committed = known.apply(List.of(new BundleProgress.Committed(bundle, voted)));

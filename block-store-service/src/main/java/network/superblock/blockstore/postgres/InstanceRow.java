@@ -19,11 +19,11 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the table {@code run}.
+ * A row of the table {@code instance}: how far one instance has come on one rollup.
  *
  * @param verdict carries only the digests of the xT's messages
  */
-record BundleAndCandidateBlockRow(
+record InstanceRow(
     ChainId chainId,
     Slot slot,
     SequenceNumber sequence,
@@ -35,26 +35,26 @@ record BundleAndCandidateBlockRow(
     @Nullable Instant candidateAt,
     @Nullable CandidateAccepted verdict) {
 
-  static BundleAndCandidateBlockRow of(ChainId chain, InstanceId instance, BundleProgress run) {
+  static InstanceRow of(ChainId chain, InstanceId instance, BundleProgress progress) {
     var candidate =
-        switch (run) {
+        switch (progress) {
           case BundleProgress.VotedOn voted -> voted.candidate();
           case BundleProgress.Committed committed -> committed.candidate();
           case BundleProgress.Started _, BundleProgress.Inherited _ -> null;
         };
     var digests =
-        switch (run) {
+        switch (progress) {
           case BundleProgress.VotedOn voted -> voted.candidate().digests();
           case BundleProgress.Owed owed -> owed.digests();
           case BundleProgress.Started _ -> null;
         };
-    return new BundleAndCandidateBlockRow(
+    return new InstanceRow(
         chain,
         instance.slot(),
         instance.sequence(),
-        new StartSc(instance, run.bundle()),
-        run instanceof BundleProgress.Started started ? started.released().value() : 0,
-        run instanceof BundleProgress.Owed,
+        new StartSc(instance, progress.bundle()),
+        progress instanceof BundleProgress.Started started ? started.released().value() : 0,
+        progress instanceof BundleProgress.Owed,
         candidate == null ? null : candidate.sent().candidate(),
         candidate == null ? null : candidate.sent().term(),
         candidate == null ? null : candidate.sent().at(),
@@ -64,7 +64,7 @@ record BundleAndCandidateBlockRow(
                 chain, instance, new VoteNumber(1), Hash32.ZERO, digests, CheckedBy.EVIDENCE));
   }
 
-  BundleProgress run() {
+  BundleProgress progress() {
     var bundle = start.bundle();
     if (verdict == null) {
       return new BundleProgress.Started(bundle, new VoteNumber(released));

@@ -1,0 +1,73 @@
+package network.superblock.blockstore;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.Step;
+import network.superblock.protocol.block.ChainEffect;
+import network.superblock.protocol.block.ChainInput;
+import network.superblock.protocol.block.ChainState;
+
+/**
+ * Holds the state of every rollup's chain, and steps it with the rollup's judge. It stores and
+ * sends nothing. Confined to the loop's thread.
+ */
+final class ChainStates {
+
+  private final BlockJudgeFactory judges;
+  private final SortedMap<ChainId, ChainState> states;
+
+  ChainStates(BlockJudgeFactory judges, Map<ChainId, ChainState> stored) {
+    this.judges = judges;
+    this.states = new TreeMap<>(stored);
+  }
+
+  Set<ChainId> known() {
+    return states.keySet();
+  }
+
+  Collection<ChainState> all() {
+    return states.values();
+  }
+
+  /** Says whether the rollup's verifying client is executing a block, not a candidate block. */
+  boolean isCatchingUp(ChainId chain) {
+    return states.get(chain) instanceof ChainState.Executing(_, ChainInput.BlockSent _, _);
+  }
+
+  /** Continues what the previous leader's judges had begun. */
+  List<ChainStep> resume() {
+    return apply(
+        states.values().stream()
+            .map(state -> new ChainStep(state, List.of(), judges.of(state.chain()).resume(state)))
+            .toList());
+  }
+
+  /** Gives each rollup's judge its inputs, in order. */
+  List<ChainStep> judge(SortedMap<ChainId, List<ChainInput>> inputs) {
+    // A block takes milliseconds to check, and rollups do not depend on each other.
+    return apply(
+        inputs.entrySet().parallelStream()
+            .map(each -> step(each.getKey(), each.getValue()))
+            .toList());
+  }
+
+  private ChainStep step(ChainId chain, List<ChainInput> inputs) {
+    var judge = judges.of(chain);
+    var before = states.getOrDefault(chain, ChainState.unknown(chain));
+    var step = Step.<ChainState, ChainEffect>to(before);
+    for (var input : inputs) {
+      step = step.then(state -> judge.on(state, input));
+    }
+    return new ChainStep(before, inputs, step);
+  }
+
+  private List<ChainStep> apply(List<ChainStep> steps) {
+    steps.forEach(each -> states.put(each.chain(), each.step().state()));
+    return steps;
+  }
+}

@@ -1,0 +1,39 @@
+package network.superblock.blockstore;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Step;
+import network.superblock.protocol.block.ChainEffect;
+import network.superblock.protocol.block.ChainInput;
+import network.superblock.protocol.block.ChainInput.Sent;
+import network.superblock.protocol.block.ChainState;
+
+/** What one rollup's judge made of a batch of inputs. */
+record ChainStep(ChainState before, List<ChainInput> inputs, Step<ChainState, ChainEffect> step) {
+
+  ChainId chain() {
+    return before.chain();
+  }
+
+  List<ChainEffect> effects() {
+    return step.effects();
+  }
+
+  /** Returns when each block was read that waited before this step or came with it, by its hash. */
+  Map<Hash32, Instant> readAt() {
+    var readAt = new HashMap<Hash32, Instant>();
+    for (var sent : before.waiting()) {
+      readAt.put(sent.block().hash(), sent.at());
+    }
+    for (var input : inputs) {
+      if (input instanceof Sent sent) {
+        readAt.putIfAbsent(sent.block().hash(), sent.at());
+      }
+    }
+    return readAt;
+  }
+}

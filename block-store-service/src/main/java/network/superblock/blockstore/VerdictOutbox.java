@@ -1,0 +1,163 @@
+package network.superblock.blockstore;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.blockstore.postgres.BlockArchive;
+import network.superblock.blockstore.postgres.ChainChanges;
+import network.superblock.blockstore.postgres.ChainStore;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.log.LogPosition;
+import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.postgres.TopicPositions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Makes verdicts durable: it stores them, with all state before them and the position in the
+ * topics, and only then sends them. It holds the store's lease for one leadership. Confined to the
+ * loop's thread.
+ */
+final class VerdictOutbox {
+
+  private static final Logger log = LoggerFactory.getLogger(VerdictOutbox.class);
+  private static final int VERDICTS_PER_TRANSACTION = 128;
+
+  private final ChainStore store;
+  private final TopicPositions.Lease lease;
+  private final BlockArchive archive;
+  private final VerdictSender sender;
+  private final BlockMetrics metrics;
+  private final Map<ChainId, ChainState> stored;
+  private final List<BlockWithVerdict> unstored = new ArrayList<>();
+  private final List<BlockVerdict> repeated = new ArrayList<>();
+  private final List<SettlementChange> settlements = new ArrayList<>();
+  private boolean isStoringDue;
+
+  /** {@code stored} is what the store held when the lease began. */
+  VerdictOutbox(
+      ChainStore store,
+      TopicPositions.Lease lease,
+      Map<ChainId, ChainState> stored,
+      BlockArchive archive,
+      VerdictSender sender,
+      BlockMetrics metrics) {
+    this.store = store;
+    this.lease = lease;
+    this.stored = new HashMap<>(stored);
+    this.archive = archive;
+    this.sender = sender;
+    this.metrics = metrics;
+  }
+
+  /** Sends the verdicts that the previous leader stored and may not have sent. */
+  void resend() throws InterruptedException {
+    sender.send(store.unsentVerdicts());
+  }
+
+  void add(BlockWithVerdict judgement) {
+    acceptedBefore(judgement.verdict())
+        .ifPresentOrElse(repeated::add, () -> unstored.add(judgement));
+  }
+
+  void add(SettlementChange settlement) {
+    settlements.add(settlement);
+  }
+
+  /** Makes the next flush store the chains and the position, even if there is no verdict. */
+  void requireStoring() {
+    isStoringDue = true;
+  }
+
+  /**
+   * Says whether to gather more verdicts before a flush. After an outage a verifying client answers
+   * block by block, and one transaction for each would be slow. The next tick stores the rest.
+   */
+  boolean mayGather(ChainStates chains) {
+    return !isStoringDue
+        && repeated.isEmpty()
+        && settlements.isEmpty()
+        && unstored.size() < VERDICTS_PER_TRANSACTION
+        && unstored.stream()
+            .allMatch(each ->
+                each.verdict() instanceof Accepted && chains.isCatchingUp(each.block().chain()));
+  }
+
+  /** Stores what was added, in one transaction, and then sends the verdicts. */
+  void flush(ChainStates chains, LogPosition position, Instant now) throws InterruptedException {
+    if (isStoringDue || !unstored.isEmpty() || !settlements.isEmpty()) {
+      store.save(
+          lease, position, new ChainChanges(stored, chains.all()), unstored, settlements, now);
+      chains.all().forEach(state -> stored.put(state.chain(), state));
+    }
+    if (!unstored.isEmpty()) {
+      Failpoints.reach("block-store.verdict-recorded");
+    }
+    unstored.forEach(this::report);
+    sender.send(
+        Stream.concat(unstored.stream().map(BlockWithVerdict::verdict), repeated.stream())
+            .toList());
+    if (!unstored.isEmpty()) {
+      Failpoints.reach("block-store.verdict-sent");
+    }
+    unstored.clear();
+    repeated.clear();
+    settlements.clear();
+    isStoringDue = false;
+  }
+
+  /** A repeated block gets its earlier acceptance again, instead of a rejection. */
+  private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) {
+    if (!(verdict instanceof Rejected rejected)
+        || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) {
+      return Optional.empty();
+    }
+    for (var earlier : unstored) {
+      if (earlier.verdict() instanceof Accepted accepted
+          && accepted.chain().equals(rejected.chain())
+          && accepted.hash().equals(rejected.hash())) {
+        return Optional.of(accepted);
+      }
+    }
+    return archive.acceptanceOf(rejected.chain(), rejected.hash());
+  }
+
+  private void report(BlockWithVerdict judgement) {
+    var block = judgement.block();
+    metrics.judged(judgement);
+    switch (judgement.verdict()) {
+      case Accepted accepted ->
+          log.atLevel(accepted.xts().isEmpty() ? Level.DEBUG : Level.INFO)
+              .log(
+                  "chain {}: block {} accepted, with xTs {}",
+                  block.chain(),
+                  block.number(),
+                  accepted.xts());
+      case CandidateAccepted accepted ->
+          log.info(
+              "chain {}: candidate block {} for {} accepted",
+              block.chain(),
+              block.number(),
+              accepted.instance());
+      case Rejected rejected ->
+          log.warn(
+              "chain {}: block {} {} rejected, {}: {}",
+              block.chain(),
+              block.number(),
+              block.hash(),
+              rejected.reason(),
+              rejected.detail());
+    }
+  }
+}
