@@ -78,7 +78,7 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
-      <artifactId>testkit</artifactId>
+      <artifactId>embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -28,6 +28,12 @@
       <groupId>network.superblock</groupId>
       <artifactId>messages</artifactId>
     </dependency>
+    <!-- Optional, so that the tests of the command line run without Spring's web stack. -->
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

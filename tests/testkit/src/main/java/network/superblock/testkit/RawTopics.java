@@ -3,12 +3,23 @@ package network.superblock.testkit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import network.superblock.ethereum.Bytes;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeVerifier;
+import network.superblock.messages.envelope.SignedRecord;
+import network.superblock.messages.envelope.Verification;
+import network.superblock.messages.log.ReceivedRecord;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -16,9 +27,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
 /** A broker's topics as bytes, as an intruder or a faulty client would write them. */
 public final class RawTopics implements AutoCloseable {
@@ -36,6 +51,8 @@ public final class RawTopics implements AutoCloseable {
             Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
                 bootstrapServers,
+                ProducerConfig.LINGER_MS_CONFIG,
+                0,
                 ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
                 LARGEST),
             new ByteArraySerializer(),
@@ -69,6 +86,86 @@ public final class RawTopics implements AutoCloseable {
       }
     }
     return found;
+  }
+
+  /** Returns the records of a topic that the verifier accepts, partition by partition. */
+  public List<ReceivedRecord> read(Topic topic, EnvelopeVerifier verifier) {
+    var accepted = new ArrayList<ReceivedRecord>();
+    for (var record : read(topic.topicName())) {
+      var headers = new ArrayList<SignedRecord.Header>();
+      record
+          .headers()
+          .forEach(h -> headers.add(new SignedRecord.Header(h.key(), bytes(h.value()))));
+      var signed = new SignedRecord(topic, bytes(record.key()), headers, bytes(record.value()));
+      if (verifier.verify(signed) instanceof Verification.Verified valid) {
+        accepted.add(
+            new ReceivedRecord(
+                topic,
+                record.partition(),
+                record.offset(),
+                Instant.ofEpochMilli(record.timestamp()),
+                valid.sender(),
+                valid.term(),
+                valid.message()));
+      }
+    }
+    return accepted;
+  }
+
+  /**
+   * Deletes all records of a topic, as retention does.
+   *
+   * @return the offset that the next record of its first partition gets
+   */
+  public long truncate(String topic) {
+    try (var admin = admin()) {
+      var ends = ends(admin, List.of(topic));
+      var deletions = new HashMap<TopicPartition, RecordsToDelete>();
+      ends.forEach((partition, end) -> deletions.put(partition, RecordsToDelete.beforeOffset(end)));
+      var _ = answer(admin.deleteRecords(deletions).all());
+      return Objects.requireNonNull(ends.get(new TopicPartition(topic, 0)));
+    }
+  }
+
+  /** Waits until every partition of the network's topics has a leader that answers. */
+  void awaitLeaders() {
+    var names = new ArrayList<String>();
+    for (var topic : Topic.values()) {
+      names.addAll(List.of(topic.topicName(), topic.deadLetterTopicName()));
+    }
+    try (var admin = admin()) {
+      Awaitility.await("the topics' leaders")
+          .atMost(TestNetwork.PATIENCE)
+          .pollDelay(Duration.ZERO)
+          .dontCatchUncaughtExceptions()
+          .ignoreExceptionsMatching(failure -> failure.getCause() instanceof RetriableException)
+          .until(() -> !ends(admin, names).isEmpty());
+    }
+  }
+
+  /** Opens an admin client, which the caller must close. */
+  public Admin admin() {
+    return Admin.create(Map.of("bootstrap.servers", bootstrapServers));
+  }
+
+  private static Map<TopicPartition, Long> ends(Admin admin, List<String> topics) {
+    var query = new HashMap<TopicPartition, OffsetSpec>();
+    for (var topic : answer(admin.describeTopics(topics).allTopicNames()).values()) {
+      for (var each : topic.partitions()) {
+        query.put(new TopicPartition(topic.name(), each.partition()), OffsetSpec.latest());
+      }
+    }
+    var ends = new HashMap<TopicPartition, Long>();
+    answer(admin.listOffsets(query).all()).forEach((each, end) -> ends.put(each, end.offset()));
+    return ends;
+  }
+
+  private static <T> T answer(KafkaFuture<T> question) {
+    return question.toCompletionStage().toCompletableFuture().join();
+  }
+
+  private static Bytes bytes(byte @Nullable [] value) {
+    return value == null ? Bytes.EMPTY : Bytes.of(value);
   }
 
   /**
@@ -129,9 +226,20 @@ public final class RawTopics implements AutoCloseable {
     }
   }
 
+  /** Writes a signed record that has the time {@code at}; returns where it stands. */
+  public RecordMetadata write(SignedRecord signed, Instant at) {
+    var key = signed.key().isEmpty() ? null : signed.key().toArray();
+    var record =
+        new ProducerRecord<>(
+            signed.topic().topicName(), null, at.toEpochMilli(), key, signed.value().toArray());
+    signed.headers().forEach(each -> record.headers().add(each.key(), each.value().toArray()));
+    return write(record);
+  }
+
   @Override
   public void close() {
-    producer.close();
+    // Every write has been awaited, and the broker may be gone.
+    producer.close(Duration.ZERO);
   }
 
   private static ProducerRecord<byte[], byte[]> copyOf(

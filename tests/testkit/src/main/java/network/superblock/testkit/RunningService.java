@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
+import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,6 +31,11 @@ public record RunningService(URI base) {
   /** The service that answers on a port of loopback. */
   public static RunningService on(String port) {
     return new RunningService(URI.create("http://127.0.0.1:" + port));
+  }
+
+  /** The service that runs in this context. */
+  public static RunningService of(ApplicationContext service) {
+    return on(service.getEnvironment().getRequiredProperty("local.server.port"));
   }
 
   public HttpResponse<String> get(String path) {

@@ -1,10 +1,16 @@
 package network.superblock.testkit;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.awaitility.Awaitility;
 
 /** Runs one Kafka broker for all tests of this JVM. */
 public final class SharedKafka {
@@ -24,6 +30,36 @@ public final class SharedKafka {
   /** Gives a test its own topic names. Each call gives new ones. */
   public static SharedKafka topicsOf(Class<?> test) {
     return new SharedKafka(test.getSimpleName() + "-" + USERS.incrementAndGet() + ".");
+  }
+
+  static String servers() {
+    return BROKER.bootstrapServers();
+  }
+
+  /** Deletes all topics, and with them the offsets that services have committed. */
+  static void clear() {
+    try (var admin = Admin.create(Map.of("bootstrap.servers", servers()))) {
+      admin.deleteTopics(admin.listTopics().names().get()).all().get();
+      // The broker learns of the deletion after the controller has confirmed it.
+      Awaitility.await("no topics and no committed offsets")
+          .atMost(TestNetwork.PATIENCE)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(20))
+          .dontCatchUncaughtExceptions()
+          .until(() -> admin.listTopics().names().get().isEmpty() && !hasOffsets(admin));
+    } catch (InterruptedException | ExecutionException e) {
+      throw new IllegalStateException("cannot clear the shared broker", e);
+    }
+  }
+
+  private static boolean hasOffsets(Admin admin) throws InterruptedException, ExecutionException {
+    for (GroupListing group : admin.listGroups().all().get()) {
+      var offsets = admin.listConsumerGroupOffsets(group.groupId());
+      if (!offsets.partitionsToOffsetAndMetadata().get().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public String bootstrapServers() {

@@ -4,7 +4,9 @@ import java.util.Map;
 import network.superblock.service.failpoint.Failpoints;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 
 /**
  * Starts a service, alone in its process or beside others in one JVM. Its settings are in {@code
@@ -26,11 +28,24 @@ public final class ServiceApplication {
    */
   public static ConfigurableApplicationContext start(
       Class<?> main, String name, Map<String, ?> settings) {
+    return start(main, name, settings, _ -> {});
+  }
+
+  /**
+   * Starts a service beside others, with some beans of the caller's.
+   *
+   * @param initializer registers beans, such as a clock, which replace the service's defaults
+   */
+  public static ConfigurableApplicationContext start(
+      Class<?> main,
+      String name,
+      Map<String, ?> settings,
+      ApplicationContextInitializer<GenericApplicationContext> initializer) {
     var args =
         settings.entrySet().stream()
             .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
             .toArray(String[]::new);
-    return application(main, name, false).run(args);
+    return application(main, name, false).initializers(initializer).run(args);
   }
 
   private static SpringApplicationBuilder application(Class<?> main, String name, boolean alone) {
