@@ -15,6 +15,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.StartSc;
 
 /** The xTs decided 1 that no accepted block of the rollup holds yet, in the order of the log. */
 final class OutstandingXts {
@@ -57,6 +58,18 @@ final class OutstandingXts {
   /** Whether the instance was not decided yet, as far as the log was read. */
   boolean isOpen(InstanceId instance) {
     return instance.compareTo(decided) > 0;
+  }
+
+  /** Says whether an instance of this rollup starts, and was not decided yet. */
+  boolean startsHere(StartSc start) {
+    return start.bundle().concerns(chain) && isOpen(start.instance());
+  }
+
+  /** Says whether the record commits an instance of this rollup, and was not read before. */
+  boolean commitsHere(Decided end) {
+    return end.decision() instanceof Decision.Commit(var votes)
+        && votes.containsKey(chain)
+        && isOpen(end.instance());
   }
 
   void read(Decided end) {

@@ -12,12 +12,12 @@ import network.superblock.protocol.message.SlotRecord;
 public sealed interface SequencerInput {
 
   /** The current leader wrote this record to the slot topic. */
-  record SlotRecordRead(SlotRecord record) implements SequencerInput {}
+  record SlotRecordRead(SlotRecord record) implements SequencerInput, SequencerEvent {}
 
   /** The sequencer of another chain sent messages to this rollup. */
-  record CircReceived(CircBatch circ) implements SequencerInput {}
+  record CircReceived(CircBatch circ) implements SequencerInput, SequencerEvent {}
 
-  record VerdictRead(BlockVerdict verdict) implements SequencerInput {}
+  record VerdictRead(BlockVerdict verdict) implements SequencerInput, SequencerEvent {}
 
   /**
    * A vote, withdrawal, block or candidate block of this rollup was read, with the term of its
@@ -39,11 +39,11 @@ public sealed interface SequencerInput {
   /** The head has moved, and the next block will have these attributes. */
   record NextBlockPlanned(BlockAttributes attributes) implements SequencerInput {}
 
-  record BlockDue(BlockAttributes attributes) implements SequencerInput {}
+  record BlockDue(BlockAttributes attributes) implements SequencerInput, SequencerEvent {}
 
   /** The client has answered the order with this number. */
   record ClientAnswered(long order, ClientAnswer answer) implements SequencerInput {}
 
   /** Time has passed; see {@link Sequencer#wakeAt()}. */
-  record Ticked() implements SequencerInput {}
+  record Ticked() implements SequencerInput, SequencerEvent {}
 }

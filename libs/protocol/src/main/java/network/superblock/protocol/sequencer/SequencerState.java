@@ -1,10 +1,25 @@
 package network.superblock.protocol.sequencer;
 
+import java.util.SortedSet;
+import java.util.TreeSet;
+import network.superblock.ethereum.Bytes;
+
 /**
  * The sequencer's state. It builds blocks on time in every state. See docs/protocol.md, "The
  * sequencer".
  */
 public sealed interface SequencerState {
+
+  /** Lists the running legs' transactions, so that no block takes one alone from the mempool. */
+  default SortedSet<Bytes> withheld() {
+    var transactions = new TreeSet<Bytes>();
+    if (this instanceof BuildingLocked(BundleParticipation.Taken taken)) {
+      for (var each : taken.legs().all()) {
+        transactions.addAll(each.leg().transactions());
+      }
+    }
+    return transactions;
+  }
 
   /** The sequencer has not caught up with the publisher, and runs no xT. */
   record Waiting(WaitReason reason) implements SequencerState {}

@@ -1,0 +1,148 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
+import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
+import network.superblock.protocol.sequencer.BundleParticipation.Voted;
+import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
+import network.superblock.protocol.sequencer.ClientAnswer.Built;
+import network.superblock.protocol.sequencer.ClientAnswer.Failed;
+import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
+import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
+import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.SequencerEffect.HeadMoved;
+import network.superblock.protocol.sequencer.SequencerEffect.Report;
+import network.superblock.protocol.sequencer.SequencerEvent.NewHead;
+import network.superblock.protocol.sequencer.SequencerEvent.TrialExecuted;
+import network.superblock.protocol.sequencer.SequencerEvent.TrialFailed;
+import network.superblock.protocol.sequencer.SequencerEvent.TrialRefused;
+import network.superblock.protocol.sequencer.SequencerInput.ClientAnswered;
+import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
+
+/**
+ * Decides what the execution client does next, takes its answers, and sends the blocks that it has
+ * adopted. The client has one order at a time, and the rollup's blocks come before any trial. The
+ * scheduler reads the sequencer's state and never changes it.
+ */
+final class ClientScheduler {
+
+  private final ChainId chain;
+  private final RollupBlocks blocks;
+  private final Consumer<ProtocolMessage> topics;
+  private final Consumer<SequencerEffect> effects;
+  private final CurrentOrder current = new CurrentOrder();
+  private boolean hasTrialFailed;
+
+  ClientScheduler(
+      ChainId chain,
+      RollupBlocks blocks,
+      Consumer<ProtocolMessage> topics,
+      Consumer<SequencerEffect> effects) {
+    this.chain = chain;
+    this.blocks = blocks;
+    this.topics = topics;
+    this.effects = effects;
+  }
+
+  /** Takes the blocks as far as {@code state} allows, and gives the most urgent order. */
+  void advance(SequencerState state, OutstandingXts outstanding, Instant now) {
+    // Q6: an open vote may still add to the draft.
+    if (blocks.next().mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
+      blocks.next().startBuilding(state.withheld(), now);
+    }
+    blocks.next().expire(now);
+    blocks.include(outstanding);
+    if (maySend(state)) {
+      blocks.send(topics::accept);
+    }
+    blocks.request(now).ifPresent(block -> topics.accept(new BlockRequest(chain, block)));
+    var wanted =
+        blocks.order(mayAdopt(state, now), maySend(state)).or(() -> trial(state, outstanding, now));
+    current.give(wanted, now).ifPresent(effects);
+  }
+
+  /** Takes the client's answer, and returns what the table must learn of it, if anything. */
+  Optional<SequencerEvent> answered(ClientAnswered answered, Instant now) {
+    var answer = answered.answer();
+    return current
+        .answered(answered)
+        .flatMap(order ->
+            order instanceof Build build
+                    && !blocks.next().isBuilding(build)
+                    && !(answer instanceof HeadIs)
+                ? Optional.of(trialAnswered(build, answer, now))
+                : blockAnswered(order, answer, now));
+  }
+
+  /** The times at which {@link #advance} may have something new to do. Some may have passed. */
+  Stream<Instant> alarms() {
+    return Stream.concat(blocks.alarms(), Stream.of(current.pausedUntil()));
+  }
+
+  /** Q8: during an unanswered withdrawal, the candidate block may yet replace a block. */
+  boolean maySend(SequencerState state) {
+    return blocks.isJoined() && !(state instanceof BuildingLocked(Unanswered _));
+  }
+
+  /** Q7: a due block waits a moment for the answer to the withdrawal. */
+  private static boolean mayAdopt(SequencerState state, Instant now) {
+    return !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
+  }
+
+  /** Q2: returns the trial that the running bundle needs, if it fits before the next block. */
+  private Optional<Build> trial(SequencerState state, OutstandingXts outstanding, Instant now) {
+    if (!(state instanceof BuildingLocked(Unvoted(var legs, _)))
+        || !legs.needExecution()
+        || !blocks.canVote(outstanding)) {
+      return Optional.empty();
+    }
+    return blocks
+        .next()
+        .candidateWith(legs.top())
+        .filter(trial -> current.has(trial) || blocks.next().hasTimeFor(trial, now));
+  }
+
+  private SequencerEvent trialAnswered(Build trial, ClientAnswer answer, Instant now) {
+    // Blocks may go on while every xT fails, for example when the coordinator has no funds.
+    if (answer instanceof Failed(var why) && !hasTrialFailed) {
+      effects.accept(new Report(new SequencerAlert.ClientFailed(why)));
+    }
+    hasTrialFailed = answer instanceof Failed;
+    return switch (answer) {
+      case Built built -> {
+        blocks.next().noteTrial(trial, Duration.between(current.givenAt(), now));
+        yield new TrialExecuted(trial, built);
+      }
+      case TopRefused refused -> new TrialRefused(trial, refused);
+      case Failed(var why) -> new TrialFailed(why);
+      default -> new TrialFailed(answer.toString());
+    };
+  }
+
+  private Optional<SequencerEvent> blockAnswered(
+      ClientOrder order, ClientAnswer answer, Instant now) {
+    var before = blocks.head();
+    var trouble = blocks.answered(order, answer, now);
+    if (trouble.isEmpty()) {
+      current.succeed();
+    } else if (current.fail(now)) {
+      effects.accept(new Report(new SequencerAlert.ClientFailed(trouble.get())));
+    }
+    if (!blocks.next().takeMove()) {
+      return Optional.empty();
+    }
+    var head = blocks.head();
+    if (!head.equals(before) && head.number().compareTo(before.number()) <= 0) {
+      effects.accept(new Report(new SequencerAlert.BlocksReplaced(before, head)));
+    }
+    effects.accept(new HeadMoved(head, blocks.next().timestamp()));
+    return Optional.of(new NewHead());
+  }
+}

@@ -1,0 +1,127 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.LeaderClaim;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.sequencer.SequencerEvent.Recovered;
+import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
+import network.superblock.protocol.sequencer.SequencerInput.OwnRecordRead;
+
+/**
+ * Rebuilds from the topics what earlier processes knew, claims the rollup, and starts restoring the
+ * blocks that the client has lost. Afterwards it only watches for a higher claim. See
+ * docs/protocol.md, "After a restart" and "One process a rollup".
+ */
+final class SequencerRecovery {
+
+  private final ChainId chain;
+  private final RollupBlocks blocks;
+  private final OutstandingXts outstanding;
+  private final Consumer<SequencerEffect> effects;
+  private final SequencerElection election;
+  private final EarlierVotes votes = new EarlierVotes();
+  private Optional<SlotOpening> opening = Optional.empty();
+
+  /** Writes what it reads into {@code blocks} and {@code outstanding}. */
+  SequencerRecovery(
+      SequencerRules rules,
+      RollupBlocks blocks,
+      OutstandingXts outstanding,
+      Consumer<SequencerEffect> effects) {
+    this.chain = rules.chain();
+    this.blocks = blocks;
+    this.outstanding = outstanding;
+    this.effects = effects;
+    this.election = new SequencerElection(rules);
+  }
+
+  /** Says whether the claim is still open. Until it is won, the log's records are only history. */
+  boolean isReading() {
+    return !election.isHeld() && !election.isLost();
+  }
+
+  /** Says whether another process has become the rollup's sequencer. */
+  boolean isReplaced() {
+    return election.isLost();
+  }
+
+  /** The term under which this process writes. */
+  Term term() {
+    return election.term();
+  }
+
+  /** Notes a record of the log. Call it only while {@link #isReading()}. */
+  void read(SlotRecord record) {
+    switch (record) {
+      case Opens r -> {
+        opening = Optional.of(r.opening());
+        outstanding.read(r.opening());
+        if (r.opening().headOf(chain).isPresent()) {
+          election.repeat().ifPresent(effects);
+        }
+      }
+      case StartSc r when outstanding.startsHere(r) ->
+          votes.start(r.instance(), r.bundle().firstId());
+      case Decided r -> {
+        votes.decide(r.instance());
+        if (outstanding.commitsHere(r)) {
+          outstanding.read(r);
+        }
+      }
+      case RequestSeal r -> outstanding.seal(r.slot());
+      case LeaderClaim _, StartSc _, VoteReleased _, AdoptCandidate _, SlotClosed _ -> {}
+    }
+  }
+
+  /** Notes a vote or block of an earlier process. After the claim, such records are our own. */
+  void read(OwnRecordRead own) {
+    if (!isReading()) {
+      return;
+    }
+    election.note(own.term());
+    switch (own.message()) {
+      case Vote vote -> {
+        votes.start(vote.instance(), vote.xt());
+        votes.vote(vote.instance(), vote.number());
+      }
+      case VoteWithdrawn withdrawal -> votes.vote(withdrawal.instance(), withdrawal.number());
+      case CandidateBlock candidate -> blocks.know(candidate.block());
+      case L2Block block when election.countsBlocksOf(own.term()) -> blocks.inherit(block);
+      default -> {}
+    }
+  }
+
+  /** Takes any process's claim. Returns the event once, when this process has won. */
+  Optional<Recovered> read(ClaimRead claim, Instant now) {
+    var wasReading = isReading();
+    election.read(claim, now).ifPresent(effects);
+    if (!wasReading || !election.isHeld()) {
+      return Optional.empty();
+    }
+    opening.flatMap(slot -> slot.headOf(chain)).ifPresent(blocks::join);
+    return Optional.of(new Recovered(opening, opening.flatMap(slot -> votes.running(slot.slot()))));
+  }
+
+  /** Claims the rollup, now that the topics are read to their ends. */
+  void claim(Instant now) {
+    if (isReading()) {
+      effects.accept(election.claim(now));
+    }
+  }
+}

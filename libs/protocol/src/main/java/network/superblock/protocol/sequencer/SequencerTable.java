@@ -1,0 +1,375 @@
+package network.superblock.protocol.sequencer;
+
+import static network.superblock.protocol.message.VoteRefusal.Cause.BLOCK_FULL;
+import static network.superblock.protocol.message.VoteRefusal.Cause.MESSAGE_MISSING;
+import static network.superblock.protocol.message.VoteRefusal.Cause.NODE_UNAVAILABLE;
+import static network.superblock.protocol.message.VoteRefusal.Cause.RECOVERING;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.message.BlockVerdict.Accepted;
+import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotOpening;
+import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.message.SlotRecord.LeaderClaim;
+import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.RequestSeal;
+import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.SlotRecord.VoteReleased;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.sequencer.BundleParticipation.Inherited;
+import network.superblock.protocol.sequencer.BundleParticipation.Taken;
+import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
+import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
+import network.superblock.protocol.sequencer.BundleParticipation.Voted;
+import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
+import network.superblock.protocol.sequencer.SequencerEvent.NewHead;
+import network.superblock.protocol.sequencer.SequencerEvent.Recovered;
+import network.superblock.protocol.sequencer.SequencerEvent.TrialExecuted;
+import network.superblock.protocol.sequencer.SequencerEvent.TrialFailed;
+import network.superblock.protocol.sequencer.SequencerEvent.TrialRefused;
+import network.superblock.protocol.sequencer.SequencerInput.BlockDue;
+import network.superblock.protocol.sequencer.SequencerInput.CircReceived;
+import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
+import network.superblock.protocol.sequencer.SequencerInput.Ticked;
+import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
+import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
+import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.SequencerState.Ready;
+import network.superblock.protocol.sequencer.SequencerState.Submission;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
+import network.superblock.protocol.sequencer.SequencerState.Waiting;
+
+/**
+ * The sequencer's state machine: for each state and event, what it does and which state follows.
+ * The first row that matches applies. See docs/protocol.md, Q1 to Q10.
+ */
+final class SequencerTable {
+
+  private record When(SequencerState state, SequencerEvent event) {}
+
+  private final SequencerRules rules;
+  private final RollupBlocks blocks;
+  private final OutstandingXts outstanding;
+  private final Consumer<ProtocolMessage> topics;
+  private final Consumer<SequencerAlert> alerts;
+  private final XtVoting voting;
+  private final EarlyMessages early = new EarlyMessages();
+  private SequencerState state = new Waiting(WaitReason.READING);
+  private Optional<SlotOpening> opening = Optional.empty();
+
+  SequencerTable(
+      SequencerRules rules,
+      RollupBlocks blocks,
+      OutstandingXts outstanding,
+      Consumer<ProtocolMessage> topics,
+      Consumer<SequencerAlert> alerts) {
+    this.rules = rules;
+    this.blocks = blocks;
+    this.outstanding = outstanding;
+    this.topics = topics;
+    this.alerts = alerts;
+    this.voting = new XtVoting(rules.chain(), topics);
+  }
+
+  SequencerState state() {
+    return state;
+  }
+
+  /** The times at which the state needs a {@link Ticked}. Some may have passed. */
+  Stream<Instant> alarms() {
+    return switch (state) {
+      case BuildingLocked(Withdrawn p) -> Stream.of(p.until());
+      case BuildingLocked(Unvoted p) -> Stream.of(p.legs().deadline());
+      case BuildingLocked _, Ready _, Waiting _ -> Stream.empty();
+    };
+  }
+
+  void on(SequencerEvent event, Instant now) {
+    state = next(event, now);
+  }
+
+  private SequencerState next(SequencerEvent event, Instant now) {
+    return switch (new When(state, event)) {
+      // After a restart
+      case When(_, Recovered e) -> resume(e);
+      case When(BuildingLocked(Inherited p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
+          refuseInherited(p);
+
+      // Q1, Q1b
+      case When(_, SlotRecordRead(Opens r)) when isLater(r.slot()) -> open(r.opening());
+
+      // Q2
+      case When(Ready _, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) -> start(r, now);
+      case When(Waiting s, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) ->
+          refuseAtOnce(s, r);
+      case When(BuildingLocked(Taken p), CircReceived(var circ)) when isOf(p, circ.instance()) ->
+          new BuildingLocked(p.with(p.legs().receiving(circ.messages())));
+      case When(_, CircReceived(var circ)) when outstanding.isOpen(circ.instance()) ->
+          keepEarly(circ);
+
+      // Q3, or Q4 if a leg has failed
+      case When(BuildingLocked(Unvoted p), TrialExecuted e) -> voteIfDone(p, e, now);
+
+      // Q4
+      case When(BuildingLocked(Unvoted p), TrialRefused e) when mayFitNextBlock(p, e) ->
+          awaitNextBlock();
+      case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) when isOf(p, a.instance()) ->
+          new BuildingLocked(voting.refuse(p, a.refusal(), a.blamed()));
+      case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) -> blameClient(p, a.toString());
+      case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
+      case When(BuildingLocked(Unvoted p), Ticked _) -> blameOverdue(p, now);
+
+      // Q5
+      case When(BuildingLocked(Voted p), SlotRecordRead(Decided r))
+          when isOf(p, r.instance()) && r.decision().isCommit() ->
+          addToDraft(p, r);
+      case When(BuildingLocked(var p), SlotRecordRead(Decided r)) when isOf(p, r.instance()) ->
+          end(r);
+      case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) -> owe(r);
+
+      // Q7
+      case When(BuildingLocked(Voted p), BlockDue(var block)) when blocks.next().awaits(block) ->
+          withdrawForBlock(p, block, now);
+
+      // Q6
+      case When(_, BlockDue(var block)) when blocks.next().awaits(block) -> build(block, now);
+      case When(BuildingLocked(Unvoted p), NewHead _) -> executeAgain(p);
+      case When(BuildingLocked(Voted p), NewHead _) -> new BuildingLocked(voting.withdraw(p, now));
+
+      // Q7, Q8: the answer. Until it comes, ClientScheduler keeps blocks back.
+      case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
+          executeAgain(p);
+
+      // Submission
+      case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
+      case When(_, VerdictRead(Accepted v)) -> accept(v);
+
+      // Q10
+      case When(_, VerdictRead(Rejected v)) when isWrongParent(v) -> noteGap();
+
+      // Q9
+      case When(_, VerdictRead(Rejected v)) -> replace(v);
+
+      // Late, repeated and foreign events change nothing.
+      case When(_, SlotRecordRead(LeaderClaim _)),
+          When(_, SlotRecordRead(Opens _)),
+          When(_, SlotRecordRead(StartSc _)),
+          When(_, SlotRecordRead(VoteReleased _)),
+          When(_, SlotRecordRead(Decided _)),
+          When(_, SlotRecordRead(AdoptCandidate _)),
+          When(_, SlotRecordRead(SlotClosed _)),
+          When(_, VerdictRead(CandidateAccepted _)),
+          When(_, CircReceived _),
+          When(_, BlockDue _),
+          When(_, NewHead _),
+          When(_, TrialExecuted _),
+          When(_, TrialRefused _),
+          When(_, TrialFailed _),
+          When(_, Ticked _) ->
+          state;
+    };
+  }
+
+  // The rows' conditions
+
+  private boolean isLater(Slot slot) {
+    return opening.isEmpty() || slot.isAfter(opening.get().slot());
+  }
+
+  private static boolean isOf(BundleParticipation participation, InstanceId instance) {
+    return participation.instance().equals(instance);
+  }
+
+  private boolean answers(Unanswered withdrawal, VoteReleased release) {
+    return release.chain().equals(rules.chain())
+        && isOf(withdrawal, release.instance())
+        && release.number().equals(withdrawal.number());
+  }
+
+  /** The bundle does not fit behind the draft, and the next block comes in time for another try. */
+  private boolean mayFitNextBlock(Unvoted unvoted, TrialRefused refused) {
+    return refused.answer().refusal().cause() == BLOCK_FULL
+        && refused.trial().top().size() > unvoted.legs().top().size()
+        && !blocks.next().isDueAfter(unvoted.legs().deadline());
+  }
+
+  /** An earlier block is lost or was rejected, so this verdict says nothing of the block itself. */
+  private static boolean isWrongParent(Rejected verdict) {
+    return verdict.reason().equals(BlockFault.WRONG_PARENT.label());
+  }
+
+  // The rows' actions, in the order of the rows. Each returns the next state.
+
+  private SequencerState resume(Recovered recovered) {
+    opening = recovered.opening();
+    if (recovered.instance().isEmpty()) {
+      return idle();
+    }
+    var inherited = recovered.instance().get();
+    voting.withdraw(inherited.instance(), inherited.number());
+    return new BuildingLocked(inherited);
+  }
+
+  private SequencerState refuseInherited(Inherited inherited) {
+    var why = new Vote.Ballot.Abort(new VoteRefusal(RECOVERING, "the sequencer was started again"));
+    return new BuildingLocked(
+        voting.refuse(inherited.instance(), inherited.xt(), inherited.number(), why));
+  }
+
+  private SequencerState open(SlotOpening slot) {
+    opening = Optional.of(slot);
+    var accepted = slot.headOf(rules.chain());
+    if (accepted.isPresent() && blocks.isJoined()) {
+      blocks.hold(accepted.get(), topics::accept);
+    } else if (accepted.isPresent()) {
+      outstanding.read(slot);
+      blocks.join(accepted.get());
+    }
+    if (slot.version() > SlotOpening.VERSION) {
+      alerts.accept(new SequencerAlert.Outdated(slot.version()));
+    }
+    return idle();
+  }
+
+  private SequencerState start(StartSc start, Instant now) {
+    var legs = BundleLegs.start(start, rules.chain(), now, rules.schedule().scpTimer());
+    return new BuildingLocked(
+        new Unvoted(legs.receiving(early.take(start.instance())), VoteNumber.NONE));
+  }
+
+  private SequencerState refuseAtOnce(Waiting waiting, StartSc start) {
+    var why = new Vote.Ballot.Abort(new VoteRefusal(RECOVERING, waiting.reason().text()));
+    voting.refuse(start.instance(), start.bundle().firstId(), VoteNumber.NONE, why);
+    return waiting;
+  }
+
+  private SequencerState keepEarly(CircBatch messages) {
+    early.add(messages);
+    return state;
+  }
+
+  /** Sends the legs' new messages. Votes 1 if all legs have succeeded and no block is near. */
+  private SequencerState voteIfDone(Unvoted unvoted, TrialExecuted executed, Instant now) {
+    var results = executed.built().results();
+    var ofBundle = results.subList(results.size() - unvoted.legs().top().size(), results.size());
+    var next = voting.executed(unvoted, ofBundle);
+    if (!(next instanceof Unvoted done)
+        || !blocks.next().isDueAfter(now.plus(SequencerRules.VOTE_MARGIN))) {
+      return new BuildingLocked(next);
+    }
+    var digests = done.legs().digests();
+    if (digests.isEmpty()) {
+      return new BuildingLocked(done);
+    }
+    var candidate = rules.block(executed.built().block(), executed.trial().top());
+    blocks.know(candidate);
+    return new BuildingLocked(voting.vote(done, digests.get(), candidate));
+  }
+
+  private SequencerState awaitNextBlock() {
+    blocks.next().noteFull();
+    return state;
+  }
+
+  private SequencerState blameClient(Unvoted unvoted, String detail) {
+    return new BuildingLocked(
+        voting.refuse(unvoted, new VoteRefusal(NODE_UNAVAILABLE, detail), List.of()));
+  }
+
+  /** One xT whose message never comes must not make its whole bundle miss the timer. */
+  private SequencerState blameOverdue(Unvoted unvoted, Instant now) {
+    var overdue = unvoted.legs().overdue(now);
+    if (overdue.isEmpty()) {
+      return state;
+    }
+    var why = new VoteRefusal(MESSAGE_MISSING, "the rest of the bundle is done");
+    return new BuildingLocked(voting.refuse(unvoted, why, overdue));
+  }
+
+  private SequencerState addToDraft(Voted voted, Decided decided) {
+    blocks.next().commit(voted.legs().top());
+    return end(decided);
+  }
+
+  /** If the xTs have committed and are not in the draft, their candidate block is adopted. */
+  private SequencerState end(Decided decided) {
+    outstanding.read(decided);
+    return idle();
+  }
+
+  private SequencerState owe(Decided commit) {
+    outstanding.read(commit);
+    return state;
+  }
+
+  private SequencerState withdrawForBlock(Voted voted, BlockAttributes block, Instant now) {
+    blocks.next().start(block, state.withheld(), now);
+    return new BuildingLocked(voting.withdraw(voted, now.plus(SequencerRules.ANSWER_PATIENCE)));
+  }
+
+  private SequencerState build(BlockAttributes block, Instant now) {
+    blocks.next().start(block, state.withheld(), now);
+    return state;
+  }
+
+  private static SequencerState executeAgain(Taken taken) {
+    return new BuildingLocked(new Unvoted(taken.legs().toExecuteAgain(), taken.number()));
+  }
+
+  private SequencerState seal(RequestSeal seal) {
+    outstanding.seal(seal.slot());
+    return afterOutstandingChanged();
+  }
+
+  private SequencerState accept(Accepted verdict) {
+    blocks.accept(verdict.head().ref(), topics::accept);
+    outstanding.accept(verdict.xts());
+    return afterOutstandingChanged();
+  }
+
+  private SequencerState noteGap() {
+    blocks.noteGap();
+    return state;
+  }
+
+  private SequencerState replace(Rejected verdict) {
+    alerts.accept(new SequencerAlert.BlockRejected(verdict));
+    outstanding.reject(verdict.block());
+    blocks.reject(verdict.block(), outstanding);
+    return afterOutstandingChanged();
+  }
+
+  /** Changes between Building-Free and Submission. */
+  private SequencerState afterOutstandingChanged() {
+    return state instanceof Ready ? idle() : state;
+  }
+
+  /** The state in which no xT of the rollup is running. */
+  private SequencerState idle() {
+    if (!blocks.isJoined()) {
+      return new Waiting(WaitReason.NOT_JOINED);
+    }
+    var slot = opening.orElseThrow();
+    if (slot.headOf(rules.chain()).isEmpty()) {
+      return new Waiting(WaitReason.NOT_NAMED);
+    }
+    if (slot.version() > SlotOpening.VERSION) {
+      return new Waiting(WaitReason.OUTDATED);
+    }
+    return outstanding.areOverdue() ? new Submission() : new BuildingFree();
+  }
+}
