@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.envelope.KeyFile;
 
 /** Files that hold a secret. */
 final class KeyFiles {
@@ -31,7 +32,7 @@ final class KeyFiles {
 
   static SigningKey read(Path key) throws IOException {
     try {
-      return SigningKey.read(key);
+      return KeyFile.read(key);
     } catch (NoSuchFileException e) {
       throw new RefusedException("there is no key file " + key);
     } catch (IllegalArgumentException e) {

@@ -20,6 +20,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.envelope.KeyFile;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.SuperblockHeader;
@@ -79,7 +80,7 @@ class L1CommandsTest {
       assertThat(run(command, file.toString(), "--service=nobody").err())
           .contains("there is no service nobody");
 
-      var next = SigningKey.read(directory.resolve("key.next")).address();
+      var next = KeyFile.read(directory.resolve("key.next")).address();
       var anchor = new BlockRef(new BlockNumber(0), AbiWord.of(1));
       var rollup =
           new RegisteredRollup(
@@ -100,7 +101,7 @@ class L1CommandsTest {
       assertThat(run(halt, "--key-file=" + file).out()).contains("are halted");
       assertThat(run(halt, "--key-file=" + file, "--lift").out()).contains("may run");
       assertThat(run(command, file.toString(), whose).code()).isZero();
-      assertThat(SigningKey.read(file).address()).isEqualTo(next);
+      assertThat(KeyFile.read(file).address()).isEqualTo(next);
       assertThat(directory.resolve("key.old")).hasContent(KEY);
       assertThat(directory.resolve("key.next")).doesNotExist();
     }

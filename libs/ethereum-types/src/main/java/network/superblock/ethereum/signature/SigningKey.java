@@ -1,9 +1,6 @@
 package network.superblock.ethereum.signature;
 
 import fr.acinq.secp256k1.Secp256k1;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -17,7 +14,6 @@ public final class SigningKey implements Signer {
 
   private static final int SIZE = 32;
   // A key file holds only 64 hex digits, a prefix and a line break.
-  private static final int MAX_FILE_SIZE = 128;
 
   private final byte[] secret;
   private final Address address;
@@ -42,19 +38,6 @@ public final class SigningKey implements Signer {
       throw new IllegalArgumentException("not a private key of secp256k1");
     }
     return new SigningKey(secret);
-  }
-
-  /**
-   * Reads a file of hex digits and white space around them.
-   *
-   * @throws IOException if the file cannot be read
-   * @throws IllegalArgumentException if it does not hold a private key
-   */
-  public static SigningKey read(Path file) throws IOException {
-    if (Files.size(file) > MAX_FILE_SIZE) {
-      throw new IllegalArgumentException(file + " is too large for a private key");
-    }
-    return fromHex(Files.readString(file).strip());
   }
 
   public static SigningKey generate(SecureRandom random) {

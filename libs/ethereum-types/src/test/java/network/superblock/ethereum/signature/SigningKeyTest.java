@@ -4,10 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
@@ -16,7 +13,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -123,18 +119,6 @@ class SigningKeyTest {
           }
         })
         .hasNoCause();
-  }
-
-  @Test
-  void readsAFileWithALinesEnd(@TempDir Path directory) throws IOException {
-    var file = Files.writeString(directory.resolve("key"), "0x" + HEX + "\n");
-    assertThat(SigningKey.read(file).address()).isEqualTo(KEY.address());
-  }
-
-  @Test
-  void refusesALargeFile(@TempDir Path directory) throws IOException {
-    var file = Files.writeString(directory.resolve("key"), "0".repeat(1000));
-    assertThatThrownBy(() -> SigningKey.read(file)).hasMessageContaining("too large");
   }
 
   @Test

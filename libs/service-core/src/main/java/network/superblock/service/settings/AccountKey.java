@@ -9,6 +9,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.messages.envelope.KeyFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ConcurrentLruCache;
 
@@ -39,7 +40,7 @@ public final class AccountKey {
     }
     try {
       return file != null && isSet(file)
-          ? SigningKey.read(file)
+          ? KeyFile.read(file)
           : SigningKey.fromHex(String.valueOf(key));
     } catch (IOException e) {
       throw new IllegalArgumentException("the key file cannot be read: " + file, e);

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import network.superblock.cli.topic.Broker;
-import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.KeyFile;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the parts of a network, and says what is wrong and what to do. */
@@ -153,7 +153,7 @@ public final class Doctor {
   /** A signing key's file. */
   public static Finding key(Path file) {
     try {
-      var address = SigningKey.read(file).address();
+      var address = KeyFile.read(file).address();
       var open =
           Files.getPosixFilePermissions(file).stream()
               .anyMatch(permission -> !permission.name().startsWith("OWNER"));

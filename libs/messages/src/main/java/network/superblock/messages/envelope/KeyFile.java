@@ -1,0 +1,27 @@
+package network.superblock.messages.envelope;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import network.superblock.ethereum.signature.SigningKey;
+
+/** Reads private keys from files. {@link SigningKey} cannot, because its library does no I/O. */
+public final class KeyFile {
+
+  private static final int MAX_FILE_SIZE = 128;
+
+  private KeyFile() {}
+
+  /**
+   * Reads a file of hex digits and white space around them.
+   *
+   * @throws IOException if the file cannot be read
+   * @throws IllegalArgumentException if it does not hold a private key
+   */
+  public static SigningKey read(Path file) throws IOException {
+    if (Files.size(file) > MAX_FILE_SIZE) {
+      throw new IllegalArgumentException(file + " is too large for a private key");
+    }
+    return SigningKey.fromHex(Files.readString(file).strip());
+  }
+}
