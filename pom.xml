@@ -27,6 +27,7 @@
     <module>libs/ethereum-types</module>
     <module>libs/protocol</module>
     <module>libs/messages</module>
+    <module>libs/json-rpc</module>
     <module>libs/contract-bindings</module>
     <module>libs/service-core</module>
     <module>libs/service-kafka</module>
@@ -75,6 +76,8 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
     <web3j.version>6.0.0</web3j.version>
+    <!-- The version that web3j is built with. -->
+    <okhttp.version>4.12.0</okhttp.version>
     <!-- A release sets this to generate-resources, which puts a list of libraries into each service's jar. -->
     <sbom.phase>none</sbom.phase>
     <resilience4j.version>2.4.0</resilience4j.version>
@@ -136,6 +139,11 @@
       <dependency>
         <groupId>network.superblock</groupId>
         <artifactId>service-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.superblock</groupId>
+        <artifactId>json-rpc</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -297,6 +305,11 @@
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.okhttp3</groupId>
+        <artifactId>okhttp</artifactId>
+        <version>${okhttp.version}</version>
       </dependency>
       <dependency>
         <groupId>org.web3j</groupId>

@@ -41,6 +41,10 @@
     </dependency>
 
     <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp</artifactId>
+    </dependency>
+    <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>

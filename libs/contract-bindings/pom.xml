@@ -24,6 +24,11 @@
       <groupId>org.web3j</groupId>
       <artifactId>core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>json-rpc</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -25,8 +25,16 @@
       <artifactId>contract-bindings</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>json-rpc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.web3j</groupId>
       <artifactId>core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp</artifactId>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>

@@ -25,6 +25,10 @@
       <artifactId>secp256k1-kmp-jvm</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
       <groupId>fr.acinq.secp256k1</groupId>
       <artifactId>secp256k1-kmp-jni-jvm</artifactId>
       <scope>runtime</scope>

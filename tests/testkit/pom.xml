@@ -35,6 +35,10 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>json-rpc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>

@@ -21,10 +21,18 @@
       <groupId>network.superblock</groupId>
       <artifactId>devnet</artifactId>
     </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>json-rpc</artifactId>
+    </dependency>
     <!-- Reads the command line and prints its help. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp</artifactId>
     </dependency>
   </dependencies>
 

@@ -25,6 +25,10 @@
       <artifactId>contract-bindings</artifactId>
     </dependency>
     <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>json-rpc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>json-rpc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>

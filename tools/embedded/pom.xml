@@ -16,6 +16,10 @@
   <description>Real Kafka, Postgres and Ethereum nodes, started in or beside this JVM. For the devnet and for tests.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>json-rpc</artifactId>
+    </dependency>
     <!-- The broker itself. Not public API of Kafka: nothing outside this module may touch it. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -18,7 +18,6 @@ import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
-import network.superblock.clients.jsonrpc.JsonRpcClient;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegistryContract;
@@ -37,6 +36,7 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
@@ -61,10 +61,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.http.MediaType;
-import org.springframework.util.unit.DataSize;
-import org.springframework.web.reactive.function.client.WebClient;
-import tools.jackson.databind.JsonNode;
 
 /** A rollup on a real geth, and a second geth that executes its blocks before they count. */
 @Timeout(240)
@@ -253,7 +249,7 @@ class VerifyingClientTest {
     var guard = store.getBean(CallGuardFactory.class).create("builder");
     var timeout = Duration.ofSeconds(10);
     var token = EngineToken.of(builder.jwtSecret(), InstantSource.system());
-    var size = DataSize.ofMegabytes(16);
+    var size = 16 << 20;
     return new GethClient(
         new JsonRpcClient(builder.engine(), timeout, size, guard, token),
         new JsonRpcClient(builder.node().rpc(), timeout, size, guard),
@@ -261,20 +257,8 @@ class VerifyingClientTest {
   }
 
   private ChainHead genesis() {
-    var question =
-        """
-        {"jsonrpc":"2.0","id":1,"method":"eth_getBlockByNumber","params":["0x0",false]}
-        """;
-    var answer =
-        WebClient.create(builder.node().rpc().toString())
-            .post()
-            .contentType(MediaType.APPLICATION_JSON)
-            .bodyValue(question)
-            .retrieve()
-            .bodyToMono(JsonNode.class)
-            .blockOptional()
-            .orElseThrow();
-    var hash = Hash32.fromHex(answer.at("/result/hash").asString());
+    var genesis = JsonRpcClient.of(builder.node().rpc()).call("eth_getBlockByNumber", "0x0", false);
+    var hash = Hash32.fromHex(genesis.get("hash").asString());
     return new ChainHead(
         new BlockNumber(0), hash, SyntheticBlock.SCHEDULE.genesis(), MailboxRoots.EMPTY);
   }

@@ -9,8 +9,8 @@ import network.superblock.clients.execution.anvil.AnvilClient;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
-import network.superblock.clients.jsonrpc.JsonRpcClient;
 import network.superblock.ethereum.ChainId;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.sequencer.BlockClock;
@@ -26,13 +26,12 @@ import network.superblock.service.security.AccessRules;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
-import org.springframework.util.unit.DataSize;
 
 @Configuration(proxyBeanMethods = false)
 class SequencerServiceConfiguration {
 
   /** This fits a full block with its call traces. */
-  private static final DataSize LARGEST_ANSWER = DataSize.ofMegabytes(64);
+  private static final long LARGEST_ANSWER = 64 << 20;
 
   @Bean
   ChainId chain(Sender sender) {

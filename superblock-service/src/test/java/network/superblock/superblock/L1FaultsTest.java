@@ -124,7 +124,7 @@ class L1FaultsTest {
 
   @Test
   void namesAStrangersTransactionUnderItsNonce(CapturedOutput log) {
-    var nonce = Long.decode((String) l1.call("eth_getTransactionCount", PUBLISHER, "latest"));
+    var nonce = Long.decode(l1.call("eth_getTransactionCount", PUBLISHER, "latest").asString());
     l1.call(
         "eth_sendTransaction",
         Map.of(

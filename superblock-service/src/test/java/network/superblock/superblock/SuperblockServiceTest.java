@@ -421,8 +421,7 @@ class SuperblockServiceTest {
             .client()
             .read(
                 network.l1.settlement(),
-                SettlementContract.verifyL2Block(slot.built().number(), chain, block, proof))
-            .block());
+                SettlementContract.verifyL2Block(slot.built().number(), chain, block, proof)));
   }
 
   private Hash32 hash(JsonNode node) {

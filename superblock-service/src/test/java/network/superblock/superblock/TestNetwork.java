@@ -179,7 +179,7 @@ final class TestNetwork implements AutoCloseable {
    * may be overdue at once, and is then replaced.
    */
   void awaitNewestBlock() {
-    long newest = Long.decode((String) l1.call("eth_blockNumber"));
+    long newest = Long.decode(l1.call("eth_blockNumber").asString());
     await().atMost(SOON).until(() -> (long) metric("superblock_l1_block_number", "") == newest);
   }
 

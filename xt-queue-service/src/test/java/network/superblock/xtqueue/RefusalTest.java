@@ -59,8 +59,7 @@ class RefusalTest {
             AdmissionRefusal.MALFORMED_TRANSACTION,
             json(leg(A, onA), leg(B, onB.concat(Bytes.of((byte) 0))))),
         Arguments.of(
-            AdmissionRefusal.MALFORMED_TRANSACTION,
-            json(leg(A, onA), leg(B, WALLET.unprotected(PRICE)))),
+            AdmissionRefusal.MALFORMED_TRANSACTION, json(leg(A, onA), leg(B, Wallet.UNPROTECTED))),
         Arguments.of(AdmissionRefusal.WRONG_CHAIN, json(leg(A, onA), leg(B, onA))),
         Arguments.of(
             AdmissionRefusal.WRONG_CHAIN, json(leg(A, onA), leg(B, WALLET.legacy(A, PRICE)))),

@@ -2,15 +2,16 @@ package network.superblock.xtqueue;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
-import org.web3j.crypto.AccessListObject;
-import org.web3j.crypto.Credentials;
-import org.web3j.crypto.RawTransaction;
-import org.web3j.crypto.TransactionEncoder;
 
 /** Signs transactions as a user's own software does. */
 public final class Wallet {
@@ -19,19 +20,27 @@ public final class Wallet {
   public static final ChainId B = new ChainId(88888);
   public static final ChainId C = new ChainId(99999);
 
-  private static final String TARGET = "0x00000000000000000000000000000000000000aa";
-  private static final BigInteger GAS = BigInteger.valueOf(100_000);
+  /** Is valid on every chain, as transactions were before EIP-155. */
+  public static final Bytes UNPROTECTED =
+      Bytes.fromHex(
+          "f86380843b9aca0082520894353535353535353535353535353535353535353580801ba0285ff6149acab5"
+              + "14f0bf7fdaa0ea7c316bb23bccab964f39e848672e8f5ed946a0528e5ac5840a2fba2ae69799fb04"
+              + "4d3016ef364246eda640c05da3ce6ba21802");
+
+  private static final Address TARGET =
+      Address.fromHex("0x00000000000000000000000000000000000000aa");
+  private static final long GAS = 100_000;
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
 
-  private final Credentials credentials;
+  private final SigningKey key;
   private long nonce;
 
   public Wallet(int number) {
-    this.credentials = Credentials.create(Integer.toHexString(number + 1));
+    this.key = SigningKey.fromHex("%064x".formatted(number + 1));
   }
 
   public Address address() {
-    return Address.fromHex(credentials.getAddress());
+    return key.address();
   }
 
   /** Another xT each time, with one transaction for each chain. */
@@ -48,48 +57,23 @@ public final class Wallet {
   }
 
   public Bytes dynamicFee(ChainId chain, BigInteger tip, int dataSize) {
-    return sign(
-        RawTransaction.createTransaction(
-            chain.value(),
-            BigInteger.valueOf(nonce),
-            GAS,
-            TARGET,
-            BigInteger.ZERO,
-            "00".repeat(dataSize),
-            tip,
-            tip.add(GWEI)));
-  }
-
-  public Bytes accessList(ChainId chain, BigInteger price) {
-    var entry = new AccessListObject(TARGET, List.of("0x" + "01".repeat(32)));
-    return sign(
-        RawTransaction.createTransaction(
-            chain.value(),
-            BigInteger.valueOf(nonce),
-            price,
-            GAS,
-            TARGET,
-            BigInteger.ONE,
-            "beef",
-            List.of(entry)));
+    var data = Bytes.of(new byte[dataSize]);
+    var body = Transaction.call(nonce, GAS, new Wei(tip.add(GWEI)), new Wei(tip), TARGET, data);
+    return SignedTransaction.sign(body, key, chain).raw();
   }
 
   public Bytes legacy(ChainId chain, BigInteger price) {
-    return Bytes.of(
-        TransactionEncoder.signMessage(unsignedLegacy(price), chain.value(), credentials));
-  }
-
-  /** Valid on every chain, as before EIP-155. */
-  public Bytes unprotected(BigInteger price) {
-    return sign(unsignedLegacy(price));
-  }
-
-  private RawTransaction unsignedLegacy(BigInteger price) {
-    return RawTransaction.createTransaction(
-        BigInteger.valueOf(nonce), price, GAS, TARGET, BigInteger.TWO, "beef");
-  }
-
-  private Bytes sign(RawTransaction transaction) {
-    return Bytes.of(TransactionEncoder.signMessage(transaction, credentials));
+    var body =
+        new Transaction(
+            Transaction.Type.LEGACY,
+            nonce,
+            GAS,
+            new Wei(price),
+            new Wei(price),
+            Optional.of(TARGET),
+            Wei.of(2),
+            Bytes.fromHex("beef"),
+            List.of());
+    return SignedTransaction.sign(body, key, chain).raw();
   }
 }

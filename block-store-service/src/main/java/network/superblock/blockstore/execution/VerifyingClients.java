@@ -16,9 +16,9 @@ import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
-import network.superblock.clients.jsonrpc.JsonRpcClient;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.ethereum.ChainId;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
-import org.springframework.util.unit.DataSize;
 
 /** Holds the verifying clients, which execute what the rollups' sequencers built. */
 @Component
@@ -35,7 +34,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(VerifyingClients.class);
 
-  private static final DataSize LARGEST_ANSWER = DataSize.ofMegabytes(1);
+  private static final long LARGEST_ANSWER = 1 << 20;
   private static final String MISSING =
       "the registry demands a verifying client, so no block is accepted: add one to"
           + " block-store.verifying-clients, or lift the demand; then restart the service";

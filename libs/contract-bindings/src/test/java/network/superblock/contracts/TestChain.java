@@ -1,6 +1,7 @@
 package network.superblock.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -15,9 +16,11 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.trie.AccountState;
 import network.superblock.ethereum.trie.ProofResult;
 import network.superblock.ethereum.trie.StateProof;
+import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /** A node as the tests use it: any address may send, and a block holds what the test says. */
@@ -42,13 +45,13 @@ final class TestChain implements AutoCloseable {
 
   private final ChainId id;
   private final AnvilNode node;
-  private final JsonRpc rpc;
+  private final JsonRpcClient rpc;
   private int accounts;
 
   private TestChain(ChainId id, AnvilNode node) {
     this.id = id;
     this.node = node;
-    this.rpc = new JsonRpc(node.endpoint());
+    this.rpc = JsonRpcClient.of(node.endpoint());
   }
 
   static TestChain start(long id) {
@@ -68,7 +71,7 @@ final class TestChain implements AutoCloseable {
   }
 
   Address funded(Address account) {
-    rpc.result("anvil_setBalance", account.toString(), "0xde0b6b3a7640000");
+    rpc.call("anvil_setBalance", account.toString(), "0xde0b6b3a7640000");
     return account;
   }
 
@@ -95,25 +98,25 @@ final class TestChain implements AutoCloseable {
     for (var sending : transactions) {
       var transaction = new HashMap<>(request(sending.from(), sending.to(), sending.input()));
       transaction.put("gas", SHARED_GAS);
-      hashes.add(rpc.result("eth_sendTransaction", transaction).stringValue());
+      hashes.add(rpc.call("eth_sendTransaction", transaction).stringValue());
     }
-    rpc.result("evm_mine");
+    rpc.call("evm_mine");
     return hashes.stream().map(this::outcome).toList();
   }
 
   /** The number of the block that is mined next. */
   BlockNumber nextBlock() {
-    return new BlockNumber(number(rpc.result("eth_blockNumber"))).next();
+    return new BlockNumber(number(rpc.call("eth_blockNumber"))).next();
   }
 
   /** The state now, for {@link #revertTo}. */
   String snapshot() {
-    return rpc.result("evm_snapshot").stringValue();
+    return rpc.call("evm_snapshot").stringValue();
   }
 
   /** Takes back all blocks since the snapshot, which cannot be used again. */
   void revertTo(String snapshot) {
-    assertThat(rpc.result("evm_revert", snapshot).booleanValue()).isTrue();
+    assertThat(rpc.call("evm_revert", snapshot).booleanValue()).isTrue();
   }
 
   <R> R read(Address contract, ContractCall<R> call) {
@@ -121,25 +124,28 @@ final class TestChain implements AutoCloseable {
   }
 
   <R> R readAs(Address from, Address to, ContractCall<R> call) {
-    return call.read(bytes(rpc.result("eth_call", request(from, to, call.input()), "latest")));
+    return call.read(bytes(rpc.call("eth_call", request(from, to, call.input()), "latest")));
   }
 
   /** Why a call that must revert does so. */
   Revert refusal(Address from, Address to, Bytes input) {
-    var error = rpc.error("eth_call", request(from, to, input), "latest");
-    return Revert.of(error.has("data") ? bytes(error.required("data")) : Bytes.EMPTY);
+    var error =
+        assertThrows(
+            JsonRpcException.class, () -> rpc.call("eth_call", request(from, to, input), "latest"));
+    var data = error.data();
+    return Revert.of(data == null ? Bytes.EMPTY : Bytes.fromHex(data));
   }
 
   /** The outermost frame of a simulated call. */
   JsonNode trace(Address from, Address to, Bytes input) {
-    return rpc.result(
+    return rpc.call(
         "debug_traceCall", request(from, to, input), "latest", Map.of("tracer", "callTracer"));
   }
 
   /** What the node proves of a storage slot under the last block's state root. */
   ProofResult<Hash32> prove(Address contract, Hash32 slot) {
-    var block = rpc.result("eth_getBlockByNumber", "latest", false);
-    var proof = rpc.result("eth_getProof", contract.toString(), List.of(slot.toString()), "latest");
+    var block = rpc.call("eth_getBlockByNumber", "latest", false);
+    var proof = rpc.call("eth_getProof", contract.toString(), List.of(slot.toString()), "latest");
     var account =
         StateProof.account(
             hash(block.required("stateRoot")), contract, nodes(proof.required("accountProof")));
@@ -151,21 +157,21 @@ final class TestChain implements AutoCloseable {
 
   @Override
   public void close() {
-    rpc.close();
+
     node.close();
   }
 
   private JsonNode mine(Map<String, String> transaction) {
-    var hash = rpc.result("eth_sendTransaction", transaction).stringValue();
-    rpc.result("evm_mine");
-    var receipt = rpc.result("eth_getTransactionReceipt", hash);
+    var hash = rpc.call("eth_sendTransaction", transaction).stringValue();
+    rpc.call("evm_mine");
+    var receipt = rpc.call("eth_getTransactionReceipt", hash);
     assertThat(receipt.required("status").stringValue()).as("receipt %s", receipt).isEqualTo("0x1");
     return receipt;
   }
 
   private Outcome outcome(String hash) {
-    var receipt = rpc.result("eth_getTransactionReceipt", hash);
-    var trace = rpc.result("debug_traceTransaction", hash, Map.of("tracer", "callTracer"));
+    var receipt = rpc.call("eth_getTransactionReceipt", hash);
+    var trace = rpc.call("debug_traceTransaction", hash, Map.of("tracer", "callTracer"));
     return new Outcome(frame(trace), logs(receipt), number(receipt.required("gasUsed")));
   }
 

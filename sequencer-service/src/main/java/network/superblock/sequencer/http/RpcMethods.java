@@ -8,12 +8,12 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.rpc.Hex;
-import network.superblock.clients.jsonrpc.JsonRpcClient;
+import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.sequencer.SequencerProperties;
-import network.superblock.service.jsonrpc.JsonRpcException;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import org.springframework.stereotype.Component;
@@ -157,6 +157,6 @@ final class RpcMethods {
   }
 
   private static <T> Mono<T> blocking(Callable<T> call) {
-    return Mono.fromCallable(call).subscribeOn(JsonRpcClient.THREADS);
+    return Mono.fromCallable(call).subscribeOn(JsonRpcThreads.SCHEDULER);
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.superblock.l1;
 
+import static network.superblock.clients.l1.L1Client.ref;
 import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
 import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
 
@@ -27,7 +28,7 @@ import network.superblock.superblock.publishing.L1View;
 import network.superblock.superblock.publishing.Nonce;
 import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
 import org.springframework.stereotype.Component;
-import org.web3j.protocol.core.DefaultBlockParameter;
+import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.utils.Numeric;
@@ -36,13 +37,13 @@ import org.web3j.utils.Numeric;
 @Component
 public final class SettlementReader {
 
-  private final BlockingL1Client rpc;
+  private final L1Client client;
   private final long logRange;
   private final Address settlement;
   private final Address publisher;
 
   SettlementReader(L1Client client, L1Properties l1, SettlementWriter writer) {
-    this.rpc = new BlockingL1Client(client);
+    this.client = client;
     this.logRange = l1.logRange();
     this.settlement = l1.settlementAddress();
     this.publisher = writer.publisher();
@@ -57,7 +58,7 @@ public final class SettlementReader {
    */
   public L1View look(long followed, long seen) {
     // Ask for the final block first, so that it is not newer than the latest one.
-    var finalized = ref(block(FINALIZED));
+    var finalized = ref(client.block(FINALIZED));
     var latest = latest(seen);
     var at = ref(latest);
     var head = call(SettlementContract.head(), at);
@@ -75,14 +76,11 @@ public final class SettlementReader {
 
   /** Whether the node knows the transaction, mined or not. */
   public boolean knows(Hash32 transaction) {
-    return rpc.knows(transaction);
+    return client.find(web3 -> web3.ethGetTransactionByHash(transaction.toString())).isPresent();
   }
 
   public BigInteger balance(L1BlockRef at) {
-    var account = publisher.toString();
-    return Numeric.decodeQuantity(
-        rpc.result(web3 ->
-            BlockingL1Client.with(web3.ethGetBalance(account, LATEST), account, byHash(at))));
+    return Numeric.decodeQuantity(client.get("eth_getBalance", publisher.toString(), byHash(at)));
   }
 
   /** Reads a superblock at a block whose head is not below it. */
@@ -97,19 +95,19 @@ public final class SettlementReader {
 
   /** Reads the contract's head at the newest block. */
   public SuperblockRef head() {
-    var head = rpc.wait(rpc.client().read(settlement, SettlementContract.head()));
+    var head = client.read(settlement, SettlementContract.head());
     return new SuperblockRef(head.number(), head.hash());
   }
 
   public L1BlockRef latestBlock() {
-    return ref(block(LATEST));
+    return client.latestBlock();
   }
 
   private List<L1Event> events(long first, long last) {
     var events = new ArrayList<L1Event>();
     for (var from = first; from <= last; from += logRange) {
       var to = Math.min(last, from + logRange - 1);
-      for (var placed : rpc.wait(rpc.client().logs(settlement, from, to))) {
+      for (var placed : client.logs(settlement, from, to)) {
         var where = new L1Inclusion(placed.transaction(), placed.block());
         SettlementLog.of(placed.log()).ifPresent(log -> events.add(new L1Event(log, where)));
       }
@@ -118,38 +116,23 @@ public final class SettlementReader {
   }
 
   private EthBlock.Block latest(long seen) {
-    return rpc.wait(
-        rpc.client()
-            .call(web3 -> web3.ethGetBlockByNumber(LATEST, false))
-            .doOnNext(block -> {
-              var head = ref(block).number();
-              if (head < seen) {
-                throw L1Client.behind("eth_getBlockByNumber", head, seen);
-              }
-            })
-            .retryWhen(L1Client.ANOTHER_NODE));
-  }
-
-  private EthBlock.Block block(DefaultBlockParameter which) {
-    return rpc.result(web3 -> web3.ethGetBlockByNumber(which, false));
-  }
-
-  private static L1BlockRef ref(EthBlock.Block block) {
-    return new L1BlockRef(block.getNumber().longValueExact(), Hash32.fromHex(block.getHash()));
+    return client.ask(rpc -> {
+      var block = rpc.call(web3 -> web3.ethGetBlockByNumber(LATEST, false)).getBlock();
+      var head = block == null ? -1 : ref(block).number();
+      if (head < seen || block == null) {
+        throw L1Client.behind("eth_getBlockByNumber", head, seen);
+      }
+      return block;
+    });
   }
 
   private GasMarket market(EthBlock.Block latest) {
-    var tip = Numeric.decodeQuantity(rpc.result(web3 -> web3.ethMaxPriorityFeePerGas()));
+    var tip = Numeric.decodeQuantity(client.get(Web3j::ethMaxPriorityFeePerGas));
     return new GasMarket(latest.getBaseFeePerGas().longValueExact(), tip.longValueExact());
   }
 
   private Nonce nonce(L1BlockRef at) {
-    var count =
-        rpc.result(web3 ->
-            BlockingL1Client.with(
-                web3.ethGetTransactionCount(publisher.toString(), LATEST),
-                publisher.toString(),
-                byHash(at)));
+    var count = client.get("eth_getTransactionCount", publisher.toString(), byHash(at));
     return new Nonce(Numeric.decodeQuantity(count).longValueExact());
   }
 
@@ -157,9 +140,7 @@ public final class SettlementReader {
     var request =
         Transaction.createEthCallTransaction(
             publisher.toString(), settlement.toString(), call.input().toString());
-    var returned =
-        rpc.result(
-            web3 -> BlockingL1Client.with(web3.ethCall(request, LATEST), request, byHash(at)));
+    var returned = client.get("eth_call", request, byHash(at));
     try {
       return call.read(Bytes.fromHex(returned));
     } catch (AbiMismatchException e) {
@@ -189,9 +170,7 @@ public final class SettlementReader {
       }
     }
     blocks.forEach((number, hash) -> {
-      if (!ref(block(DefaultBlockParameter.valueOf(BigInteger.valueOf(number))))
-          .hash()
-          .equals(hash)) {
+      if (!client.block(number).hash().equals(hash)) {
         throw new UnavailableException("L1 left block " + number + " " + hash);
       }
     });

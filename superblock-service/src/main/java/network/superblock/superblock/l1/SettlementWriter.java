@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.Revert;
@@ -12,12 +13,12 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.service.jsonrpc.JsonRpcException;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.superblock.PublishingProperties;
 import network.superblock.superblock.publishing.GasFee;
@@ -26,21 +27,18 @@ import org.springframework.stereotype.Component;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.utils.Numeric;
-import reactor.core.publisher.Mono;
 
 /** Signs and sends transactions that publish superblocks. Calls block. */
 @Component
 public final class SettlementWriter {
 
-  private final BlockingL1Client rpc;
-
+  private final L1Client client;
   private final Address settlement;
   private final Signer publisher;
 
   /** A wrong key or a missing address stops the service here, at its start. */
   SettlementWriter(L1Client client, L1Properties l1, PublishingProperties publishing) {
-    this.rpc = new BlockingL1Client(client);
-
+    this.client = client;
     this.settlement = l1.settlementAddress();
     this.publisher = publishing.publisher();
   }
@@ -59,16 +57,18 @@ public final class SettlementWriter {
             null,
             settlement.toString(),
             SettlementContract.publish(headers).toString());
-    var block = "0x" + Long.toHexString(at.number());
-    return rpc.wait(
-        rpc.client()
-            .call(web3 -> BlockingL1Client.with(web3.ethEstimateGas(request), request, block))
-            .<GasAnswer>map(
-                gas -> new GasAnswer.Estimated(Numeric.decodeQuantity(gas).longValueExact()))
-            .onErrorResume(
-                JsonRpcException.class,
-                e -> isRevert(e) ? Mono.just(new GasAnswer.Reverts(reason(e))) : Mono.error(e))
-            .retryWhen(L1Client.ANOTHER_NODE));
+    var block = Hex.of(at.number());
+    return client.ask(rpc -> {
+      try {
+        var gas = rpc.call("eth_estimateGas", request, block);
+        return new GasAnswer.Estimated(Hex.quantity(gas));
+      } catch (JsonRpcException e) {
+        if (!isRevert(e)) {
+          throw e;
+        }
+        return new GasAnswer.Reverts(reason(e));
+      }
+    });
   }
 
   /** The same arguments give the same transaction. */
@@ -82,7 +82,7 @@ public final class SettlementWriter {
             Wei.of(fee.priority()),
             settlement,
             SettlementContract.publish(headers));
-    var chain = new ChainId(Long.decode(rpc.result(Web3j::ethChainId)));
+    var chain = new ChainId(Long.decode(client.get(Web3j::ethChainId)));
     var signed = SignedTransaction.sign(body, publisher, chain);
     return new L1Transaction(signed.hash(), signed.raw());
   }
@@ -93,13 +93,14 @@ public final class SettlementWriter {
    * @throws UnavailableException if the node does not answer: it may have it or not
    */
   public SendAnswer send(L1Transaction transaction) {
-    var raw = transaction.raw().toString();
+
     try {
-      var _ = rpc.client().callOnce(web3 -> web3.ethSendRawTransaction(raw)).block();
+      client.send(transaction.raw());
       return new SendAnswer.Taken();
     } catch (JsonRpcException e) {
       // Each client words the error for a known transaction differently, so ask for it.
-      return rpc.knows(transaction.hash())
+      var hash = transaction.hash().toString();
+      return client.find(web3 -> web3.ethGetTransactionByHash(hash)).isPresent()
           ? new SendAnswer.Taken()
           : new SendAnswer.Refused(e.nodeMessage());
     }
@@ -107,7 +108,8 @@ public final class SettlementWriter {
 
   /** Reads the transaction's receipt; empty while it is in no block. */
   public Optional<L1Receipt> receipt(Hash32 transaction) {
-    return rpc.find(web3 -> web3.ethGetTransactionReceipt(transaction.toString()))
+    return client
+        .find(web3 -> web3.ethGetTransactionReceipt(transaction.toString()))
         .map(receipt ->
             new L1Receipt(
                 receipt.isStatusOK(),

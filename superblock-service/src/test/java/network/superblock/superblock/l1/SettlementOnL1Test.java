@@ -208,7 +208,7 @@ class SettlementOnL1Test {
     var nowhere = reader(TestL1.client("http://127.0.0.1:1"), l1.settlement());
     assertThatThrownBy(() -> nowhere.look(0, 0))
         .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("l1 does not answer");
+        .hasMessageContaining("node does not answer");
   }
 
   private SettlementReader reader(L1Client client, Address settlement) {

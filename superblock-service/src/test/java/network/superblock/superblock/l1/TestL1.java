@@ -1,13 +1,13 @@
 package network.superblock.superblock.l1;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.PublisherKey;
@@ -23,15 +23,11 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.SuperblockNumber;
 import okhttp3.Interceptor;
-import okhttp3.OkHttpClient;
 import okio.Buffer;
-import org.web3j.protocol.Web3j;
-import org.web3j.protocol.Web3jService;
-import org.web3j.protocol.core.Request;
-import org.web3j.protocol.core.Response;
-import org.web3j.protocol.http.HttpService;
+import tools.jackson.databind.JsonNode;
 
 /** A real L1 with the contracts on it, which makes a block when it is told to. */
 public final class TestL1 implements AutoCloseable {
@@ -52,15 +48,12 @@ public final class TestL1 implements AutoCloseable {
   private static final long SUPERBLOCKS_SLOT = 2;
 
   private final EthereumNode node;
-  private final Web3jService service;
+  private final JsonRpcClient rpc;
   private final L1Deployment contracts = L1Deployment.by(AUTHORITY);
-
-  /** Any result, as it is. */
-  public static final class AnyResponse extends Response<Object> {}
 
   private TestL1(EthereumNode node) {
     this.node = node;
-    this.service = new HttpService(node.rpc().toString());
+    this.rpc = JsonRpcClient.of(node.rpc());
   }
 
   public static TestL1 start() {
@@ -94,12 +87,7 @@ public final class TestL1 implements AutoCloseable {
   }
 
   static L1Client client(String url) {
-    return client(new HttpService(url));
-  }
-
-  private static L1Client client(HttpService http) {
-
-    return new L1Client(Web3j.build(http), CallGuardFactory.standalone());
+    return new L1Client(TestNodes.client(URI.create(url)));
   }
 
   /** A client during whose first question for events L1 replaces its last blocks. */
@@ -114,8 +102,7 @@ public final class TestL1 implements AutoCloseable {
           }
           return chain.proceed(chain.request());
         };
-    var http = new OkHttpClient.Builder().addInterceptor(moving).build();
-    return client(new HttpService(node.rpc().toString(), http));
+    return new L1Client(TestNodes.client(node.rpc(), moving, Duration.ofMinutes(1)));
   }
 
   public Address settlement() {
@@ -145,7 +132,7 @@ public final class TestL1 implements AutoCloseable {
 
   /** Whether the node has the transaction, in a block or not; {@code transaction} without 0x. */
   public boolean knows(String transaction) {
-    return call("eth_getTransactionByHash", "0x" + transaction) != null;
+    return !call("eth_getTransactionByHash", "0x" + transaction).isNull();
   }
 
   public void nextBaseFee(long wei) {
@@ -170,8 +157,7 @@ public final class TestL1 implements AutoCloseable {
 
   /** Whether the transaction was mined and reverted. */
   public boolean failed(String transaction) {
-    return call("eth_getTransactionReceipt", transaction) instanceof Map<?, ?> receipt
-        && "0x0".equals(receipt.get("status"));
+    return call("eth_getTransactionReceipt", transaction).path("status").asString("").equals("0x0");
   }
 
   /** Has the contract hold another hash of a superblock from the next block on. */
@@ -201,21 +187,13 @@ public final class TestL1 implements AutoCloseable {
             "gas", "0x989680"));
   }
 
-  public Object call(String method, Object... parameters) {
-    try {
-      var answer = new Request<>(method, List.of(parameters), service, AnyResponse.class).send();
-      if (answer.hasError()) {
-        throw new AssertionError(method + ": " + answer.getError().getMessage());
-      }
-      return answer.getResult();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  public JsonNode call(String method, Object... parameters) {
+    return rpc.call(method, parameters);
   }
 
   @Override
   public void close() throws IOException {
-    service.close();
+
     node.close();
   }
 }

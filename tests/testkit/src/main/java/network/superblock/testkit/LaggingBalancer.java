@@ -12,11 +12,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.jsonrpc.JsonRpcClient;
 
 /** Two real Ethereum nodes behind one address. The second one is a fork that stays behind. */
 public final class LaggingBalancer implements AutoCloseable {
@@ -34,13 +36,8 @@ public final class LaggingBalancer implements AutoCloseable {
   public LaggingBalancer(URI current, long chainId) throws IOException {
     this.current = current;
     this.lagging = EthereumNode.start(NodeOptions.l2(chainId));
-    var _ =
-        post(
-            lagging.rpc(),
-            """
-            {"jsonrpc":"2.0","id":1,"method":"anvil_reset","params":[{"forking":{"jsonRpcUrl":"%s"}}]}
-            """
-                .formatted(current));
+    JsonRpcClient.of(lagging.rpc())
+        .call("anvil_reset", Map.of("forking", Map.of("jsonRpcUrl", current.toString())));
     this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::forward);

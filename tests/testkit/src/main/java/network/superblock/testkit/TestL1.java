@@ -1,7 +1,5 @@
 package network.superblock.testkit;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -13,9 +11,8 @@ import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import org.web3j.protocol.core.Request;
-import org.web3j.protocol.core.Response;
-import org.web3j.protocol.http.HttpService;
+import network.superblock.jsonrpc.JsonRpcClient;
+import tools.jackson.databind.JsonNode;
 
 /** A real L1 with the rollup registry, whose blocks are made by the test alone. */
 public final class TestL1 implements AutoCloseable {
@@ -27,14 +24,14 @@ public final class TestL1 implements AutoCloseable {
   private static final int TO_FINALITY = 2;
 
   private final EthereumNode node = EthereumNode.start(NodeOptions.l2(1));
-  private final HttpService rpc = new HttpService(node.rpc().toString());
+  private final JsonRpcClient rpc = JsonRpcClient.of(node.rpc());
   private final Address registry;
 
   private TestL1() {
-    call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a7640000");
-    call("anvil_impersonateAccount", OWNER.toString());
+    rpc.call("anvil_setBalance", OWNER.toString(), "0xde0b6b3a7640000");
+    rpc.call("anvil_impersonateAccount", OWNER.toString());
     var creation = send(Map.of("data", RegistryContract.creation(OWNER).toString()));
-    this.registry = Address.fromHex(String.valueOf(creation.get("contractAddress")));
+    this.registry = Address.fromHex(creation.get("contractAddress").asString());
   }
 
   /** Starts one whose registry names these keys and rollups in a final block. */
@@ -61,7 +58,7 @@ public final class TestL1 implements AutoCloseable {
 
   public void mine(int blocks) {
     for (var block = 0; block < blocks; block++) {
-      call("evm_mine");
+      rpc.call("evm_mine");
     }
   }
 
@@ -70,32 +67,16 @@ public final class TestL1 implements AutoCloseable {
     node.close();
   }
 
-  private Map<?, ?> send(Map<String, String> transaction) {
+  private JsonNode send(Map<String, String> transaction) {
     var sent = new HashMap<>(transaction);
     sent.put("from", OWNER.toString());
     sent.put("gas", "0x989680");
-    var hash = call("eth_sendTransaction", sent);
+    var hash = rpc.call("eth_sendTransaction", sent);
     mine(1);
-    var receipt = (Map<?, ?>) call("eth_getTransactionReceipt", hash);
-    if (!"0x1".equals(receipt.get("status"))) {
+    var receipt = rpc.call("eth_getTransactionReceipt", hash);
+    if (!"0x1".equals(receipt.path("status").asString(""))) {
       throw new IllegalStateException("" + receipt);
     }
     return receipt;
   }
-
-  /** A call's result, empty where the method has none. */
-  private Object call(String method, Object... parameters) {
-    try {
-      var response = new Request<>(method, List.of(parameters), rpc, Answer.class).send();
-      if (response.hasError()) {
-        throw new IllegalStateException(response.getError().getMessage());
-      }
-      return response.getResult() == null ? Map.of() : response.getResult();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Any JSON. */
-  public static final class Answer extends Response<Object> {}
 }

@@ -9,7 +9,6 @@ import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.replay.LostRecords;
 import network.superblock.cli.service.Doctor;
 import network.superblock.cli.service.Finding;
-import network.superblock.cli.service.ServiceClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,7 +61,7 @@ final class DoctorCommand implements Callable<Integer> {
   }
 
   private static Finding node(String name, URI at) {
-    return Doctor.node(name, new ServiceClient(name, at), ThisMachine.now());
+    return Doctor.node(name, at, ThisMachine.now());
   }
 
   private void print(Finding finding) {

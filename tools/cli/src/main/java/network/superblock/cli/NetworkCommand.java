@@ -11,8 +11,6 @@ import network.superblock.cli.replay.LostRecords;
 import network.superblock.cli.service.ServiceClient;
 import network.superblock.contracts.RegistryContract;
 import org.jspecify.annotations.Nullable;
-import org.web3j.crypto.Credentials;
-import org.web3j.protocol.core.methods.request.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -173,12 +171,9 @@ final class NetworkCommand {
       @Mixin Output output)
       throws IOException {
     var contract = L1Option.address(registry);
-    var key = Credentials.create(KeyFiles.read(keyFile).exportHex());
-    var data = RegistryContract.haltXts(!lift).toString();
-    try (l1) {
-      if (l1.read(contract, RegistryContract.xtsHalted()) == lift) {
-        l1.send(Transaction.createEthCallTransaction(key.getAddress(), contract, data), key);
-      }
+    var key = KeyFiles.read(keyFile);
+    if (l1.read(contract, RegistryContract.xtsHalted()) == lift) {
+      l1.send(key, contract, RegistryContract.haltXts(!lift));
     }
     if (output.isJson()) {
       output.print(JsonMapper.shared().createObjectNode().put("halted", !lift));

@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import network.superblock.contracts.SettlementContract;
+import network.superblock.ethereum.Address;
 import network.superblock.protocol.SuperblockNumber;
 import org.jspecify.annotations.Nullable;
-import org.web3j.crypto.Credentials;
-import org.web3j.protocol.core.methods.request.Transaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,31 +45,29 @@ final class RollbackCommand implements Callable<Integer> {
     if (contract == null) {
       contract = publisher.get("/api/v1/settlement").path("contract").asString("");
     }
-    try (var _ = l1) {
-      rollBack(L1Option.address(contract));
-      return Exit.OK;
-    }
+    rollBack(L1Option.address(contract));
+    return Exit.OK;
   }
 
-  private void rollBack(String contract) throws IOException {
+  private void rollBack(Address contract) throws IOException {
     var head = l1.read(contract, SettlementContract.head()).number().value();
     if (lastValid < 0 || lastValid >= head) {
       throw new RefusedException("the last superblock on L1 is " + head + ". Name an earlier one");
     }
-    var authority = l1.read(contract, SettlementContract.settlementAuthority()).toString();
-    var key = keyFile == null ? null : Credentials.create(KeyFiles.read(keyFile).exportHex());
-    if (key == null ? !dryRun : !key.getAddress().equals(authority)) {
+    var authority = l1.read(contract, SettlementContract.settlementAuthority());
+    var key = keyFile == null ? null : KeyFiles.read(keyFile);
+    if (key == null ? !dryRun : !key.address().equals(authority)) {
       throw new RefusedException("--key-file must hold the key of the authority " + authority);
     }
 
-    var data = SettlementContract.rollBack(new SuperblockNumber(lastValid)).toString();
-    var call = Transaction.createEthCallTransaction(authority, contract, data);
-    var gas = l1.estimate(call);
+    var data = SettlementContract.rollBack(new SuperblockNumber(lastValid));
+    var gas = l1.estimate(authority, contract, data);
     var facts = JsonMapper.shared().createObjectNode().put("dryRun", dryRun);
     facts.put("firstVoid", lastValid + 1).put("lastVoid", head);
-    facts.put("from", authority).put("to", contract).put("data", data).put("gas", gas);
+    facts.put("from", authority.toString()).put("to", contract.toString());
+    facts.put("data", data.toString()).put("gas", gas);
     if (key != null && !dryRun) {
-      facts.put("transaction", l1.send(call, key));
+      facts.put("transaction", l1.send(key, contract, data));
     }
     output.print(facts);
   }

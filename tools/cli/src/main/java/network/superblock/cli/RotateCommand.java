@@ -83,14 +83,13 @@ final class RotateCommand implements Callable<Integer> {
   private boolean isFinal(Address key) {
     var contract = L1Option.address(registry);
     var chain = owner.chain;
-    try (var _ = l1) {
-      if (chain != null) {
-        return l1.read(contract, RegistryContract.rollups(), FINALIZED).stream()
-            .anyMatch(rollup -> rollup.chain().value() == chain && rollup.sequencer().equals(key));
-      }
-      var wanted = new PublisherKey(role(), key);
-      return l1.read(contract, RegistryContract.publisherKeys(), FINALIZED).contains(wanted);
+
+    if (chain != null) {
+      return l1.read(contract, RegistryContract.rollups(), FINALIZED).stream()
+          .anyMatch(rollup -> rollup.chain().value() == chain && rollup.sequencer().equals(key));
     }
+    var wanted = new PublisherKey(role(), key);
+    return l1.read(contract, RegistryContract.publisherKeys(), FINALIZED).contains(wanted);
   }
 
   private String registration(Address key, Address old) {

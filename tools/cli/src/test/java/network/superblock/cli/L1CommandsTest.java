@@ -1,10 +1,13 @@
 package network.superblock.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
@@ -20,6 +23,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.envelope.KeyFile;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
@@ -28,11 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.web3j.crypto.Credentials;
-import org.web3j.protocol.Web3j;
-import org.web3j.protocol.http.HttpService;
-import org.web3j.tx.RawTransactionManager;
-import org.web3j.tx.response.PollingTransactionReceiptProcessor;
+import org.web3j.protocol.core.methods.request.Transaction;
 
 class L1CommandsTest {
   /** The key of anvil's second account is public knowledge. */
@@ -113,18 +113,26 @@ class L1CommandsTest {
   }
 
   /** Returns the address of the contract that it creates, if any. */
-  private static String send(EthereumNode l1, String to, Bytes data) throws Exception {
-    var web3 = Web3j.build(new HttpService(l1.rpc().toString()));
-    try {
-      var account = new RawTransactionManager(web3, Credentials.create(KEY), 1);
-      var gas = BigInteger.TEN.pow(7);
-      var sent =
-          account.sendTransaction(
-              BigInteger.TEN.pow(10), gas, to, data.toString(), BigInteger.ZERO);
-      var receipts = new PollingTransactionReceiptProcessor(web3, 50, 1200);
-      return receipts.waitForTransactionReceipt(sent.getTransactionHash()).getContractAddress();
-    } finally {
-      web3.shutdown();
-    }
+  private static String send(EthereumNode l1, String to, Bytes data) {
+    var rpc = JsonRpcClient.of(l1.rpc());
+    // Anvil holds the account's key, and signs for it.
+    var from = SigningKey.fromHex(KEY).address().toString();
+    var call =
+        new Transaction(
+            from,
+            null,
+            null,
+            BigInteger.TEN.pow(7),
+            to.isEmpty() ? null : to,
+            null,
+            data.toString());
+    var hash = rpc.call(web3 -> web3.ethSendTransaction(call)).getTransactionHash();
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> rpc.call(web3 -> web3.ethGetTransactionReceipt(hash)).getTransactionReceipt(),
+            Optional::isPresent)
+        .orElseThrow()
+        .getContractAddress();
   }
 }

@@ -1,11 +1,14 @@
 package network.superblock.xtqueue.l1;
 
 import java.time.Duration;
+import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Traffic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,27 +38,39 @@ final class XtHaltSwitchWatcher implements AutoCloseable {
     this.polling =
         Flux.interval(Duration.ZERO, properties.poll().dividedBy(3))
             .onBackpressureDrop()
-            .concatMap(_ -> read(l1, properties).doOnError(this::report).onErrorComplete())
-            .subscribe(this::set);
+            .concatMap(_ ->
+                Mono.fromRunnable(() -> poll(l1, properties)).subscribeOn(JsonRpcThreads.SCHEDULER))
+            .subscribe();
   }
 
   Traffic traffic() {
     return traffic;
   }
 
-  private Mono<Boolean> read(L1Client l1, L1Properties properties) {
-    return l1.latestBlock()
-        // A node that lags must not lift the halt.
-        .filter(block -> block.number() > readAt)
-        .flatMap(block ->
-            l1.read(properties.registry(), RegistryContract.xtsHalted(), block)
-                .onErrorReturn(XtHaltSwitchWatcher::hasNoSwitch, false)
-                .doOnNext(_ -> readAt = block.number()));
+  private void poll(L1Client l1, L1Properties properties) {
+    try {
+      var block = l1.latestBlock();
+      // A node that lags must not lift the halt.
+      if (block.number() > readAt) {
+        set(isHalted(l1, properties, block));
+        readAt = block.number();
+      }
+    } catch (RuntimeException e) {
+      report(e);
+    }
   }
 
-  /** A registry of version 0.1 lacks the function. */
-  private static boolean hasNoSwitch(Throwable failure) {
-    return failure instanceof JsonRpcException error && error.nodeMessage().contains("revert");
+  private static boolean isHalted(L1Client l1, L1Properties properties, L1BlockRef at) {
+    try {
+      return l1.read(properties.registry(), RegistryContract.xtsHalted(), at);
+    } catch (UnavailableException e) {
+      // A registry of version 0.1 lacks the function.
+      if (e.getCause() instanceof JsonRpcException error
+          && error.nodeMessage().contains("revert")) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /** After the first answer, the monitor of L1 reports outages. */

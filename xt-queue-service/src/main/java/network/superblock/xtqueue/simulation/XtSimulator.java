@@ -7,20 +7,20 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
-import network.superblock.clients.jsonrpc.JsonRpcClient;
-import network.superblock.clients.jsonrpc.MalformedResponseException;
+import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.service.jsonrpc.JsonRpcException;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.xtqueue.SequencerEndpoints;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import org.springframework.stereotype.Component;
-import org.springframework.util.unit.DataSize;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -35,7 +35,7 @@ public final class XtSimulator {
   private static final int MAX_ROUNDS = 64;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
-  private static final DataSize MAX_ANSWER = DataSize.ofMegabytes(2);
+  private static final long MAX_ANSWER = 2 << 20;
 
   private record Client(URI endpoint, JsonRpcClient rpc) {}
 
@@ -88,7 +88,7 @@ public final class XtSimulator {
     var who = "The sequencer of chain " + chain + ": ";
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
         .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, who + "no endpoint is registered for it"))
-        .publishOn(JsonRpcClient.THREADS)
+        .publishOn(JsonRpcThreads.SCHEDULER)
         .map(endpoint ->
             client(chain, endpoint).call(SimulateLegRequest.METHOD, SimulationJson.write(question)))
         .map(result -> Map.entry(chain, SimulationJson.answer(result)))

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.clients.l1.RegistryReader;
@@ -35,8 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
-import org.web3j.protocol.Web3j;
-import org.web3j.protocol.http.HttpService;
 
 /** What the queue learns from a real registry: who takes part, and where sequencers answer. */
 @Timeout(120)
@@ -170,8 +168,7 @@ class RegistryTest {
 
   private static L1Client client(URI url) {
 
-    return new L1Client(
-        Web3j.build(new HttpService(url.toString())), CallGuardFactory.standalone());
+    return new L1Client(TestNodes.client(url));
   }
 
   private L1Properties properties() {

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * <p>Every method blocks until the client has answered. It throws an {@link
  * network.superblock.service.lifecycle.UnavailableException} when no answer comes in time, a {@link
  * WrongClientException} when a person must change a setting first, and a {@link
- * network.superblock.service.jsonrpc.JsonRpcException} for an error that no client should give.
+ * network.superblock.ethereum.jsonrpc.JsonRpcException} for an error that no client should give.
  */
 public interface ExecutionClient {
 
@@ -83,7 +83,7 @@ public interface ExecutionClient {
   /**
    * Puts a signed transaction into the mempool.
    *
-   * @throws network.superblock.service.jsonrpc.JsonRpcException with the client's reason if it
+   * @throws network.superblock.ethereum.jsonrpc.JsonRpcException with the client's reason if it
    *     refuses
    */
   void submit(Bytes transaction);

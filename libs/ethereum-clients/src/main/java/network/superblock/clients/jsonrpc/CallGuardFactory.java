@@ -4,6 +4,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import io.github.resilience4j.retry.RetryRegistry;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import network.superblock.jsonrpc.CallGuard;
 
 /**
  * Makes guards in the service's registries, which measure them and apply an operator's settings.
@@ -29,6 +30,6 @@ public final class CallGuardFactory {
 
   /** Makes a guard. Metrics and messages call the node by {@code name}. */
   public CallGuard create(String name) {
-    return new CallGuard(name, circuitBreakers, retries, meters);
+    return new ResilientCallGuard(name, circuitBreakers, retries, meters);
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.clients.l1;
 
+import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.service.lifecycle.BackOff;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -7,17 +8,16 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.web3j.protocol.Web3j;
 
 @AutoConfiguration
 @ConditionalOnProperty("superblock.l1.url")
 @EnableConfigurationProperties(L1Properties.class)
-@Import({L1Endpoints.class, L1Client.class, RegistryReader.class})
+@Import({L1Endpoints.class, RegistryReader.class})
 public class L1AutoConfiguration {
 
-  @Bean(destroyMethod = "shutdown")
-  Web3j web3j(L1Endpoints endpoints) {
-    return Web3j.build(endpoints.service());
+  @Bean
+  L1Client l1Client(L1Endpoints endpoints, CallGuardFactory guards) {
+    return new L1Client(endpoints.client(guards.create("l1")));
   }
 
   @Bean

@@ -1,108 +1,139 @@
 package network.superblock.clients.l1;
 
-import java.io.IOException;
+import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
+import static org.web3j.protocol.core.DefaultBlockParameterName.LATEST;
+
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import network.superblock.clients.jsonrpc.CallGuard;
-import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.contracts.ContractCall;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.service.jsonrpc.JsonRpcException;
-import org.jspecify.annotations.Nullable;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.web3j.protocol.ObjectMapperFactory;
 import org.web3j.protocol.Web3j;
-import org.web3j.protocol.core.BatchResponse;
 import org.web3j.protocol.core.DefaultBlockParameter;
-import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.request.EthFilter;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.Log;
-import reactor.core.publisher.Mono;
-import reactor.core.publisher.MonoSink;
-import reactor.core.scheduler.Schedulers;
-import reactor.util.retry.Retry;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.JsonNode;
 
 /**
- * Calls L1 through web3j. A call fails with a {@link JsonRpcException} for the node's own error or
- * with an {@link network.superblock.service.lifecycle.UnavailableException}.
+ * Reads from L1, where several nodes may stand behind one address and some of them may lag. Every
+ * call blocks, and throws an {@link UnavailableException} if no node gives an answer.
  */
 public final class L1Client {
 
-  /** Asks again at once after a node's error: the next node behind that address may not lag. */
-  public static final Retry ANOTHER_NODE =
-      Retry.max(5)
-          .filter(JsonRpcException.class::isInstance)
-          .onRetryExhaustedThrow((_, last) -> last.failure());
-
+  private static final int ATTEMPTS = 6;
   private static final int RESOURCE_UNAVAILABLE = -32002;
 
-  private final Web3j web3j;
-  private final CallGuard guard;
+  private final JsonRpcClient rpc;
 
-  public L1Client(Web3j web3j, CallGuardFactory guards) {
-    this.web3j = web3j;
-    this.guard = guards.create("l1");
+  public L1Client(JsonRpcClient rpc) {
+    this.rpc = rpc;
   }
 
   /** A contract's event with its block and transaction. */
   public record PlacedLog(L1BlockRef block, Hash32 transaction, ContractLog log) {}
 
   /**
-   * Makes an idempotent call.
+   * Runs calls that change nothing. After a node's error it runs them again at once, because the
+   * next node may not lag.
    *
-   * @return the result; empty where the node answers with null
+   * @throws UnavailableException with the last error as its cause, if all attempts fail
    */
-  public <T, R extends Response<T>> Mono<T> call(Function<Web3j, Request<?, R>> request) {
-    return inBackground(() -> {
-      var made = request.apply(web3j);
-      return guard.repeatable(made.getMethod(), () -> result(made.getMethod(), made.send()));
-    });
+  public <T> T ask(Function<JsonRpcClient, T> calls) {
+    for (var attempt = 1; ; attempt++) {
+      try {
+        return calls.apply(rpc);
+      } catch (JsonRpcException | MalformedResponseException e) {
+        if (attempt == ATTEMPTS) {
+          throw new UnavailableException("L1's node refuses " + e.getMessage(), e);
+        }
+      }
+    }
   }
 
-  /** Makes a call at most once. After an outage the call may still have run. */
-  public <T, R extends Response<T>> Mono<T> callOnce(Function<Web3j, Request<?, R>> request) {
-    return inBackground(() -> {
-      var made = request.apply(web3j);
-      return guard.once(made.getMethod(), () -> result(made.getMethod(), made.send()));
-    });
+  /** Asks for something that exists, so a node that answers with null is behind. */
+  public <T, R extends Response<T>> T get(Function<Web3j, Request<?, R>> method) {
+    return ask(node ->
+        Optional.ofNullable(node.call(method).getResult()).orElseThrow(() -> noResult("a call")));
+  }
+
+  /** Does the same for parameters that web3j cannot express. The result is a string. */
+  public String get(String method, Object... params) {
+    return ask(
+        node -> node.call(method, params).stringValueOpt().orElseThrow(() -> noResult(method)));
+  }
+
+  /** Asks for something that may not exist; empty if the node answers with null. */
+  public <T, R extends Response<T>> Optional<T> find(Function<Web3j, Request<?, R>> method) {
+    return ask(node -> Optional.ofNullable(node.call(method).getResult()));
+  }
+
+  /**
+   * Sends a signed transaction, at most once. After an outage the node may still have it.
+   *
+   * @throws JsonRpcException if the node refuses it
+   */
+  public void send(Bytes transaction) {
+    try {
+      rpc.callOnce("eth_sendRawTransaction", transaction.toString());
+    } catch (MalformedResponseException e) {
+      throw new UnavailableException("L1's node gives no answer: " + e.getMessage(), e);
+    }
   }
 
   /** The last final block; empty while there is none. */
-  public Mono<L1BlockRef> finalizedBlock() {
-    return block(DefaultBlockParameterName.FINALIZED);
+  public Optional<L1BlockRef> finalizedBlock() {
+    return find(web3 -> web3.ethGetBlockByNumber(FINALIZED, false)).map(L1Client::ref);
   }
 
-  public Mono<L1BlockRef> latestBlock() {
-    return block(DefaultBlockParameterName.LATEST);
+  public L1BlockRef latestBlock() {
+    return ref(block(LATEST));
   }
 
-  /** The canonical block of that height; empty beyond the head. */
-  public Mono<L1BlockRef> block(long number) {
-    return block(DefaultBlockParameter.valueOf(BigInteger.valueOf(number)));
+  /** Reads a canonical block that exists, without its transactions. */
+  public EthBlock.Block block(DefaultBlockParameter which) {
+    return get(web3 -> web3.ethGetBlockByNumber(which, false));
+  }
+
+  /** Reads the canonical block of a height that the chain has reached. */
+  public L1BlockRef block(long number) {
+    return ref(block(height(number)));
+  }
+
+  public static L1BlockRef ref(EthBlock.Block block) {
+    return new L1BlockRef(block.getNumber().longValueExact(), Hash32.fromHex(block.getHash()));
   }
 
   /** Calls a contract's function at the latest block. */
-  public <R> Mono<R> read(Address contract, ContractCall<R> function) {
-    return read(contract, function, DefaultBlockParameterName.LATEST);
+  public <R> R read(Address contract, ContractCall<R> function) {
+    return read(contract, function, LATEST);
   }
 
   /** Calls a contract's function at a block. The node must still have that block's state. */
-  public <R> Mono<R> read(Address contract, ContractCall<R> function, L1BlockRef at) {
-    return read(contract, function, DefaultBlockParameter.valueOf(BigInteger.valueOf(at.number())));
+  public <R> R read(Address contract, ContractCall<R> function, L1BlockRef at) {
+    return read(contract, function, height(at.number()));
+  }
+
+  private <R> R read(Address contract, ContractCall<R> function, DefaultBlockParameter at) {
+    var call =
+        Transaction.createEthCallTransaction(
+            null, contract.toString(), function.input().toString());
+    return function.read(Bytes.fromHex(get(web3 -> web3.ethCall(call, at))));
   }
 
   /** Returns the error for a node whose head is below a block that is known. */
@@ -115,97 +146,40 @@ public final class L1Client {
   }
 
   /** The events of a contract from one block to another, both included, in order. */
-  public Mono<List<PlacedLog>> logs(Address contract, long from, long to) {
-    var filter =
-        new EthFilter(
-            DefaultBlockParameter.valueOf(BigInteger.valueOf(from)),
-            DefaultBlockParameter.valueOf(BigInteger.valueOf(to)),
-            contract.toString());
-    return inBackground(() -> guard.repeatable("eth_getLogs", () -> logsUpTo(to, filter)))
-        .retryWhen(ANOTHER_NODE)
-        .map(found -> Stream.of(found).map(L1Client::placed).toList());
-  }
-
-  /** A lagging node may silently omit logs, so the same batch also asks for its head. */
-  private Optional<Log[]> logsUpTo(long to, EthFilter filter) throws IOException {
-    var head = new Request<>("eth_blockNumber", List.of(), null, AnyResponse.class);
-    var logs = new Request<>("eth_getLogs", List.of(filter), null, AnyResponse.class);
-    var answers = web3j.newBatch().add(head).add(logs).send();
-    var reached = Long.decode(result(head, answers, String.class).orElseThrow());
-    if (reached < to) {
-      throw behind(logs.getMethod(), reached, to);
-    }
-    return result(logs, answers, Log[].class);
-  }
-
-  /** web3j types a batch's answers by their order, which a node may change. */
-  static final class AnyResponse extends Response<Object> {}
-
-  private <R> Mono<R> read(Address contract, ContractCall<R> function, DefaultBlockParameter at) {
-    var call =
-        Transaction.createEthCallTransaction(
-            null, contract.toString(), function.input().toString());
-    return call(web3 -> web3.ethCall(call, at))
-        .map(returned -> function.read(Bytes.fromHex(returned)));
-  }
-
-  private Mono<L1BlockRef> block(DefaultBlockParameter which) {
-    return this.<EthBlock.Block, EthBlock>call(web3 -> web3.ethGetBlockByNumber(which, false))
-        .map(block ->
-            new L1BlockRef(block.getNumber().longValueExact(), Hash32.fromHex(block.getHash())));
-  }
-
-  private static <T> Mono<T> inBackground(Callable<Optional<T>> send) {
-    return Mono.<T>create(sink -> answer(send, sink)).subscribeOn(Schedulers.boundedElastic());
-  }
-
-  /** Drops a failure that comes after the caller gave up. Reactor would log its stack trace. */
-  private static <T> void answer(Callable<Optional<T>> send, MonoSink<T> caller) {
-    var isAlone = new AtomicBoolean();
-    caller.onCancel(() -> isAlone.set(true));
-    try {
-      send.call().ifPresentOrElse(caller::success, caller::success);
-    } catch (Exception e) {
-      if (!isAlone.get()) {
-        caller.error(e);
+  public List<PlacedLog> logs(Address contract, long from, long to) {
+    var filter = new EthFilter(height(from), height(to), contract.toString());
+    // A lagging node may silently omit logs, so the same batch also asks for its head.
+    var batch = List.of(Call.of("eth_blockNumber"), Call.of("eth_getLogs", filter));
+    return ask(node -> {
+      var results = node.callAll(batch);
+      var head =
+          results
+              .get(0)
+              .stringValueOpt()
+              .map(Long::decode)
+              .orElseThrow(() -> noResult("eth_blockNumber"));
+      if (head < to) {
+        throw behind("eth_getLogs", head, to);
       }
-    }
+      return placed(results.get(1));
+    });
   }
 
-  private static <T> Optional<T> result(Request<?, ?> request, BatchResponse answers, Class<T> type)
-      throws IOException {
-    for (var answer : answers.getResponses()) {
-      if (answer.getId() == request.getId()) {
-        return result(request.getMethod(), answer)
-            .map(json -> ObjectMapperFactory.getObjectMapper().convertValue(json, type));
-      }
-    }
-    throw new IOException("the node does not answer batches of JSON-RPC calls");
+  private static JsonRpcException noResult(String method) {
+    return new JsonRpcException(method, RESOURCE_UNAVAILABLE, "it has no result", null);
   }
 
-  private static <T> Optional<T> result(String method, Response<T> response) {
-    var error = response.getError();
-    if (error != null) {
-      throw new JsonRpcException(
-          method, error.getCode(), error.getMessage(), text(error.getData()));
-    }
-    return Optional.ofNullable(response.getResult());
+  private static DefaultBlockParameter height(long number) {
+    return DefaultBlockParameter.valueOf(BigInteger.valueOf(number));
   }
 
-  /** web3j keeps an error's data as JSON, so a string still has its quotes. */
-  private static @Nullable String text(@Nullable String json) {
-    if (json == null) {
-      return null;
+  private static List<PlacedLog> placed(JsonNode logs) {
+    if (!logs.isArray()) {
+      throw noResult("eth_getLogs");
     }
-    try {
-      var data = JsonMapper.shared().readTree(json);
-      if (data.isNull()) {
-        return null;
-      }
-      return data.isString() ? data.stringValue() : json;
-    } catch (JacksonException _) {
-      return json;
-    }
+    return Stream.of(ObjectMapperFactory.getObjectMapper().treeToValue(logs, Log[].class))
+        .map(L1Client::placed)
+        .toList();
   }
 
   private static PlacedLog placed(Log log) {

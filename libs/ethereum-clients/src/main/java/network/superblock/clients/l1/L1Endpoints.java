@@ -10,18 +10,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.service.lifecycle.Dependency;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import okhttp3.HttpUrl;
 import okhttp3.Interceptor;
-import okhttp3.OkHttpClient;
 import okhttp3.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.web3j.protocol.core.Request;
-import org.web3j.protocol.core.methods.response.EthBlockNumber;
-import org.web3j.protocol.http.HttpService;
+import org.web3j.protocol.Web3j;
 
 /**
  * Sends each call to the first L1 endpoint that answers, runs the right chain and does not lag. A
@@ -38,16 +37,12 @@ final class L1Endpoints implements Interceptor {
 
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final L1Properties properties;
-  private final OkHttpClient http;
+
   private final AtomicLong errors = new AtomicLong();
 
   L1Endpoints(L1Properties properties, MeterRegistry meters) {
     this.properties = properties;
-    this.http =
-        new OkHttpClient.Builder()
-            .callTimeout(properties.timeout())
-            .addInterceptor(L1Endpoints::bounded)
-            .build();
+
     if (properties.url().size() == 1) {
       return;
     }
@@ -65,9 +60,9 @@ final class L1Endpoints implements Interceptor {
     }
   }
 
-  HttpService service() {
-    return new HttpService(
-        properties.url().getFirst().toString(), http.newBuilder().addInterceptor(this).build());
+  JsonRpcClient client(CallGuard guard) {
+    var first = properties.url().getFirst();
+    return new JsonRpcClient(first, properties.timeout(), LARGEST_RESPONSE, guard, this);
   }
 
   /** Wraps {@code l1}, so that the endpoints are compared before it is opened or probed. */
@@ -95,8 +90,10 @@ final class L1Endpoints implements Interceptor {
   /** A failed call leaves its endpoint out until the next comparison. The caller tries again. */
   @Override
   public Response intercept(Chain chain) throws IOException {
+    // L1 is far away, so OkHttp may ask for a compressed answer.
+    var request = chain.request().newBuilder().removeHeader("Accept-Encoding");
     if (endpoints.isEmpty()) {
-      return chain.proceed(chain.request());
+      return successful(chain.proceed(request.build()));
     }
     var endpoint =
         endpoints.stream()
@@ -106,12 +103,8 @@ final class L1Endpoints implements Interceptor {
                 new IOException(
                     String.join("; ", endpoints.stream().map(each -> each.fault).toList())));
     try {
-      var response = chain.proceed(chain.request().newBuilder().url(endpoint.url).build());
-      if (!response.isSuccessful()) {
-        endpoint.leaveOut("it answers " + response.code());
-      }
-      // A provider that is out of quota answers 200 with an error. The next call goes to another
-      // one.
+      var response = successful(chain.proceed(request.url(endpoint.url).build()));
+      // A provider that is out of quota answers 200 with an error. The next call goes elsewhere.
       var start = response.peekBody(ERROR_BYTES).string();
       if (start.contains("\"error\":") && !start.contains("revert")) {
         endpoint.lastError = errors.incrementAndGet();
@@ -123,14 +116,13 @@ final class L1Endpoints implements Interceptor {
     }
   }
 
-  private static Response bounded(Chain chain) throws IOException {
-    try (var response = chain.proceed(chain.request())) {
-      var body = response.peekBody(LARGEST_RESPONSE + 1);
-      if (body.contentLength() > LARGEST_RESPONSE) {
-        throw new IOException("the response exceeds " + LARGEST_RESPONSE + " bytes");
-      }
-      return response.newBuilder().body(body).build();
+  /** Makes every other status an outage, so that the call is tried again, at another endpoint. */
+  private static Response successful(Response response) throws IOException {
+    if (!response.isSuccessful()) {
+      response.close();
+      throw new IOException("it answers " + response.code());
     }
+    return response;
   }
 
   private void compare() {
@@ -156,6 +148,7 @@ final class L1Endpoints implements Interceptor {
   private final class Endpoint {
     private final String name;
     private final HttpUrl url;
+    private final JsonRpcClient rpc;
     private final OutageLog outage;
     private volatile long head = UNKNOWN;
     private volatile String fault;
@@ -164,6 +157,7 @@ final class L1Endpoints implements Interceptor {
     Endpoint(String name, URI url) {
       this.name = name;
       this.url = HttpUrl.get(url.toString());
+      this.rpc = new JsonRpcClient(url, properties.timeout(), LARGEST_RESPONSE, CallGuard.NONE);
       this.outage = new OutageLog(log, name + " is back");
       this.fault = name + " was not asked yet";
     }
@@ -187,26 +181,17 @@ final class L1Endpoints implements Interceptor {
 
     void readHead() {
       try {
-        var chain = number("eth_chainId");
+        var chain = rpc.call(Web3j::ethChainId).getChainId().longValueExact();
         if (!Objects.equals(properties.chainId(), chain)) {
           throw new IOException(
               "it runs chain %d, not %d: check superblock.l1.url"
                   .formatted(chain, properties.chainId()));
         }
-        head = number("eth_blockNumber");
+        head = rpc.call(Web3j::ethBlockNumber).getBlockNumber().longValueExact();
       } catch (IOException | RuntimeException e) {
         head = UNKNOWN;
         leaveOut(Failures.describe(e));
       }
-    }
-
-    private long number(String method) throws IOException {
-      var service = new HttpService(url.toString(), http);
-      var answer = new Request<>(method, List.of(), service, EthBlockNumber.class).send();
-      if (answer.hasError()) {
-        throw new IOException(answer.getError().getMessage());
-      }
-      return answer.getBlockNumber().longValueExact();
     }
   }
 }

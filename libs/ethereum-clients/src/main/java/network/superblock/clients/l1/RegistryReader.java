@@ -59,14 +59,14 @@ public final class RegistryReader implements Dependency, KeyRing {
   @Override
   public void open() {
     var expected = properties.chainId();
-    var chain = Long.decode(l1.call(Web3j::ethChainId).blockOptional().orElseThrow());
+    var chain = Long.decode(l1.get(Web3j::ethChainId));
     if (expected != null && !expected.equals(chain)) {
       throw new IllegalStateException(
           "the L1 node runs chain %d, not %d: check superblock.l1.url".formatted(chain, expected));
     }
     var registry = properties.registry().toString();
-    var code = l1.call(web3 -> web3.ethGetCode(registry, DefaultBlockParameterName.LATEST));
-    if ("0x".equals(code.block())) {
+    var code = l1.get(web3 -> web3.ethGetCode(registry, DefaultBlockParameterName.LATEST));
+    if ("0x".equals(code)) {
       throw new IllegalStateException(
           "chain %d has no contract at %s: check superblock.l1.url and superblock.l1.registry"
               .formatted(chain, registry));
@@ -155,14 +155,13 @@ public final class RegistryReader implements Dependency, KeyRing {
     var events = new ArrayList<PlacedLog>();
     for (var start = from; start <= until; start += properties.logRange()) {
       var end = Math.min(until, start + properties.logRange() - 1);
-      events.addAll(l1.logs(properties.registry(), start, end).blockOptional().orElseThrow());
+      events.addAll(l1.logs(properties.registry(), start, end));
     }
     return events;
   }
 
   private L1BlockRef finalizedBlock() {
     return l1.finalizedBlock()
-        .blockOptional()
         .orElseThrow(() -> new IllegalStateException("L1 has no final block yet"));
   }
 

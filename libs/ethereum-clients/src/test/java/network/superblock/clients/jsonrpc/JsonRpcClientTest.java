@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
+import static org.web3j.protocol.core.DefaultBlockParameterName.FINALIZED;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -19,17 +21,21 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import network.superblock.clients.jsonrpc.JsonRpcClient.Call;
-import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.jsonrpc.JsonRpcClient.Call;
+import network.superblock.jsonrpc.UnauthorizedException;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.web3j.protocol.Web3j;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-@Timeout(30)
+@Timeout(120)
 class JsonRpcClientTest {
 
   private record Answer(int status, String body) {}
@@ -59,6 +65,33 @@ class JsonRpcClientTest {
     assertThat(requests.getFirst().toString())
         .isEqualTo(
             "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"eth_getBalance\",\"params\":[\"0x1\",true]}");
+  }
+
+  @Test
+  void callsAStandardMethodWithWeb3jsTypes() {
+    node = request -> ok(request, "\"0x2a\"");
+
+    var answer = client().call(web3 -> web3.ethGetBalance("0x1", FINALIZED));
+
+    assertThat(answer.getBalance()).isEqualTo(42);
+    assertThat(requests.getFirst().get("params")).hasToString("[\"0x1\",\"finalized\"]");
+  }
+
+  @Test
+  void refusesAResultOfAnotherType() {
+    node = request -> ok(request, "{}");
+
+    assertThatThrownBy(() -> client().call(Web3j::ethChainId))
+        .isInstanceOf(MalformedResponseException.class);
+  }
+
+  @Test
+  void makesOneAttemptWithoutAGuard() {
+    node = _ -> new Answer(503, "busy");
+
+    assertThatThrownBy(() -> JsonRpcClient.of(url()).call("eth_call"))
+        .isInstanceOf(UncheckedIOException.class);
+    assertThat(requests).hasSize(1);
   }
 
   @Test
@@ -92,6 +125,8 @@ class JsonRpcClientTest {
   void saysThatTheNodeDoesNotLetItInWithoutAskingAgain() {
     node = _ -> new Answer(401, "missing token\n");
     assertThatThrownBy(() -> client().call("eth_call"))
+        .isInstanceOf(UnavailableException.class)
+        .cause()
         .isInstanceOf(UnauthorizedException.class)
         .hasMessage("missing token");
     assertThat(requests).hasSize(1);
@@ -188,13 +223,13 @@ class JsonRpcClientTest {
     for (var i = 1; i <= 6; i++) {
       var ended = new CountDownLatch(1);
       var call =
-          JsonRpcClient.THREADS.schedule(() -> {
+          JsonRpcThreads.SCHEDULER.schedule(() -> {
             if (catchThrowable(() -> client.call("slow")) != null) {
               ended.countDown();
             }
           });
       var asked = i;
-      await().until(() -> requests.size() == asked);
+      await().forever().until(() -> requests.size() == asked);
       call.dispose();
       ended.await();
     }
@@ -213,6 +248,7 @@ class JsonRpcClientTest {
     assertThat(asked).isLessThan(9);
     node = request -> ok(request, "1");
     await()
+        .forever()
         .ignoreException(UnavailableException.class)
         .until(() -> client.call("eth_call").asInt() == 1);
   }

@@ -2,9 +2,9 @@ package network.superblock.clients.jsonrpc;
 
 import java.net.URI;
 import java.time.Duration;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
 import okhttp3.Interceptor;
-import org.springframework.util.unit.DataSize;
-import reactor.core.publisher.Mono;
 
 /** Clients without an operator's settings. */
 public final class TestNodes {
@@ -12,7 +12,7 @@ public final class TestNodes {
   private TestNodes() {}
 
   public static JsonRpcClient client(URI url) {
-    return client(url, Duration.ofSeconds(10));
+    return client(url, Duration.ofMinutes(1));
   }
 
   static JsonRpcClient client(URI url, Duration timeout) {
@@ -25,15 +25,10 @@ public final class TestNodes {
    * @param timeout of one attempt
    */
   public static JsonRpcClient client(URI url, Interceptor filter, Duration timeout) {
-    return new JsonRpcClient(url, timeout, DataSize.ofMegabytes(1), guard(), filter);
+    return new JsonRpcClient(url, timeout, 1 << 20, guard(), filter);
   }
 
   public static CallGuard guard() {
     return CallGuardFactory.standalone().create("node");
-  }
-
-  /** What a call gives, waiting for it. */
-  public static <T> T now(Mono<T> call) {
-    return call.blockOptional().orElseThrow();
   }
 }

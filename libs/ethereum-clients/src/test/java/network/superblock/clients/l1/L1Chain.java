@@ -3,12 +3,12 @@ package network.superblock.clients.l1;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import network.superblock.clients.jsonrpc.JsonRpcClient;
 import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /** An L1 with a registry, whose blocks a test mines by hand; two blocks later they are final. */

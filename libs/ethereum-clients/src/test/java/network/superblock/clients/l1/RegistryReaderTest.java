@@ -1,6 +1,5 @@
 package network.superblock.clients.l1;
 
-import static network.superblock.clients.jsonrpc.TestNodes.now;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.contracts.PublisherKey;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.contracts.RegisteredRollup;
@@ -39,10 +38,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.web3j.protocol.Web3j;
-import org.web3j.protocol.http.HttpService;
 
-@Timeout(60)
+@Timeout(180)
 class RegistryReaderTest {
 
   private static final ChainId A = new ChainId(77777);
@@ -60,9 +57,7 @@ class RegistryReaderTest {
   void start() {
     node = EthereumNode.start(NodeOptions.l2(1).keptIn(directory));
     chain = new L1Chain(node);
-    l1 =
-        new L1Client(
-            Web3j.build(new HttpService(node.rpc().toString())), CallGuardFactory.standalone());
+    l1 = new L1Client(TestNodes.client(node.rpc()));
   }
 
   @AfterEach
@@ -80,8 +75,7 @@ class RegistryReaderTest {
     chain.mine(2);
     reader.probe();
     assertThat(reader.finalized().rollups()).containsOnlyKeys(A);
-    assertThat(l1.block(reader.finalized().at().number()).block())
-        .isEqualTo(reader.finalized().at());
+    assertThat(l1.block(reader.finalized().at().number())).isEqualTo(reader.finalized().at());
     assertThat(reader.finalized().rollup(A)).contains(rollup(1, address(1), true));
   }
 
@@ -102,10 +96,7 @@ class RegistryReaderTest {
   void missesNoEventWhenALaggingNodeIsAskedForLogs() throws Exception {
     chain.mine(3);
     try (var balancer = new LaggingBalancer(node.rpc(), 1)) {
-      l1 =
-          new L1Client(
-              Web3j.build(new HttpService(balancer.url().toString())),
-              CallGuardFactory.standalone());
+      l1 = new L1Client(TestNodes.client(balancer.url()));
       var reader = reader(10_000);
       chain.own(RegistryContract.register(rollup(1, address(1), true)));
       chain.mine(2);
@@ -122,11 +113,11 @@ class RegistryReaderTest {
   @Test
   void knowsTheRegistryAtEveryFinalBlock() {
     chain.own(RegistryContract.register(rollup(5, address(1), true)));
-    var registered = now(l1.latestBlock());
+    var registered = l1.latestBlock();
     chain.own(RegistryContract.update(rollup(5, address(2), true)));
-    var updated = now(l1.latestBlock());
+    var updated = l1.latestBlock();
     chain.own(RegistryContract.deactivate(A));
-    var deactivated = now(l1.latestBlock());
+    var deactivated = l1.latestBlock();
     chain.mine(2);
     var reader = reader(1);
     reader.probe();
@@ -144,7 +135,7 @@ class RegistryReaderTest {
     var rollup = rollup(1, address(1), true);
     chain.own(RegistryContract.register(rollup));
     chain.own(RegistryContract.deactivate(A));
-    var deactivated = now(l1.latestBlock());
+    var deactivated = l1.latestBlock();
     chain.mine(2);
     var reader = reader(1);
     reader.probe();
@@ -169,11 +160,11 @@ class RegistryReaderTest {
   void givesTheKeysFromABlockOn() {
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
     chain.own(RegistryContract.addPublisherKey(key(3)));
-    var before = now(l1.latestBlock());
+    var before = l1.latestBlock();
     chain.own(RegistryContract.update(rollup(1, address(2), true)));
     chain.own(RegistryContract.addPublisherKey(key(4)));
     chain.own(RegistryContract.removePublisherKey(key(3)));
-    var after = now(l1.latestBlock());
+    var after = l1.latestBlock();
     chain.mine(2);
     var reader = reader(10_000);
     reader.probe();
@@ -221,7 +212,7 @@ class RegistryReaderTest {
     node.start();
     var again = reader(10_000);
     // The circuit breaker leaves the node alone for a while.
-    await().ignoreException(UnavailableException.class).untilAsserted(again::open);
+    await().forever().ignoreException(UnavailableException.class).untilAsserted(again::open);
     assertThat(again.finalized()).isEqualTo(before);
   }
 

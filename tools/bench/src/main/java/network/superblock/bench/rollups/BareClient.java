@@ -10,7 +10,6 @@ import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
-import network.superblock.clients.jsonrpc.JsonRpcClient;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.setup.GenesisState;
 import network.superblock.devnet.setup.Rollup;
@@ -18,10 +17,10 @@ import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.ethereum.Address;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
-import org.springframework.util.unit.DataSize;
 
 /** Runs a geth without a network, and asks it for a block each second. */
 final class BareClient implements AutoCloseable {
@@ -49,7 +48,7 @@ final class BareClient implements AutoCloseable {
 
   private static JsonRpcClient rpc(URI at, Interceptor... token) {
     var guard = CallGuardFactory.standalone().create("bare");
-    return new JsonRpcClient(at, PATIENCE, DataSize.ofMegabytes(8), guard, token);
+    return new JsonRpcClient(at, PATIENCE, 8 << 20, guard, token);
   }
 
   /** Where people send their transactions. */

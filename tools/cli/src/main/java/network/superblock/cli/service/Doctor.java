@@ -1,6 +1,7 @@
 package network.superblock.cli.service;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +17,11 @@ import java.util.TreeMap;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
 import network.superblock.cli.topic.Broker;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.KeyFile;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Checks the parts of a network, and says what is wrong and what to do. */
 public final class Doctor {
@@ -27,6 +30,8 @@ public final class Doctor {
 
   /** Blocks carry whole seconds, and nodes that make several in one second run ahead. */
   private static final Duration TOLERATED_OF_BLOCKS = Duration.ofSeconds(3);
+
+  private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
 
   private Doctor() {}
 
@@ -110,13 +115,12 @@ public final class Doctor {
   }
 
   /** An Ethereum node, and how old its newest block is against this machine's clock. */
-  public static Finding node(String name, ServiceClient node, Instant now) {
-    var place = name + " " + node.at();
-    var question = JsonMapper.shared().createObjectNode();
-    question.put("jsonrpc", "2.0").put("id", 1).put("method", "eth_getBlockByNumber");
-    question.putArray("params").add("latest").add(false);
+  public static Finding node(String name, URI node, Instant now) {
+    var place = name + " " + node;
+
     try {
-      var block = node.post("", question).path("result");
+      var block =
+          JsonRpcClient.of(node, NODE_TIMEOUT).call("eth_getBlockByNumber", "latest", false);
       if (!block.isObject()) {
         return Finding.bad(place, "has no latest block", "check the JSON-RPC address");
       }
@@ -133,8 +137,11 @@ public final class Doctor {
                   .formatted(
                       Long.decode(block.path("number").asString("0x0")),
                       Math.max(0, ahead.negated().toSeconds())));
-    } catch (RefusedException | UnreachableException e) {
-      return Finding.bad(place, "does not answer", e);
+    } catch (JsonRpcException _) {
+      return Finding.bad(place, "has no latest block", "check the JSON-RPC address");
+    } catch (UncheckedIOException | MalformedResponseException _) {
+      return Finding.bad(
+          place, "does not answer", "start the node, or correct its address (--l1, --l2)");
     }
   }
 

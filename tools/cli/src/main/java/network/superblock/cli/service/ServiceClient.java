@@ -55,8 +55,8 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
   private HttpRequest.Builder request(String path) {
     // All services have the same actuator paths, so the console needs the service's name.
     var routed = path.startsWith("/actuator/") ? "/services/" + name + path : path;
-    // Resolving an empty path would drop the last segment, where L1 providers put their key.
-    var request = HttpRequest.newBuilder(path.isEmpty() ? at : at.resolve(routed)).timeout(TIMEOUT);
+
+    var request = HttpRequest.newBuilder(at.resolve(routed)).timeout(TIMEOUT);
     key.ifPresent(shown -> request.header("Authorization", "Bearer " + shown));
     return request;
   }
@@ -78,7 +78,7 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
           "%s at %s does not answer in JSON. Check the address".formatted(name, at));
     } catch (IOException e) {
       throw new UnreachableException(
-          "%s does not answer at %s. Start the network, or correct the address (--url, --l1)"
+          "%s does not answer at %s. Start the network, or correct the address (--url)"
               .formatted(name, at));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

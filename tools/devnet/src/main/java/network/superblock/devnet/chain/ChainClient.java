@@ -1,46 +1,48 @@
 package network.superblock.devnet.chain;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import static org.web3j.protocol.core.methods.request.Transaction.createEthCallTransaction;
+
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.Revert;
 import network.superblock.embedded.Polling;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
-import org.web3j.crypto.RawTransaction;
-import org.web3j.crypto.TransactionEncoder;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.JsonRpcClient;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
-import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
-import org.web3j.protocol.http.HttpService;
+import tools.jackson.databind.JsonNode;
 
 /** Deploys contracts and sends transactions through a node's JSON-RPC. Its calls block. */
 public final class ChainClient implements AutoCloseable {
 
   private static final Duration INCLUSION = Duration.ofSeconds(30);
-  private static final BigInteger TIP = BigInteger.valueOf(1_000_000_000);
-  private static final BigInteger MAX_FEE = BigInteger.valueOf(20_000_000_000L);
+  private static final Wei TIP = Wei.of(1_000_000_000);
+  private static final Wei MAX_FEE = Wei.of(20_000_000_000L);
 
-  private final HttpService service;
-  private final Web3j web3j;
+  private final JsonRpcClient rpc;
   private final long chainId;
 
-  public ChainClient(URI rpc, long chainId) {
-    this.service = new HttpService(rpc.toString());
-    this.web3j = Web3j.build(service);
+  public ChainClient(URI url, long chainId) {
+    this.rpc = JsonRpcClient.of(url);
     this.chainId = chainId;
   }
 
@@ -49,12 +51,12 @@ public final class ChainClient implements AutoCloseable {
   }
 
   public BigInteger blockNumber() {
-    return ask(web3j.ethBlockNumber()).getBlockNumber();
+    return ask(Web3j::ethBlockNumber).getBlockNumber();
   }
 
   /** When the block of this number was due. */
   public Instant timestampOf(BigInteger number) {
-    var block = ask(web3j.ethGetBlockByNumber(DefaultBlockParameter.valueOf(number), false));
+    var block = ask(web3 -> web3.ethGetBlockByNumber(DefaultBlockParameter.valueOf(number), false));
     return Instant.ofEpochSecond(block.getBlock().getTimestamp().longValueExact());
   }
 
@@ -64,19 +66,20 @@ public final class ChainClient implements AutoCloseable {
 
   /** The block of this number, which must be there. */
   public BlockRef blockAt(BigInteger number) {
-    var block = ask(web3j.ethGetBlockByNumber(DefaultBlockParameter.valueOf(number), false));
+    var block = ask(web3 -> web3.ethGetBlockByNumber(DefaultBlockParameter.valueOf(number), false));
     var hash = Hash32.fromHex(block.getBlock().getHash());
     return new BlockRef(new BlockNumber(number.longValueExact()), hash);
   }
 
   public Bytes codeAt(Address address) {
-    var code = ask(web3j.ethGetCode(address.toString(), DefaultBlockParameterName.LATEST));
+    var code = ask(web3 -> web3.ethGetCode(address.toString(), DefaultBlockParameterName.LATEST));
     return Bytes.fromHex(code.getCode());
   }
 
   public BigInteger nonceOf(Address address) {
     var count =
-        ask(web3j.ethGetTransactionCount(address.toString(), DefaultBlockParameterName.PENDING));
+        ask(web3 ->
+            web3.ethGetTransactionCount(address.toString(), DefaultBlockParameterName.PENDING));
     return count.getTransactionCount();
   }
 
@@ -86,30 +89,31 @@ public final class ChainClient implements AutoCloseable {
    * @throws IllegalStateException if it reverts, with the reason
    */
   public <R> R call(Address contract, ContractCall<R> call) {
-    var transaction =
-        Transaction.createEthCallTransaction(null, contract.toString(), call.input().toString());
-    var answer = ask(web3j.ethCall(transaction, DefaultBlockParameterName.LATEST));
+    var transaction = createEthCallTransaction(null, contract.toString(), call.input().toString());
+    var answer = ask(web3 -> web3.ethCall(transaction, DefaultBlockParameterName.LATEST));
     return call.read(Bytes.fromHex(answer.getValue()));
   }
 
   /** A signed EIP-1559 transaction, not sent. */
   public Bytes sign(DevKey from, BigInteger nonce, Optional<Address> to, Bytes data, long gas) {
-    var transaction =
-        RawTransaction.createTransaction(
-            chainId,
-            nonce,
-            BigInteger.valueOf(gas),
-            to.map(Address::toString).orElse(""),
-            BigInteger.ZERO,
-            data.toString(),
+    var body =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            nonce.longValueExact(),
+            gas,
+            MAX_FEE,
             TIP,
-            MAX_FEE);
-    return Bytes.of(TransactionEncoder.signMessage(transaction, from.credentials()));
+            to,
+            Wei.ZERO,
+            data,
+            List.of());
+    return SignedTransaction.sign(body, from.signingKey(), new ChainId(chainId)).raw();
   }
 
   /** Hands a signed transaction to the node; its hash. */
   public Hash32 send(Bytes signed) {
-    return Hash32.fromHex(ask(web3j.ethSendRawTransaction(signed.toString())).getTransactionHash());
+    return Hash32.fromHex(
+        ask(web3 -> web3.ethSendRawTransaction(signed.toString())).getTransactionHash());
   }
 
   /**
@@ -139,40 +143,30 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /** Calls a method that web3j does not know, such as the dev node's own. */
-  public String control(String method, Object... parameters) {
-    var request = new Request<>(method, List.of(parameters), service, TextResponse.class);
-    var result = ask(request).getResult();
-    return result == null ? "" : result.toString();
+  public JsonNode control(String method, Object... parameters) {
+    return rpc.call(method, parameters);
   }
 
   private Optional<TransactionReceipt> find(Hash32 transaction) {
-    return ask(web3j.ethGetTransactionReceipt(transaction.toString())).getTransactionReceipt();
+    return ask(web3 -> web3.ethGetTransactionReceipt(transaction.toString()))
+        .getTransactionReceipt();
   }
 
-  private static <R extends Response<?>> R ask(Request<?, R> request) {
+  private <R extends Response<?>> R ask(Function<Web3j, Request<?, R>> method) {
     try {
-      var response = request.send();
-      if (response.hasError()) {
-        throw new IllegalStateException(
-            request.getMethod() + " refused: " + inWords(response.getError()));
-      }
-      return response;
-    } catch (IOException e) {
-      throw new UncheckedIOException(request.getMethod() + " got no answer", e);
+      return rpc.call(method);
+    } catch (JsonRpcException e) {
+      throw new IllegalStateException("refused: " + inWords(e), e);
     }
   }
 
-  private static String inWords(Response.Error error) {
-    var data = error.getData();
+  private static String inWords(JsonRpcException error) {
+    var data = error.data();
     return data == null || !data.startsWith("0x")
-        ? error.getMessage()
+        ? String.valueOf(error.getMessage())
         : Revert.of(Bytes.fromHex(data)).text();
   }
 
   @Override
-  public void close() {
-    web3j.shutdown();
-  }
-
-  static final class TextResponse extends Response<Object> {}
+  public void close() {}
 }

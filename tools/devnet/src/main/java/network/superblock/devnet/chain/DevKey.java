@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.hash.Keccak256;
-import org.web3j.crypto.Credentials;
+import network.superblock.ethereum.signature.SigningKey;
 
 /** A public test key, derived from its name. Never use it outside a devnet. */
 public record DevKey(String name, String privateKey) {
 
-  // Deriving a public key takes milliseconds, and each signature needs it.
-  private static final Map<String, Credentials> CREDENTIALS = new ConcurrentHashMap<>();
+  // Each signature needs the address, which is derived from the key.
+  private static final Map<String, SigningKey> KEYS = new ConcurrentHashMap<>();
 
   public static DevKey named(String name) {
     var secret = Keccak256.hash(("superblock devnet " + name).getBytes(UTF_8));
@@ -21,10 +21,10 @@ public record DevKey(String name, String privateKey) {
   }
 
   public Address address() {
-    return Address.fromHex(credentials().getAddress());
+    return signingKey().address();
   }
 
-  public Credentials credentials() {
-    return CREDENTIALS.computeIfAbsent(privateKey, Credentials::create);
+  public SigningKey signingKey() {
+    return KEYS.computeIfAbsent(privateKey, SigningKey::fromHex);
   }
 }

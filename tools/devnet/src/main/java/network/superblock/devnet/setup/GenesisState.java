@@ -115,7 +115,7 @@ public final class GenesisState {
   }
 
   private static byte[] unzipped(ChainClient anvil) {
-    var dump = Bytes.fromHex(anvil.control("anvil_dumpState")).toArray();
+    var dump = Bytes.fromHex(anvil.control("anvil_dumpState").asString()).toArray();
     try (var json = new GZIPInputStream(new ByteArrayInputStream(dump))) {
       return json.readAllBytes();
     } catch (IOException e) {

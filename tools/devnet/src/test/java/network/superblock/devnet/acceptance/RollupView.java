@@ -18,6 +18,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /** One rollup: its sequencer as users reach it, and its chain as its node has it. */
@@ -29,15 +30,15 @@ final class RollupView implements AutoCloseable {
 
   private final ChainId chain;
   private final Address coordinator;
-  private final Rpc sequencer;
-  private final Rpc node;
+  private final JsonRpcClient sequencer;
+  private final JsonRpcClient node;
   private final ChainClient signer;
 
   RollupView(ChainId chain, URI sequencer, URI node) {
     this.chain = chain;
     this.coordinator = DevKey.named("coordinator " + chain).address();
-    this.sequencer = new Rpc(sequencer);
-    this.node = new Rpc(node);
+    this.sequencer = JsonRpcClient.of(sequencer);
+    this.node = JsonRpcClient.of(node);
     this.signer = new ChainClient(sequencer, chain.value());
   }
 
@@ -46,7 +47,7 @@ final class RollupView implements AutoCloseable {
   }
 
   /** The sequencer's JSON-RPC. */
-  Rpc sequencer() {
+  JsonRpcClient sequencer() {
     return sequencer;
   }
 
@@ -152,8 +153,7 @@ final class RollupView implements AutoCloseable {
 
   @Override
   public void close() {
-    sequencer.close();
-    node.close();
+
     signer.close();
   }
 }

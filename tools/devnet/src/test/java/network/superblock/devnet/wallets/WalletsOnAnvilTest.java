@@ -68,7 +68,9 @@ class WalletsOnAnvilTest extends WalletsTest {
         await().atMost(LIMIT).until(() -> height("latest") > block + 2);
         assertThat(height("safe")).isLessThan(block);
 
-        await().atMost(LIMIT).until(() -> l1.control("txpool_status").contains("pending=0x1"));
+        await()
+            .atMost(LIMIT)
+            .until(() -> l1.control("txpool_status").get("pending").asString().equals("0x1"));
         l1.control("evm_mine");
         await().atMost(LIMIT).until(() -> height("safe") >= block);
         assertThat(height("finalized")).isLessThan(block);

@@ -14,6 +14,9 @@ import network.superblock.embedded.Port;
 import network.superblock.embedded.ProcessWatchdog;
 import network.superblock.embedded.ServerProcess;
 import network.superblock.embedded.StartFailedException;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.jsonrpc.JsonRpcClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +26,7 @@ public final class EthereumNode implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration PORT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration BACKUP_INTERVAL = Duration.ofSeconds(6);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long LONGEST_PAUSE_MILLIS = 5_000;
 
@@ -30,7 +34,8 @@ public final class EthereumNode implements AutoCloseable {
   private final NodeCommand command;
   private final DataDirectory.LockedDirectory directory;
   private final Port port;
-  private final JsonRpcProbe probe;
+  private final long chainId;
+  private final JsonRpcClient rpc;
   private volatile Optional<Process> process = Optional.empty();
 
   EthereumNode(
@@ -43,7 +48,8 @@ public final class EthereumNode implements AutoCloseable {
     this.command = command;
     this.directory = directory;
     this.port = port;
-    this.probe = new JsonRpcProbe(port.http(), chainId);
+    this.chainId = chainId;
+    this.rpc = JsonRpcClient.of(port.http(), PROBE_TIMEOUT);
     start();
   }
 
@@ -81,7 +87,7 @@ public final class EthereumNode implements AutoCloseable {
       return;
     }
     var started = launch();
-    if (!Polling.until(START_TIMEOUT, () -> !started.isAlive() || probe.isAnswered())
+    if (!Polling.until(START_TIMEOUT, () -> !started.isAlive() || answers())
         || !started.isAlive()) {
       var reason = started.isAlive() ? "it does not answer; try again" : "it ended by itself";
       kill();
@@ -94,7 +100,16 @@ public final class EthereumNode implements AutoCloseable {
   }
 
   public long chainId() {
-    return probe.chainId();
+    return chainId;
+  }
+
+  /** Says whether the node answers. Another chain ID means that another node has taken the port. */
+  boolean answers() {
+    try {
+      return rpc.call("eth_chainId").asString("").equals("0x" + Long.toHexString(chainId));
+    } catch (UncheckedIOException | JsonRpcException | MalformedResponseException _) {
+      return false;
+    }
   }
 
   public Port port() {
@@ -120,7 +135,7 @@ public final class EthereumNode implements AutoCloseable {
   }
 
   public void awaitAnswer() {
-    if (!Polling.until(START_TIMEOUT, probe::isAnswered)) {
+    if (!Polling.until(START_TIMEOUT, this::answers)) {
       throw new IllegalStateException("the node at " + rpc() + " does not answer");
     }
   }

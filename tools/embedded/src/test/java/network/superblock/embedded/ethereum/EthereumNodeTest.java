@@ -25,23 +25,23 @@ class EthereumNodeTest {
     var genesis = Genesis.of(77_777).at(Instant.ofEpochSecond(1_700_000_000));
     var options = NodeOptions.l2(77_777).from(genesis).keptIn(directory);
     try (var node = EthereumNode.start(options)) {
-      var rpc = new JsonRpc(node.rpc());
+      var user = new NodeUser(node);
       for (var i = 0; i < 3; i++) {
-        rpc.pay(RECEIVER);
+        user.pay(RECEIVER);
       }
       options = options.on(node.port());
     }
 
     try (var node = EthereumNode.start(options)) {
-      var rpc = new JsonRpc(node.rpc());
+      var user = new NodeUser(node);
 
       assertThat(node.chainId()).isEqualTo(77_777);
-      assertThat(rpc.height()).isEqualTo("0x3");
-      assertThat(rpc.balance(RECEIVER)).isEqualTo("0x3");
-      rpc.call("anvil_rollback", "2");
-      assertThat(rpc.balance(RECEIVER)).isEqualTo("0x1");
-      assertThat(rpc.call("eth_getBlockByNumber", "\"0x0\",false"))
-          .contains("timestamp:0x6553f100");
+      assertThat(user.height()).isEqualTo("0x3");
+      assertThat(user.balance(RECEIVER)).isEqualTo("0x3");
+      user.rpc().call("anvil_rollback", 2);
+      assertThat(user.balance(RECEIVER)).isEqualTo("0x1");
+      assertThat(user.rpc().call("eth_getBlockByNumber", "0x0", false).get("timestamp").asString())
+          .isEqualTo("0x6553f100");
     }
   }
 
@@ -49,19 +49,19 @@ class EthereumNodeTest {
   void comesBackAfterAKillAndCanBePausedAndStopped() throws Exception {
     var options = NodeOptions.l2(88_888).mining(new Mining.EveryTransaction()).keptIn(directory);
     try (var node = EthereumNode.start(options)) {
-      var rpc = new JsonRpc(node.rpc());
-      rpc.pay(RECEIVER);
+      var user = new NodeUser(node);
+      user.pay(RECEIVER);
       var state = directory.resolve("state.json");
       await().atMost(LIMIT).pollInSameThread().until(() -> contains(state, RECEIVER.substring(2)));
 
       node.kill();
       node.awaitAnswer();
-      assertThat(rpc.balance(RECEIVER)).isEqualTo("0x1");
+      assertThat(user.balance(RECEIVER)).isEqualTo("0x1");
 
       node.pause();
-      var probe = new JsonRpcProbe(node.rpc(), 88_888);
+
       // Its threads stop one after the other.
-      await().atMost(LIMIT).pollInSameThread().until(() -> !probe.isAnswered());
+      await().atMost(LIMIT).pollInSameThread().until(() -> !node.answers());
       node.resume();
       node.awaitAnswer();
 
@@ -70,25 +70,16 @@ class EthereumNodeTest {
           .isThrownBy(node::kill)
           .withMessage("the node is stopped");
       node.start();
-      assertThat(rpc.balance(RECEIVER)).isEqualTo("0x1");
+      assertThat(user.balance(RECEIVER)).isEqualTo("0x1");
     }
   }
 
   @Test
   void minesByItselfAtTheGivenPace() throws Exception {
     try (var node = EthereumNode.start(NodeOptions.l1(900, Duration.ofMillis(100)))) {
-      var rpc = new JsonRpc(node.rpc());
+      var user = new NodeUser(node);
 
-      await()
-          .atMost(LIMIT)
-          .pollInSameThread()
-          .until(() -> {
-            try {
-              return Long.decode(rpc.height()) >= 3;
-            } catch (IOException | InterruptedException e) {
-              throw new AssertionError(e);
-            }
-          });
+      await().atMost(LIMIT).pollInSameThread().until(() -> Long.decode(user.height()) >= 3);
     }
   }
 

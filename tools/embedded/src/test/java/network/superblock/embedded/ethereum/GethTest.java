@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.math.BigInteger;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.embedded.ForkedJvm;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.jsonrpc.JsonRpcClient;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,15 +47,19 @@ class GethTest {
             BigInteger.TWO, 5, Bytes.fromHex("6001"), new TreeMap<>(Map.of(SLOT, SLOT)));
     var accounts = new TreeMap<>(Map.of(CONTRACT, contract));
     try (var geth = Geth.start(options().with(accounts))) {
-      var rpc = new JsonRpc(geth.node().rpc());
+      var user = new NodeUser(geth.node());
 
-      assertThat(rpc.balance(FIRST_TEST_ACCOUNT)).isEqualTo("0xd3c21bcecceda1000000");
-      assertThat(rpc.balance(CONTRACT.toString())).isEqualTo("0x2");
-      assertThat(rpc.call("eth_getCode", "\"" + CONTRACT + "\",\"latest\"")).isEqualTo("0x6001");
-      assertThat(rpc.call("eth_getStorageAt", "\"%s\",\"%s\",\"latest\"".formatted(CONTRACT, SLOT)))
+      assertThat(user.balance(FIRST_TEST_ACCOUNT)).isEqualTo("0xd3c21bcecceda1000000");
+      assertThat(user.balance(CONTRACT.toString())).isEqualTo("0x2");
+      var rpc = user.rpc();
+      var contractAddress = CONTRACT.toString();
+      assertThat(rpc.call("eth_getCode", contractAddress, "latest").asString()).isEqualTo("0x6001");
+      assertThat(
+              rpc.call("eth_getStorageAt", contractAddress, SLOT.toString(), "latest").asString())
           .isEqualTo(SLOT.toString());
-      assertThat(rpc.call("eth_getBlockByNumber", "\"0x0\",false"))
-          .contains("timestamp:0x6553f100", "gasLimit:0x1c9c380");
+      var genesis = rpc.call("eth_getBlockByNumber", "0x0", false);
+      assertThat(genesis.get("timestamp").asString()).isEqualTo("0x6553f100");
+      assertThat(genesis.get("gasLimit").asString()).isEqualTo("0x1c9c380");
     }
   }
 
@@ -64,7 +69,7 @@ class GethTest {
       makeBlock(geth, 1);
       geth.node().stop();
       geth.node().start();
-      assertThat(new JsonRpc(geth.node().rpc()).height()).isEqualTo("0x1");
+      assertThat(new NodeUser(geth.node()).height()).isEqualTo("0x1");
 
       geth.node().kill();
       geth.node().awaitAnswer();
@@ -111,15 +116,20 @@ class GethTest {
     return GethOptions.of(Genesis.of(77_777).at(Instant.ofEpochSecond(GENESIS_TIME)));
   }
 
-  private static void makeBlock(Geth geth, long number) throws IOException, InterruptedException {
+  private static void makeBlock(Geth geth, long number) {
     var zero = "0x" + "00".repeat(32);
-    new JsonRpc(geth.node().rpc())
-        .call(
-            "testing_commitBlockV1",
-            """
-            {"timestamp":"0x%x","prevRandao":"%s","withdrawals":[],\
-            "suggestedFeeRecipient":"%s","parentBeaconBlockRoot":"%s"},[],"0x"\
-            """
-                .formatted(GENESIS_TIME + number, zero, CONTRACT, zero));
+    var attributes =
+        Map.of(
+            "timestamp",
+            "0x" + Long.toHexString(GENESIS_TIME + number),
+            "prevRandao",
+            zero,
+            "withdrawals",
+            List.of(),
+            "suggestedFeeRecipient",
+            CONTRACT.toString(),
+            "parentBeaconBlockRoot",
+            zero);
+    JsonRpcClient.of(geth.node().rpc()).call("testing_commitBlockV1", attributes, List.of(), "0x");
   }
 }

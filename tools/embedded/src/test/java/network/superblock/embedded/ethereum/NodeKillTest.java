@@ -48,14 +48,14 @@ class NodeKillTest {
     }
 
     try (var node = EthereumNode.start(NodeOptions.l2(77_777).keptIn(directory).on(port))) {
-      assertThat(new JsonRpc(node.rpc()).balance(RECEIVER)).isEqualTo("0x1");
+      assertThat(new NodeUser(node).balance(RECEIVER)).isEqualTo("0x1");
     }
   }
 
   /** Runs in the JVM that is killed. */
   public static void main(String[] arguments) throws Exception {
     var node = EthereumNode.start(NodeOptions.l2(77_777).keptIn(Path.of(arguments[0])));
-    new JsonRpc(node.rpc()).pay(RECEIVER);
+    new NodeUser(node).pay(RECEIVER);
     ForkedJvm.reportReady(Integer.toString(node.port().number()));
     ForkedJvm.awaitKill();
   }

@@ -8,7 +8,7 @@ import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
-import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

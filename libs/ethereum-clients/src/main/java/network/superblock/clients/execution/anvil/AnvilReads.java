@@ -2,7 +2,7 @@ package network.superblock.clients.execution.anvil;
 
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
-import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 

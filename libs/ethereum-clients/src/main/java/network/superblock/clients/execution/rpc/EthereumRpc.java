@@ -9,9 +9,6 @@ import java.util.function.Supplier;
 import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.WrongClientException;
-import network.superblock.clients.jsonrpc.JsonRpcClient;
-import network.superblock.clients.jsonrpc.JsonRpcClient.Call;
-import network.superblock.clients.jsonrpc.UnauthorizedException;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -22,8 +19,11 @@ import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.jsonrpc.JsonRpcClient.Call;
+import network.superblock.jsonrpc.UnauthorizedException;
 import network.superblock.protocol.message.BlockEvidence.StorageProof;
-import network.superblock.service.jsonrpc.JsonRpcException;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
@@ -158,11 +158,14 @@ public final class EthereumRpc {
   private <T> T answer(Supplier<T> call) {
     try {
       return call.get();
-    } catch (UnauthorizedException e) {
+    } catch (UnavailableException e) {
+      if (!(e.getCause() instanceof UnauthorizedException refusal)) {
+        throw e;
+      }
       throw new WrongClientException(
           ("the execution client refuses our token (%s): give the service the file that the client"
                   + " was started with (geth: --authrpc.jwtsecret), and compare both clocks")
-              .formatted(e.getMessage()));
+              .formatted(refusal.getMessage()));
     } catch (JsonRpcException e) {
       if (e.code() != METHOD_NOT_FOUND) {
         throw e;

@@ -1,9 +1,9 @@
-package network.superblock.clients.jsonrpc;
+package network.superblock.ethereum.jsonrpc;
 
 /** The node's response is too large, or does not answer the call. */
 public final class MalformedResponseException extends RuntimeException {
 
-  MalformedResponseException(String message) {
+  public MalformedResponseException(String message) {
     super(message);
   }
 }

@@ -1,4 +1,4 @@
-package network.superblock.service.jsonrpc;
+package network.superblock.ethereum.jsonrpc;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,8 @@ public final class JsonRpcException extends RuntimeException {
     return own(-32603, message);
   }
 
-  static JsonRpcException own(int code, String message) {
+  /** Makes an error of one of our own servers. */
+  public static JsonRpcException own(int code, String message) {
     return new JsonRpcException("JSON-RPC", code, message, null);
   }
 

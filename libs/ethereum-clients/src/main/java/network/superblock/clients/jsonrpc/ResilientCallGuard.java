@@ -12,7 +12,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import network.superblock.service.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.UnauthorizedException;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
 
@@ -20,7 +23,7 @@ import network.superblock.service.lifecycle.UnavailableException;
  * Measures the calls to one node, and adds a circuit breaker and retries. If the node does not
  * answer, a call throws an {@link UnavailableException}. The node's own errors pass through.
  */
-public final class CallGuard {
+final class ResilientCallGuard implements CallGuard {
 
   private static final int ATTEMPTS = 3;
   private static final Duration FIRST_WAIT = Duration.ofMillis(100);
@@ -31,7 +34,7 @@ public final class CallGuard {
   private final CircuitBreaker circuitBreaker;
   private final Retry retry;
 
-  CallGuard(
+  ResilientCallGuard(
       String name,
       CircuitBreakerRegistry circuitBreakers,
       RetryRegistry retries,
@@ -54,27 +57,24 @@ public final class CallGuard {
     this.retry = retries.retry(name, attempts.build());
   }
 
-  /** Makes a call that changes nothing, or nothing more when it is repeated. */
-  public <T> T repeatable(String method, Callable<T> call) {
-    return run(retry.decorateCallable(circuitBreaker.decorateCallable(timed(method, call))));
+  @Override
+  public <T> T call(Kind kind, String method, Attempt<T> attempt) {
+    return run(
+        switch (kind) {
+          case REPEATABLE ->
+              retry.decorateCallable(circuitBreaker.decorateCallable(timed(method, attempt)));
+          case ONCE -> circuitBreaker.decorateCallable(timed(method, attempt));
+          // A user's slow calls must not cut the service off its node, nor name a metric.
+          case FORWARDED -> timed("forwarded", attempt);
+        });
   }
 
-  /** Makes one attempt. After an {@link UnavailableException} the call may still have run. */
-  public <T> T once(String method, Callable<T> call) {
-    return run(circuitBreaker.decorateCallable(timed(method, call)));
-  }
-
-  /** Skips the circuit breaker, so that a user's slow calls cannot cut the service off its node. */
-  <T> T forUser(Callable<T> call) {
-    return run(timed("forwarded", call));
-  }
-
-  private <T> Callable<T> timed(String method, Callable<T> attempt) {
+  private <T> Callable<T> timed(String method, Attempt<T> attempt) {
     return () -> {
       var sample = Timer.start(meters);
       var answer = "result";
       try {
-        return attempt.call();
+        return attempt.run();
       } catch (Exception e) {
         answer = isAnswer(e) ? "error" : "none";
         throw e;
@@ -88,6 +88,8 @@ public final class CallGuard {
   private <T> T run(Callable<T> call) {
     try {
       return call.call();
+    } catch (UnauthorizedException e) {
+      throw new UnavailableException(name + " refuses our credentials: " + e.getMessage(), e);
     } catch (Exception e) {
       if (e instanceof RuntimeException answer && isAnswer(e)) {
         throw answer;

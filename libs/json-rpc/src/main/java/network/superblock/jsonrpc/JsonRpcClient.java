@@ -1,4 +1,4 @@
-package network.superblock.clients.jsonrpc;
+package network.superblock.jsonrpc;
 
 import static java.util.Objects.requireNonNull;
 
@@ -7,19 +7,23 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import network.superblock.service.jsonrpc.JsonRpcException;
+import java.util.function.Function;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.jsonrpc.CallGuard.Kind;
 import okhttp3.ConnectionPool;
 import okhttp3.HttpUrl;
 import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.RequestBody;
-import okhttp3.Response;
-import org.springframework.util.unit.DataSize;
-import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
+import org.web3j.protocol.ObjectMapperFactory;
+import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.Request;
+import org.web3j.protocol.core.Response;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,19 +32,20 @@ import tools.jackson.databind.json.JsonMapper;
  * Calls one node by JSON-RPC 2.0 over HTTP, and waits on the caller's thread. Making a block takes
  * a dozen calls in a row, and handing each to an event loop would cost more than the call itself.
  *
- * <p>Every call fails with a {@link JsonRpcException} for the node's own error, a {@link
- * MalformedResponseException}, or a {@link
- * network.superblock.service.lifecycle.UnavailableException}.
+ * <p>web3j supplies the requests and the response types of the standard methods. This class sends
+ * them, because web3j's own transport reads a response of any size and matches the answers of a
+ * batch by their order.
+ *
+ * <p>A call fails with a {@link JsonRpcException} for the node's own error, with a {@link
+ * MalformedResponseException}, or with what its {@link CallGuard} throws if no answer comes.
  */
 public final class JsonRpcClient {
-
-  /** Runs calls for reactive code. On a virtual thread, cancelling also ends the socket's read. */
-  public static final Scheduler THREADS =
-      Schedulers.newBoundedElastic(64, 1_000, Thread.ofVirtual().name("json-rpc").factory(), 60);
 
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final MediaType JSON_TYPE = MediaType.get("application/json");
   private static final int UNAUTHORIZED = 401;
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+  private static final long DEFAULT_MAX_RESPONSE = 64 << 20;
 
   // The pool holds a connection for each user whose call a sequencer passes on at the same time.
   private static final OkHttpClient SHARED =
@@ -59,7 +64,13 @@ public final class JsonRpcClient {
   private final CallGuard guard;
   private final AtomicLong ids = new AtomicLong();
 
-  private record Request(String jsonrpc, long id, String method, List<?> params) {}
+  private record Envelope(String jsonrpc, long id, String method, List<?> params) {}
+
+  /** Holds web3j apart, so that a program loads it only when it makes a typed call. */
+  private static final class Standard {
+    // This instance only makes requests. It has no transport, and its executor starts no thread.
+    static final Web3j REQUESTS = Web3j.build(null, 0, Executors.newScheduledThreadPool(0));
+  }
 
   /** One call of several that are made in one exchange. */
   public record Call(String method, List<?> params) {
@@ -77,22 +88,44 @@ public final class JsonRpcClient {
    * Makes a client of the node at {@code url}.
    *
    * @param timeout limits one attempt
-   * @param maxResponse the client does not read a longer response
+   * @param maxResponse in bytes; the client does not read a longer response
    * @param interceptors change each request, for example to sign it
    */
   public JsonRpcClient(
-      URI url,
-      Duration timeout,
-      DataSize maxResponse,
-      CallGuard guard,
-      Interceptor... interceptors) {
+      URI url, Duration timeout, long maxResponse, CallGuard guard, Interceptor... interceptors) {
     var builder = SHARED.newBuilder().callTimeout(timeout);
     builder.interceptors().addAll(List.of(interceptors));
     this.http = builder.build();
     this.withoutRetry = builder.retryOnConnectionFailure(false).build();
     this.url = HttpUrl.get(url.toString());
-    this.maxResponse = maxResponse.toBytes();
+    this.maxResponse = maxResponse;
     this.guard = guard;
+  }
+
+  /** Makes a client for a tool or a test: {@link CallGuard#NONE}, and 30 s for each call. */
+  public static JsonRpcClient of(URI url) {
+    return of(url, DEFAULT_TIMEOUT);
+  }
+
+  /** Makes a client with {@link CallGuard#NONE}. */
+  public static JsonRpcClient of(URI url, Duration timeout) {
+    return new JsonRpcClient(url, timeout, DEFAULT_MAX_RESPONSE, CallGuard.NONE);
+  }
+
+  /**
+   * Calls a standard method that may be repeated, as in {@code call(Web3j::ethChainId)}.
+   *
+   * @param method makes the request, and does not send it
+   */
+  public <R extends Response<?>> R call(Function<Web3j, Request<?, R>> method) {
+    var typed = method.apply(Standard.REQUESTS);
+    var result = call(typed.getMethod(), typed.getParams().toArray());
+    try {
+      var response = JSON.createObjectNode().set("result", result);
+      return ObjectMapperFactory.getObjectMapper().treeToValue(response, typed.getResponseType());
+    } catch (JacksonException _) {
+      throw malformed(typed.getMethod(), "a result of another type");
+    }
   }
 
   /**
@@ -102,17 +135,17 @@ public final class JsonRpcClient {
    * @return the result; JSON's null as a null node
    */
   public JsonNode call(String method, Object... params) {
-    return guard.repeatable(method, () -> exchange(http, method, params));
+    return guard.call(Kind.REPEATABLE, method, () -> exchange(http, method, params));
   }
 
   /** Calls a method at most once. After an outage the call may still have run. */
   public JsonNode callOnce(String method, Object... params) {
-    return guard.once(method, () -> exchange(withoutRetry, method, params));
+    return guard.call(Kind.ONCE, method, () -> exchange(withoutRetry, method, params));
   }
 
   /** Passes a user's call on. The user chooses the method's name, so it labels no metric. */
   public JsonNode forward(String method, Object... params) {
-    return guard.forUser(() -> exchange(http, method, params));
+    return guard.call(Kind.FORWARDED, method, () -> exchange(http, method, params));
   }
 
   /**
@@ -123,7 +156,8 @@ public final class JsonRpcClient {
    */
   public List<JsonNode> callAll(List<Call> calls) {
     var requests = calls.stream().map(this::request).toList();
-    return guard.repeatable("batch", () -> results(requests, post(http, "a batch", requests)));
+    return guard.call(
+        Kind.REPEATABLE, "batch", () -> results(requests, post(http, "a batch", requests)));
   }
 
   private JsonNode exchange(OkHttpClient client, String method, Object... params)
@@ -132,8 +166,8 @@ public final class JsonRpcClient {
     return result(request, post(client, method, request));
   }
 
-  private Request request(Call call) {
-    return new Request("2.0", ids.incrementAndGet(), call.method(), call.params());
+  private Envelope request(Call call) {
+    return new Envelope("2.0", ids.incrementAndGet(), call.method(), call.params());
   }
 
   private JsonNode post(OkHttpClient client, String what, Object content) throws IOException {
@@ -164,12 +198,12 @@ public final class JsonRpcClient {
   }
 
   /** OkHttp writes a large request in pieces, and TCP would hold the last one back for 40 ms. */
-  private static Response withoutDelay(Interceptor.Chain chain) throws IOException {
+  private static okhttp3.Response withoutDelay(Interceptor.Chain chain) throws IOException {
     requireNonNull(chain.connection()).socket().setTcpNoDelay(true);
     return chain.proceed(chain.request());
   }
 
-  private static List<JsonNode> results(List<Request> requests, JsonNode responses) {
+  private static List<JsonNode> results(List<Envelope> requests, JsonNode responses) {
     var byId = new HashMap<Long, JsonNode>();
     // A node that refuses the whole batch answers with one error.
     for (var response : responses.isArray() ? responses : List.of(responses)) {
@@ -186,7 +220,7 @@ public final class JsonRpcClient {
         .toList();
   }
 
-  private static JsonNode result(Request request, JsonNode response) {
+  private static JsonNode result(Envelope request, JsonNode response) {
     var error = response.path("error");
     if (error.isObject()) {
       throw error(request.method(), error);

@@ -1,0 +1,37 @@
+package network.superblock.jsonrpc;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Decides how often a call is tried, and what is thrown if the node does not answer. */
+public interface CallGuard {
+
+  /** Makes one attempt, and throws an {@link UncheckedIOException} if the node does not answer. */
+  CallGuard NONE =
+      new CallGuard() {
+        @Override
+        public <T> T call(Kind kind, String method, Attempt<T> attempt) {
+          try {
+            return attempt.run();
+          } catch (IOException e) {
+            throw new UncheckedIOException(method + " got no answer", e);
+          }
+        }
+      };
+
+  enum Kind {
+    /** The call changes nothing, or nothing more when it is repeated. */
+    REPEATABLE,
+    /** The call must not be repeated. If no answer comes, it may still have run. */
+    ONCE,
+    /** A user chose the method and its parameters, so a failure says little about the node. */
+    FORWARDED
+  }
+
+  /** One exchange with the node. */
+  interface Attempt<T> {
+    T run() throws IOException;
+  }
+
+  <T> T call(Kind kind, String method, Attempt<T> attempt);
+}
