@@ -13,12 +13,7 @@
 
   <artifactId>devnet</artifactId>
   <name>Superblock :: devnet</name>
-  <description>The whole network on one machine, of real parts; also the acceptance tests.</description>
-
-  <properties>
-    <!-- A machine with spare cores can run several test networks at a time. -->
-    <devnet.forks>1</devnet.forks>
-  </properties>
+  <description>The whole network on one machine, of real parts.</description>
 
   <dependencies>
     <dependency>
@@ -28,11 +23,6 @@
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>json-rpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>network.superblock</groupId>
-      <artifactId>testkit</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
@@ -75,81 +65,11 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Keeps tests that share a network together in one JVM. -->
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-suite</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <finalName>devnet</finalName>
     <plugins>
-      <!-- The tests of a suite share a network. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <forkCount>${devnet.forks}</forkCount>
-          <includes>
-            <include>**/AcceptanceSuite.java</include>
-            <include>**/*Test.java</include>
-          </includes>
-          <excludes>
-            <exclude>**/acceptance/*Test.java</exclude>
-            <exclude>**/crash/*Test.java</exclude>
-          </excludes>
-        </configuration>
-        <executions>
-          <!-- These tests need the built jar or start ten JVMs, so they run after packaging, in one JVM. -->
-          <execution>
-            <id>packaged</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <forkCount>1</forkCount>
-              <tempDir>surefire-packaged</tempDir>
-              <includes combine.self="override">
-                <include>**/CrashSuite.java</include>
-                <include>**/*IT.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>wallet-libraries</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>npm</executable>
-              <commandlineArgs>ci --ignore-scripts --no-audit --no-fund --loglevel=error</commandlineArgs>
-              <workingDirectory>${project.basedir}/src/test/wallets</workingDirectory>
-              <skip>${skipTests}</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- target/devnet.jar with its libraries beside it: jars alone, as ./superblock starts it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

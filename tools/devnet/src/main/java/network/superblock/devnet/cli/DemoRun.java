@@ -49,7 +49,7 @@ record DemoRun(URI url, SortedMap<ChainId, URI> rollups, Terminal terminal) {
   }
 
   /** The last report on the xT. */
-  JsonNode report(Demo demo, DevKey user) {
+  private JsonNode report(Demo demo, DevKey user) {
     try (var demos = new Demos(rollups, new SecureRandom());
         var api = new XtApi(url)) {
       var xt = api.submit(sign(demo, user, demos));

@@ -22,7 +22,8 @@ public final class SuperblockCommand {
     System.exit(commandLine().execute(args.length == 0 ? new String[] {"--help"} : args));
   }
 
-  static CommandLine commandLine() {
+  /** Returns all commands, ready to execute in this JVM. */
+  public static CommandLine commandLine() {
     var line =
         SuperblockCli.commandLine(DevnetCommand.class, SubmitCommand.class, PrepareCommand.class);
     requireNonNull(line.getSubcommands().get("devnet"))

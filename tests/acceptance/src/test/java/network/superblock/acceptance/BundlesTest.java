@@ -1,0 +1,100 @@
+package network.superblock.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.superblock.contracts.PingPongContract;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+
+/** Good, failing and conflicting xTs share bundles on a real network. */
+@Timeout(240)
+@WholeNetwork
+class BundlesTest {
+
+  private static final ChainId A = TestDevnet.A;
+  private static final ChainId B = TestDevnet.B;
+  private static final Address PING_PONG = RollupView.CONTRACTS.pingPong();
+  private static final long GAS = 1_000_000;
+
+  private final TestDevnet network;
+
+  BundlesTest(TestDevnet network) {
+    this.network = network;
+  }
+
+  @Test
+  void eachXtEndsAsItWouldAlone() {
+    try (var demos = new Demos(network.devnet().endpoints().sequencers(), new SecureRandom())) {
+      var creation = PingPongContract.numberedCreation(RollupView.CONTRACTS.mailbox());
+      var numbered =
+          demos
+              .rollup(A)
+              .transact(Accounts.user(1), Optional.empty(), creation, GAS)
+              .getContractAddress();
+      var plain = pings(demos, Accounts.user(0), PING_PONG, 12);
+      var conflicting = pings(demos, Accounts.user(1), Address.fromHex(numbered), 8);
+      var failing = network.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(14));
+
+      Stream.of(plain, List.of(failing), conflicting)
+          .flatMap(List::stream)
+          .forEach(network.queue()::submit);
+
+      assertThat(network.queue().end(failing.id()).get("status").asString()).isEqualTo("ABORTED");
+      assertThat(finalized(plain)).anyMatch(report -> !report.at("/bundles/0/ranWith").isEmpty());
+      assertThat(finalized(conflicting))
+          .flatMap(report -> report.get("timeline").findValues("reason"))
+          .anyMatch(reason ->
+              reason.path("blamed").asBoolean(false)
+                  && reason.path("cause").asString().equals("HEAD_MOVED"));
+    }
+  }
+
+  private List<JsonNode> finalized(List<XtRequest> xts) {
+    var reports = xts.stream().map(xt -> network.queue().end(xt.id())).toList();
+    assertThat(reports).allMatch(report -> report.get("status").asString().equals("FINALIZED"));
+    for (var rollup : network.bothRollups()) {
+      assertThat(xts)
+          .allMatch(xt -> rollup.receipt(xt.transactionsOn(rollup.chain()).getFirst()).isPresent());
+    }
+    return reports;
+  }
+
+  /** Signs xTs of one wallet with consecutive nonces. */
+  private static List<XtRequest> pings(Demos demos, DevKey user, Address pinger, int count) {
+    var ping = PingPongContract.ping(B, PING_PONG, Hash32.ZERO, Bytes.EMPTY).input();
+    var pong = PingPongContract.pong(A, pinger, Hash32.ZERO, Bytes.EMPTY).input();
+    return IntStream.range(0, count)
+        .mapToObj(i ->
+            new XtRequest(
+                List.of(
+                    leg(demos.rollup(A), user, i, pinger, ping),
+                    leg(demos.rollup(B), user, i, PING_PONG, pong))))
+        .toList();
+  }
+
+  private static TransactionRequest leg(
+      ChainClient rollup, DevKey user, int ahead, Address to, Bytes input) {
+    var nonce = rollup.nonceOf(user.address()).add(BigInteger.valueOf(ahead));
+    return new TransactionRequest(
+        new ChainId(rollup.chainId()),
+        List.of(rollup.sign(user, nonce, Optional.of(to), input, GAS)));
+  }
+}

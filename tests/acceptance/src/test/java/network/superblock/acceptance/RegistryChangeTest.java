@@ -1,0 +1,248 @@
+package network.superblock.acceptance;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.ON_L1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.contracts.RegistryContract;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.infrastructure.Chains.RollupNode;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.service.ServiceSpec;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.SlotOpening;
+import network.superblock.testkit.RunningService;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+
+/** The registry's changes take effect at the first slot after they are final. */
+@Timeout(300)
+@WholeNetwork
+class RegistryChangeTest {
+
+  private static final long GAS = 500_000;
+  private static final Rollup ROLLUP = Rollup.number(2);
+  private static final ChainId C = ROLLUP.chain();
+
+  private final TestDevnet network;
+
+  private final RollupNode joining;
+
+  RegistryChangeTest(TestDevnet network) {
+    this.network = network;
+    this.joining = network.devnet().chains().startRollup(ROLLUP);
+  }
+
+  @Test
+  void aThirdJoinsChangesItsKeyLeavesAndReturnsWhileTheOthersGoOn() {
+    assertThat(find(C)).isEmpty();
+    // As in the handbook, the sequencer starts first. Readers refuse its first claim.
+    var starting = CompletableFuture.supplyAsync(() -> join(joining));
+    await()
+        .atMost(LIMIT)
+        .ignoreExceptions()
+        .until(() ->
+            new RunningService(servicesOf(joining).getLast().http())
+                .get("/actuator/prometheus")
+                .body()
+                .lines()
+                .anyMatch(line -> line.matches("superblock_dead_letters_total.*} [1-9].*")));
+    var registered = send(RegistryContract.register(entry(ROLLUP, "http://first.invalid")));
+    awaitRegistry(rollup -> rollup.get("active").asBoolean());
+    commitsAnXtWith(starting.join(), Accounts.user(10));
+
+    leave(joining);
+    var changed =
+        new Rollup(ROLLUP.index(), C, DevKey.named("the rollup's other key"), ROLLUP.coordinator());
+    var update = entry(changed, "http://second.invalid");
+    send(RegistryContract.update(update));
+    awaitRegistry(rollup -> isAs(rollup, update));
+    theOthersGoOn();
+    var back = new RollupNode(changed, joining.node(), Optional.empty(), Optional.empty());
+    var joined = join(back);
+    commitsAnXtWith(joined, Accounts.user(11));
+
+    var deactivated = send(RegistryContract.deactivate(C));
+    var seenIn = awaitLeaving();
+
+    theOthersGoOn();
+    var relay = SlotTopicRelay.read(network.devnet().endpoints().kafka());
+    assertTookPartBetween(registered, deactivated, relay.openings());
+    assertThat(relay.openings().stream().filter(opening -> opening.slot().value() == seenIn + 1))
+        .as("the first slot after finality")
+        .isNotEmpty()
+        .allSatisfy(opening -> assertThat(opening.heads()).doesNotContainKey(C));
+
+    returnsWithAllItsBlocks(update, joined);
+    send(RegistryContract.deactivate(C));
+    awaitLeaving();
+    leave(back);
+  }
+
+  /** Its sequencer has made blocks all the time, while readers refused its key. */
+  private void returnsWithAllItsBlocks(RegisteredRollup entry, Joined joined) {
+    send(RegistryContract.register(entry));
+    awaitRegistry(rollup -> rollup.get("inCurrentSlot").asBoolean());
+    commitsAnXtWith(joined, Accounts.user(10));
+    try (var sequencer = new RestClient(joined.sequencer())) {
+      assertThat(sequencer.get("/api/v1/sequencer").required().get("alarms").toString())
+          .doesNotContain("BlockRejected");
+    }
+  }
+
+  /** Returns the slot in which the registry first showed the rollup as inactive. */
+  private long awaitLeaving() {
+    var seenIn = awaitRegistry(rollup -> !rollup.get("active").asBoolean());
+    awaitSlot(seenIn + 2);
+    assertThat(find(C).orElseThrow().get("inCurrentSlot").asBoolean()).isFalse();
+    assertThat(chainsOf(network.currentSlot().get("slot"))).containsExactly(A, B);
+    return seenIn;
+  }
+
+  private void commitsAnXtWith(Joined joined, DevKey user) {
+    assertItsGatewayShowsItsPromises(joined.gateway());
+    var sequencer = joined.sequencer();
+    var sequencers = Map.of(A, network.devnet().endpoints().sequencers().get(A), C, sequencer);
+    try (var demos = new Demos(sequencers, new SecureRandom())) {
+      assertThat(find(C).orElseThrow().get("inCurrentSlot").asBoolean()).isTrue();
+      var xt = demos.sign(Demo.PINGPONG, user, A, C);
+      var report = network.queue().finalized(network.queue().submitOnceItsRollupsAreKnown(xt));
+      var superblock = network.superblock(report.get("superblock").asLong());
+      assertThat(chainsIn(superblock)).contains(A, C);
+      var slot = network.slot(report.get("slot").asLong());
+      assertThat(chainsOf(slot)).containsExactly(A, B, C);
+    }
+  }
+
+  /** Its own sequencer's, and those that the gateways of the others gossip. */
+  private static void assertItsGatewayShowsItsPromises(URI gateway) {
+    try (var view = new GatewayView(gateway)) {
+      for (var chain : List.of(C, A)) {
+        Await.within(LIMIT)
+            .alias("preconfirmations of " + chain)
+            .until(() -> !view.commitments(chain).isEmpty());
+      }
+    }
+  }
+
+  private static List<ChainId> chainsOf(JsonNode slot) {
+    return slot.get("rollups").valueStream().map(chain -> new ChainId(chain.asLong())).toList();
+  }
+
+  /** In every slot whose registry knows it as active, and in no other. */
+  private static void assertTookPartBetween(
+      long registered, long deactivated, List<SlotOpening> openings) {
+    for (var opening : openings) {
+      var l1Block = opening.l1Block().number();
+      assertThat(opening.headOf(C).isPresent())
+          .as("takes part in slot %s of L1 block %d", opening.slot(), l1Block)
+          .isEqualTo(l1Block >= registered && l1Block < deactivated);
+    }
+  }
+
+  private void theOthersGoOn() {
+    network.finalizePingPong(Accounts.user(12));
+  }
+
+  private static List<ChainId> chainsIn(JsonNode superblock) {
+    return superblock
+        .get("blocks")
+        .valueStream()
+        .map(block -> new ChainId(block.get("chainId").asLong()))
+        .toList();
+  }
+
+  private RegisteredRollup entry(Rollup rollup, String endpoint) {
+    return new RegisteredRollup(
+        C,
+        genesisOf(joining),
+        rollup.sequencer().address(),
+        rollup.coordinator().address(),
+        RollupView.CONTRACTS.mailbox(),
+        endpoint,
+        new Slot(1),
+        true);
+  }
+
+  private static BlockRef genesisOf(RollupNode on) {
+    try (var client = new ChainClient(on.node().rpc(), C.value())) {
+      return client.genesis();
+    }
+  }
+
+  private static boolean isAs(JsonNode rollup, RegisteredRollup entry) {
+    return rollup.get("sequencer").asString().equals(entry.sequencer().toString())
+        && rollup.get("endpoint").asString().equals(entry.endpoint());
+  }
+
+  /** The L1 block that holds the transaction. */
+  private long send(Bytes input) {
+    var receipt =
+        network.l1().transact(Accounts.owner(), Optional.of(ON_L1.registry()), input, GAS);
+    return receipt.getBlockNumber().longValueExact();
+  }
+
+  /** Waits until the registry, as of a final block, shows it; the slot in which it does. */
+  private long awaitRegistry(Predicate<JsonNode> isSo) {
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            assertThat(find(C).filter(isSo).isPresent())
+                .as("the registry shows it: %s", network.registry())
+                .isTrue());
+    return slotNow();
+  }
+
+  private void awaitSlot(long slot) {
+    Await.within(LIMIT).until(() -> slotNow() >= slot);
+  }
+
+  private Optional<JsonNode> find(ChainId chain) {
+    return network
+        .registry()
+        .get("rollups")
+        .valueStream()
+        .filter(rollup -> rollup.get("chainId").asLong() == chain.value())
+        .findFirst();
+  }
+
+  private long slotNow() {
+    return network.currentSlot().get("slot").get("slot").asLong();
+  }
+
+  private record Joined(URI gateway, URI sequencer) {}
+
+  private List<ServiceSpec> servicesOf(RollupNode node) {
+    var plan = network.devnet().plan();
+    return List.of(plan.gateway(node.rollup()), plan.sequencer(node));
+  }
+
+  private Joined join(RollupNode node) {
+    var services = servicesOf(node);
+    network.devnet().services().start(services);
+    return new Joined(services.getFirst().http(), services.getLast().http());
+  }
+
+  private void leave(RollupNode node) {
+    servicesOf(node).reversed().forEach(network.devnet().services()::stop);
+  }
+}

@@ -1,0 +1,21 @@
+package network.superblock.acceptance;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Marks a test class that needs a whole network, and so belongs to the second tier. If its
+ * constructor takes a {@link TestDevnet}, it gets a shared one. Otherwise it starts its own, and no
+ * other network runs meanwhile.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Inherited
+@Tag("acceptance")
+@ExtendWith(SharedDevnet.class)
+public @interface WholeNetwork {}

@@ -1,0 +1,58 @@
+package network.superblock.acceptance;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.setup.Accounts;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A rollup's execution client has lost many blocks: the block store has them all. */
+@Timeout(400)
+@WholeNetwork
+class WipedSequencerTest {
+
+  private static final String SEQUENCER = "sequencer-" + A;
+  private static final int MANY = 8;
+
+  private final TestDevnet network;
+  private final RollupView rollup;
+
+  WipedSequencerTest(TestDevnet network) {
+    this.network = network;
+    this.rollup = network.rollup(A);
+  }
+
+  @Test
+  void theClientGetsItsBlocksBackAndTheRollupTakesPartAgain() {
+    Await.within(LIMIT).until(() -> rollup.height().intValue() > MANY);
+    network.devnet().stop(SEQUENCER);
+    // The block store may lag, and it must have a block that the client will lose.
+    var kept = rollup.height().longValueExact() - MANY;
+    Await.within(LIMIT).until(() -> network.lastStoredBlock(A).get("number").asLong() > kept);
+    var head = BigInteger.valueOf(network.lastStoredBlock(A).get("number").asLong());
+    var blocks = hashesTo(head);
+
+    rollup.loseBlocks(MANY);
+    assertThat(rollup.height()).isLessThan(head);
+    network.devnet().restart(SEQUENCER);
+
+    Await.within(LIMIT).until(() -> rollup.height().compareTo(head) >= 0);
+    assertThat(hashesTo(head)).isEqualTo(blocks);
+    var xt = network.send(Demo.PINGPONG, Accounts.user(12));
+    assertThat(xt.end().get("status").asString()).isEqualTo("FINALIZED");
+  }
+
+  private List<String> hashesTo(BigInteger head) {
+    var hashes = new ArrayList<String>();
+    for (var n = BigInteger.ZERO; n.compareTo(head) <= 0; n = n.add(BigInteger.ONE)) {
+      hashes.add(rollup.block(n).get("hash").asString());
+    }
+    return hashes;
+  }
+}

@@ -1,0 +1,2 @@
+/** Plays Prometheus' alert rules on the metrics of running services. */
+package network.superblock.acceptance.alerts;

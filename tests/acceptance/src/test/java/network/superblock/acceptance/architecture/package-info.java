@@ -1,0 +1,2 @@
+/** Checks the rules for all modules, and that the documents match the code. */
+package network.superblock.acceptance.architecture;

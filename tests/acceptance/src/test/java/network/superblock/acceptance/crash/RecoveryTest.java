@@ -1,0 +1,77 @@
+package network.superblock.acceptance.crash;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import network.superblock.acceptance.WholeNetwork;
+import network.superblock.acceptance.browser.Browser;
+import network.superblock.embedded.ServerProcess;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Kills a service's process. The devnet restarts it, xTs commit again, and no block is late. */
+@WholeNetwork
+@Timeout(600)
+class RecoveryTest {
+  private final ProcessDevnet network;
+
+  RecoveryTest(ProcessDevnet network) {
+    this.network = network;
+  }
+
+  @Test
+  void theConsoleShowsAKilledServiceAndItsReturn() {
+    var blocks = network.countBlocks(A, B);
+    try (var browser = Browser.start()) {
+      browser.visit(network.devnet().endpoints().console());
+      browser.awaitText("#connection-text", "all 8 services live");
+
+      killAndAwaitReturn("block-store-service");
+
+      browser.awaitParts(
+          "#log", "block-store-service is unreachable", "block-store-service is back");
+      assertThat(browser.complaints()).isEmpty();
+    }
+    commitsAtomically();
+    blocks.forEach(BlockCount::assertOnTime);
+  }
+
+  /** The other tests crash all services but these two. */
+  @ParameterizedTest
+  @ValueSource(strings = {"p2p-gateway-77777", "console"})
+  void aKilledGatewayOrConsoleServesAgain(String label) {
+    aKilledServiceServesAgain(label);
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @ValueSource(
+      strings = {
+        "slot-service",
+        "xt-queue-service",
+        "block-store-service",
+        "superblock-service",
+        "sequencer-88888"
+      })
+  void aKilledServiceServesAgain(String label) {
+    var blocks =
+        label.equals("sequencer-" + B) ? network.countBlocks(A) : network.countBlocks(A, B);
+    killAndAwaitReturn(label);
+    commitsAtomically();
+    blocks.forEach(BlockCount::assertOnTime);
+  }
+
+  private void killAndAwaitReturn(String label) {
+    new ServerProcess(network.process(label)).kill();
+    network.awaitReady(label);
+  }
+
+  private void commitsAtomically() {
+    var xt = network.commitAnXt();
+    Audit.of(network).requireAtomic(xt);
+  }
+}

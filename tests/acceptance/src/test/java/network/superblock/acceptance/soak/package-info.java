@@ -1,0 +1,2 @@
+/** Looks for leaks under a long load. */
+package network.superblock.acceptance.soak;

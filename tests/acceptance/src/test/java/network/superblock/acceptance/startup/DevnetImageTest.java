@@ -1,0 +1,97 @@
+package network.superblock.acceptance.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import network.superblock.acceptance.WholeNetwork;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.ProcessWatchdog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs the devnet image's command as a process, then its health check and {@code helm test}. */
+@Timeout(600)
+@WholeNetwork
+class DevnetImageTest {
+
+  @TempDir private Path directory = Path.of("");
+  private final int port = Port.findFree().number();
+
+  @Test
+  void theImageBecomesHealthyAndPassesTheChartsTest() throws Exception {
+    var log = directory.resolve("devnet.log").toFile();
+    var builder = new ProcessBuilder(command());
+    var devnet = builder.redirectErrorStream(true).redirectOutput(log).start();
+    try (var _ = ProcessWatchdog.on(devnet.toHandle(), "TERM")) {
+      var health = instruction("HEALTHCHECK");
+      await()
+          .atMost(Duration.ofMinutes(5))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(() ->
+              !devnet.isAlive()
+                  || run(health, Map.of("SERVER_PORT", "" + port)).endsWith("exit 0"));
+      assertThat(devnet.isAlive()).as(Files.readString(log.toPath())).isTrue();
+
+      assertThat(helmTest("")).contains("is committed").endsWith("exit 0");
+      var signing =
+          new ProcessBuilder("curl", "-sX", "POST", url() + "/api/v1/demos/bridge-no-funds");
+      var aborting = signing.start().inputReader().readAllAsString();
+      assertThat(helmTest(aborting)).contains("ABORTED").endsWith("exit 1");
+    } finally {
+      devnet.destroy();
+      devnet.waitFor();
+    }
+  }
+
+  /** Returns the image's command, with this machine's paths and free ports. */
+  private List<String> command() throws Exception {
+    var command = new ArrayList<>(instruction("ENTRYPOINT"));
+    assertThat(command).startsWith("java").endsWith("-jar", "devnet.jar");
+    command.set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.set(command.size() - 1, "../../tools/devnet/target/devnet.jar");
+    for (var word : instruction("CMD")) {
+      command.add(
+          word.replace(":8080", ":" + port).replace("/var/lib/superblock", directory.toString()));
+    }
+    command.add("--free-ports");
+    return command;
+  }
+
+  private String helmTest(String xt) throws Exception {
+    return run(
+        List.of("sh", "../../helm/superblock/files/test.sh"),
+        Map.of("READINESS", url() + "/api/v1/network/readiness", "QUEUE", url(), "XT", xt));
+  }
+
+  private String url() {
+    return "http://127.0.0.1:" + port;
+  }
+
+  private static String run(List<String> command, Map<String, String> variables) throws Exception {
+    var builder = new ProcessBuilder(command).directory(Path.of("../../deploy/images").toFile());
+    builder.environment().putAll(variables);
+    var process = builder.redirectErrorStream(true).start();
+    return process.inputReader().readAllAsString() + "exit " + process.waitFor();
+  }
+
+  private static List<String> instruction(String name) throws Exception {
+    var file =
+        Files.readString(Path.of("../../deploy/images/devnet.Dockerfile")).replace("\\\n", "");
+    var found = Pattern.compile("(?m)^" + name + " .*?(\\[.*)").matcher(file).results().findFirst();
+    return JsonMapper.shared()
+        .readTree(found.orElseThrow().group(1))
+        .valueStream()
+        .map(JsonNode::asString)
+        .toList();
+  }
+}

@@ -1,0 +1,102 @@
+package network.superblock.acceptance.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import network.superblock.acceptance.WholeNetwork;
+import network.superblock.embedded.Port;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Types the commands of the README and of the example's page into a shell. */
+@Timeout(1200)
+@WholeNetwork
+class FirstStepsTest {
+
+  private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+  @TempDir private Path directory;
+  private final Port port = Port.findFree();
+
+  @Test
+  void theReadmeAndTheExampleWorkAsWritten() throws Exception {
+    var start = blocks("README.md", "sh").getFirst().strip();
+    var example = blocks("examples/README.md", "sh");
+    assertThat(start).startsWith(example.getFirst().strip());
+    var log = directory.resolve("devnet.txt");
+    var options =
+        " --free-ports --listen 127.0.0.1:%d --data '%s/data'".formatted(port.number(), directory);
+    var devnet = shell(ROOT, "exec " + start + options, log);
+    try {
+      await()
+          .atMost(Duration.ofMinutes(8))
+          .until(() -> !devnet.isAlive() || Files.readString(log).contains(" ended "));
+      var printed = Files.readString(log);
+      assertThat(printed).contains("the xT ended FINALIZED");
+      assertThat(
+              Pattern.compile("http://[\\d.:]+")
+                  .matcher(printed)
+                  .results()
+                  .map(found -> found.group()))
+          .containsOnly(port.http().toString());
+
+      assertThat(run(ROOT, String.join("", example.subList(1, example.size()))))
+          .contains(blocks("examples/README.md", "text"));
+      assertThat(run(ROOT, "./superblock submit relay --print | ./superblock xt submit"))
+          .contains("xtId");
+      assertThat(run(ROOT, "./superblock xt list")).contains("ABORTED", "FINALIZED");
+    } finally {
+      devnet.destroy();
+      assertThat(devnet.waitFor(3, TimeUnit.MINUTES)).isTrue();
+    }
+  }
+
+  @Test
+  void helpAndCompletionKnowAllCommandsAndLeaveNoFile() throws Exception {
+    var empty = Files.createDirectory(directory.resolve("empty"));
+    for (var words : List.of("", "--help", "generate-completion")) {
+      assertThat(run(empty, "'" + ROOT + "/superblock' " + words))
+          .contains("devnet", "submit", "doctor", "tail");
+    }
+    assertThat(empty).isEmptyDirectory();
+  }
+
+  @Test
+  void beforeTheFirstBuildHelpNamesTheBuildCommandAndBuildsNothing() throws Exception {
+    run(ROOT, "cp -R superblock .mvn '" + directory + "'");
+    for (var words : List.of("--help", "devnet --help", "generate-completion || true")) {
+      assertThat(run(directory, "./superblock " + words))
+          .contains("not built yet", "./mvnw package")
+          .hasLineCount(1);
+    }
+  }
+
+  private static List<String> blocks(String page, String language) throws IOException {
+    return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+        .matcher(Files.readString(ROOT.resolve(page)))
+        .results()
+        .map(found -> found.group(1))
+        .toList();
+  }
+
+  private String run(Path folder, String commands) throws Exception {
+    var log = directory.resolve("output.txt");
+    var code = shell(folder, commands, log).waitFor();
+    assertThat(code).as("%s printed %s", commands, Files.readString(log)).isZero();
+    return Files.readString(log);
+  }
+
+  private Process shell(Path folder, String commands, Path log) throws IOException {
+    var builder = new ProcessBuilder("bash", "-ec", commands).directory(folder.toFile());
+    builder.environment().put("SUPERBLOCK_URL", port.http().toString());
+    return builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+  }
+}

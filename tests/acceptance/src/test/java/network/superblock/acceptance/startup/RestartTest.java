@@ -1,0 +1,92 @@
+package network.superblock.acceptance.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import network.superblock.acceptance.Await;
+import network.superblock.acceptance.TestDevnet;
+import network.superblock.acceptance.WholeNetwork;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.embedded.ForkedJvm;
+import network.superblock.protocol.XtId;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+@WholeNetwork
+class RestartTest {
+
+  private static final DevKey USER = Accounts.user(0);
+
+  @TempDir private Path data;
+
+  @Test
+  @Timeout(value = 600, unit = TimeUnit.SECONDS)
+  void goesOnAfterTheKillOfANodeAndAfterARestart() throws IOException {
+    JsonNode first;
+    JsonNode second;
+    try (var network = TestDevnet.start(data)) {
+      first = network.finalizePingPong(USER);
+      killNodeOfA();
+      awaitBlocksOfA(network);
+      second = network.finalizePingPong(USER);
+      assertThat(superblockOf(second)).isGreaterThan(superblockOf(first));
+    }
+    try (var network = TestDevnet.start(data)) {
+      assertThat(statusOf(network, xtOf(first))).isEqualTo("FINALIZED");
+      assertThat(statusOf(network, xtOf(second))).isEqualTo("FINALIZED");
+      assertThat(superblockOf(network.finalizePingPong(USER))).isGreaterThan(superblockOf(second));
+    }
+  }
+
+  @Test
+  @Timeout(600)
+  @Tag("nightly")
+  void goesOnAfterTheWholeDevnetWasKilled() throws IOException {
+    XtId before;
+    try (var jvm = ForkedJvm.start(RestartTest.class, data.toString())) {
+      before = XtId.fromHex(jvm.awaitReady());
+    }
+    try (var network = TestDevnet.start(data)) {
+      assertThat(statusOf(network, before)).isEqualTo("FINALIZED");
+      network.finalizePingPong(USER);
+    }
+  }
+
+  /** Runs the devnet that the test kills. */
+  public static void main(String[] arguments) {
+    ForkedJvm.reportReady(
+        xtOf(TestDevnet.start(Path.of(arguments[0])).finalizePingPong(USER)).toString());
+    ForkedJvm.awaitKill();
+  }
+
+  private void killNodeOfA() throws IOException {
+    var pid = Files.readString(data.resolve("rollup-" + TestDevnet.A + "/anvil.pid")).strip();
+    assertThat(ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly()).isTrue();
+  }
+
+  /** Waits until the client has the block with the user's first xT again. */
+  private static void awaitBlocksOfA(TestDevnet network) {
+    Await.within(TestDevnet.LIMIT)
+        .ignoreException(IllegalStateException.class)
+        .until(() -> network.demos().rollup(TestDevnet.A).nonceOf(USER.address()).signum() > 0);
+  }
+
+  private static String statusOf(TestDevnet network, XtId xt) {
+    return network.queue().report(xt).get("status").asString();
+  }
+
+  private static XtId xtOf(JsonNode report) {
+    return XtId.fromHex(report.get("xtId").asString());
+  }
+
+  private static long superblockOf(JsonNode report) {
+    return report.get("superblock").asLong();
+  }
+}

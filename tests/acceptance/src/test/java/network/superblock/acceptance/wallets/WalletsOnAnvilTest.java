@@ -1,0 +1,215 @@
+package network.superblock.acceptance.wallets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.superblock.cli.SuperblockCli;
+import network.superblock.contracts.L1Deployment;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.network.RollupClient;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.rest.XtApi;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Bytes;
+import network.superblock.messages.MessageCodec;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.WrongClock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adds the cases that do not depend on the execution client. */
+class WalletsOnAnvilTest extends WalletsTest {
+
+  @Override
+  RollupClient client() {
+    return RollupClient.ANVIL;
+  }
+
+  @Test
+  void aRefusedXtIsAnErrorThatNamesTheLeg() {
+    assertThat(refusal(leg -> leg.put("chainId", 5)))
+        .contains("Transaction 0 of chain 5 is signed for chain 88888");
+    assertThat(refusal(leg -> leg.putArray("rawTransactions").add("0x1234")))
+        .contains("Transaction 0 of chain 88888");
+    try (var unknown = new ChainClient(rpc(B), 5)) {
+      var raw =
+          unknown.sign(Accounts.user(4), BigInteger.ZERO, Optional.empty(), Bytes.EMPTY, 60_000);
+      assertThat(
+              refusal(leg -> leg.put("chainId", 5).putArray("rawTransactions").add(raw.toString())))
+          .contains("Chain 5 is not registered");
+    }
+  }
+
+  @Test
+  void safeAndFinalizedFollowTheSuperblocksOnL1() {
+    awaitEvent(submit(5), "FINALIZED");
+    try (var l1 = devnet.chains().l1Client()) {
+      l1.control("evm_setIntervalMining", 0);
+      try {
+        var xt = submit(5);
+        var block = awaitEvent(xt, "PUBLISHED").at("/blocks/0/number").asLong();
+        await().atMost(LIMIT).until(() -> height("latest") > block + 2);
+        assertThat(height("safe")).isLessThan(block);
+
+        await()
+            .atMost(LIMIT)
+            .until(() -> l1.control("txpool_status").get("pending").asString().equals("0x1"));
+        l1.control("evm_mine");
+        await().atMost(LIMIT).until(() -> height("safe") >= block);
+        assertThat(height("finalized")).isLessThan(block);
+
+        l1.control("anvil_mine", 2);
+        await().atMost(LIMIT).until(() -> height("finalized") >= block);
+      } finally {
+        l1.control("evm_setIntervalMining", 1);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sequencer-88888, 3s, ahead", "slot-service, -3s, behind"})
+  void aWrongClockEndsNoXtAndDoctorNamesIt(String service, String offset, String direction) {
+    devnet.stop(service);
+    var wrong =
+        devnet
+            .plan()
+            .service(service)
+            .with("spring.main.sources", WrongClock.class.getName())
+            .with(WrongClock.AHEAD, offset);
+    devnet.services().start(List.of(wrong));
+    try {
+      awaitEvent(submit(6), "SETTLED");
+
+      // The doctor cannot see a wrong clock in an answer that takes as long as the clock is off.
+      await().atMost(LIMIT).untilAsserted(() -> assertDoctorNames(service, direction));
+    } finally {
+      devnet.stop(service);
+      devnet.restart(service);
+    }
+  }
+
+  private void assertDoctorNames(String service, String direction) {
+    var at = devnet.endpoints();
+    var said =
+        superblock("doctor", "--url=" + at.console(), "--kafka=" + at.kafka(), "--l1=" + at.l1());
+    assertThat(said.lines().filter(line -> line.startsWith("BAD  clock")))
+        .as(said)
+        .singleElement()
+        .asString()
+        .contains(service, direction);
+  }
+
+  @Test
+  void aHaltIsSetWithHalfThePublisherDownAndStopsOnlyXts() throws Exception {
+    // The rollup's sequencer is away while the xT enters, so it is still there at the halt.
+    var request = sign(7);
+    devnet.stop("sequencer-88888");
+    try (var queue = new XtApi(devnet.endpoints().console())) {
+      var waiting = queue.submit(request);
+      devnet.stop("xt-queue-service");
+      devnet.stop("block-store-service");
+      halt();
+      for (var service : List.of("xt-queue-service", "block-store-service")) {
+        devnet.restart(service);
+      }
+      awaitTwoSlotsOfBlocks();
+      devnet.restart("sequencer-88888");
+      awaitTwoSlotsOfBlocks();
+
+      assertThat(queue.status(waiting)).isEqualTo("QUEUED");
+      assertThat(call("eth_sendXTransaction", XtApi.body(sign(8))).toString()).contains("halted");
+      halt("--lift");
+      awaitEvent(waiting, "SETTLED");
+    }
+  }
+
+  private void halt(String... options) throws Exception {
+    var key = Files.writeString(data.resolve("owner.key"), Accounts.owner().privateKey());
+    var registry = L1Deployment.by(Accounts.deployer().address()).registry();
+    var line =
+        new ArrayList<>(
+            List.of(
+                "halt",
+                "--l1=" + devnet.endpoints().l1(),
+                "--registry=" + registry,
+                "--key-file=" + key));
+    line.addAll(List.of(options));
+    assertThat(superblock(line.toArray(String[]::new))).contains("Cross-chain transactions");
+  }
+
+  private static String superblock(String... arguments) {
+    var out = new StringWriter();
+    SuperblockCli.commandLine()
+        .setOut(new PrintWriter(out))
+        .setErr(new PrintWriter(out))
+        .execute(arguments);
+    return out.toString();
+  }
+
+  private void awaitTwoSlotsOfBlocks() {
+    var from = height("latest");
+    await().atMost(LIMIT).until(() -> height("latest") >= from + 12);
+  }
+
+  private String refusal(Consumer<ObjectNode> spoilSecondLeg) {
+    var xt = XtApi.body(sign(4));
+    spoilSecondLeg.accept((ObjectNode) xt.at("/transactions/1"));
+    var error = call("eth_sendXTransaction", xt).required("error");
+    assertThat(error.path("code").asInt()).isEqualTo(-32602);
+    return error.path("message").asString();
+  }
+
+  private XtRequest sign(int user) {
+    try (var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom())) {
+      return demos.sign(Demo.PINGPONG, Accounts.user(user), A, B);
+    }
+  }
+
+  private XtId submit(int user) {
+    var bytes = MessageCodec.encodeXtRequest(sign(user));
+    return XtId.fromHex(
+        call("eth_sendXTransaction", bytes.toString()).required("result").asString());
+  }
+
+  private JsonNode awaitEvent(XtId xt, String event) {
+    try (var queue = new XtApi(devnet.endpoints().console())) {
+      return await()
+          .atMost(LIMIT)
+          .until(
+              () -> queue.report(xt),
+              report ->
+                  report.path("blocks").size() == 2
+                      && report.findValuesAsString("event").contains(event));
+    }
+  }
+
+  private long height(String tag) {
+    return Long.decode(
+        call("eth_getBlockByNumber", tag, false).requiredAt("/result/number").asString());
+  }
+
+  private JsonNode call(String method, Object... parameters) {
+    JsonNode request =
+        JsonMapper.shared().valueToTree(Map.of("id", 1, "method", method, "params", parameters));
+    try (var network = new RestClient(rpc(A))) {
+      return network.post(rpc(A).getPath(), request).required();
+    }
+  }
+}

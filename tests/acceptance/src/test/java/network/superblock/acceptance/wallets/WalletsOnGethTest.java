@@ -1,0 +1,15 @@
+package network.superblock.acceptance.wallets;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import network.superblock.devnet.network.RollupClient;
+import network.superblock.embedded.ethereum.Geth;
+
+class WalletsOnGethTest extends WalletsTest {
+
+  @Override
+  RollupClient client() {
+    assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
+    return RollupClient.GETH;
+  }
+}

@@ -1,0 +1,153 @@
+package network.superblock.acceptance.wallets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import network.superblock.acceptance.TestDevnet;
+import network.superblock.acceptance.WholeNetwork;
+import network.superblock.devnet.Devnet;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.network.RollupClient;
+import network.superblock.devnet.rest.XtApi;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Drives the client libraries that people use against a real network. Each script in {@code
+ * src/test/wallets} gets a key, a contract's creation code, and the addresses of two rollups.
+ */
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@WholeNetwork
+abstract class WalletsTest {
+
+  static final ChainId A = TestDevnet.A;
+  static final ChainId B = TestDevnet.B;
+  static final Duration LIMIT = Duration.ofMinutes(2);
+
+  /** The contract logs its call data, or reverts with it if the call brings ether. */
+  private static final String ECHO = "0x60128060095f395ff3365f5f3734600e57602a365fa1005b365ffd";
+
+  Path data;
+  Devnet devnet;
+  private TestDevnet network;
+
+  abstract RollupClient client();
+
+  @BeforeAll
+  void start() throws IOException {
+    var client = client();
+    data = Files.createTempDirectory("superblock-wallets");
+    network = TestDevnet.start(data, client);
+    devnet = network.devnet();
+  }
+
+  @AfterAll
+  void stop() {
+    if (network != null) {
+      network.close();
+    }
+    if (data != null) {
+      DataDirectory.delete(data);
+    }
+  }
+
+  @Test
+  void viemWorks() throws Exception {
+    play("node", "with-viem.js", 0);
+  }
+
+  @Test
+  void ethersWorks() throws Exception {
+    play("node", "with-ethers.js", 1);
+  }
+
+  @Test
+  void web3PyWorks() throws Exception {
+    assumeTrue(
+        succeeds("sh", "-c", "python3 -c 'import web3'"),
+        "web3.py is missing: pip install -r src/test/wallets/requirements.txt");
+    play("python3", "with_web3.py", 2);
+  }
+
+  @Test
+  void anXtAndALocalTransactionWaitForEachOthersNonces() {
+    var user = Accounts.user(3);
+    try (var a = new ChainClient(rpc(A), A.value());
+        var b = new ChainClient(rpc(B), B.value());
+        var queue = new XtApi(devnet.endpoints().console())) {
+      BiFunction<ChainClient, Integer, Bytes> pay =
+          (rollup, nonce) ->
+              rollup.sign(
+                  user,
+                  BigInteger.valueOf(nonce),
+                  Optional.of(user.address()),
+                  Bytes.EMPTY,
+                  21_000);
+      var xt =
+          queue.submit(
+              new XtRequest(
+                  List.of(
+                      new TransactionRequest(A, List.of(pay.apply(a, 1))),
+                      new TransactionRequest(B, List.of(pay.apply(b, 0))))));
+      await().atMost(LIMIT).until(() -> queue.report(xt).toString().contains("NONCE_TOO_HIGH"));
+
+      // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.
+      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nonceOf(user.address())).isEqualTo(1));
+      var after = b.send(pay.apply(b, 1));
+      await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nonceOf(user.address())).isEqualTo(2));
+      a.send(pay.apply(a, 0));
+
+      await().atMost(LIMIT).until(() -> b.blockOf(after).isPresent());
+    }
+  }
+
+  private void play(String program, String script, int user) throws Exception {
+    var succeeded =
+        succeeds(
+            program,
+            script,
+            Accounts.user(user).privateKey(),
+            ECHO,
+            rpc(A).toString(),
+            rpc(B).toString());
+    assertThat(succeeded).as(Files.readString(data.resolve("script.log"))).isTrue();
+  }
+
+  private boolean succeeds(String... command) throws IOException, InterruptedException {
+    var process =
+        new ProcessBuilder(command)
+            .directory(Path.of("src/test/wallets").toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(data.resolve("script.log").toFile())
+            .start();
+    try {
+      return process.waitFor(LIMIT) && process.exitValue() == 0;
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  URI rpc(ChainId chain) {
+    return devnet.endpoints().console().resolve("/rpc/" + chain);
+  }
+}

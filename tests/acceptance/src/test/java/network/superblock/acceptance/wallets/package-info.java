@@ -1,0 +1,2 @@
+/** Drives the client libraries that people use against a network. */
+package network.superblock.acceptance.wallets;

@@ -1,2 +1,0 @@
-/** Tests the whole network as its users see it. */
-package network.superblock.devnet.acceptance;

@@ -1,2 +1,0 @@
-/** Checks the rules for all modules, and that the documents match the code. */
-package network.superblock.devnet.architecture;

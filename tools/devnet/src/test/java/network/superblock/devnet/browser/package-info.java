@@ -1,2 +1,0 @@
-/** Drives a headless Chromium through the DevTools protocol. */
-package network.superblock.devnet.browser;

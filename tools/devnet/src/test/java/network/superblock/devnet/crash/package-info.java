@@ -1,2 +1,0 @@
-/** Kills, pauses and disconnects service processes at critical moments. */
-package network.superblock.devnet.crash;

@@ -1,2 +1,0 @@
-/** Records and loads the topics, tables and chains of an earlier version. */
-package network.superblock.devnet.upgrade;
