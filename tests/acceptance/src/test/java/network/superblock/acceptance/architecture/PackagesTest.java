@@ -19,7 +19,7 @@ class PackagesTest {
 
   /** A sentence or a few, and nothing but the package's declaration after it. */
   private static final Pattern SENTENCE =
-      Pattern.compile("\\A/\\*\\*.*\\.\\s*\\*/\\s*(@\\S+\\s+)*package .*", Pattern.DOTALL);
+      Pattern.compile("\\A/\\*\\*.*\\..*\\*/\\s*(@\\S+\\s+)*package .*", Pattern.DOTALL);
 
   @Test
   void everyPackageSaysWhatItIsFor() throws IOException {

@@ -107,12 +107,12 @@ class ServiceRulesTest {
         .check(CODE);
   }
 
-  /** A benchmark is about the real clock; its measurements are no part of the network. */
+  /** Benchmarks and test fixtures may read the real clock: they are no part of the network. */
   @Test
   void onlyClockPackagesSayNow() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("..clock..", ROOT + "bench..")
+        .resideOutsideOfPackages("..clock..", ROOT + "bench..", ROOT + "testkit..")
         .should()
         .accessTargetWhere(
             DescribedPredicate.describe("reads the clock", ServiceRulesTest::readsTheClock))
