@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,7 @@ import tools.jackson.databind.JsonNode;
 @Timeout(300)
 public abstract class ExecutionClientContract {
 
+  private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final Address SOMEBODY = Address.fromHex("a1".repeat(20));
 
   /**
@@ -178,6 +180,7 @@ public abstract class ExecutionClientContract {
       Predicate<PoolTransaction> admitted,
       List<SignedTransaction> expected) {
     return await()
+        .atMost(LIMIT)
         .until(
             () -> built(client.build(next(), raw(top), admitted)),
             payload -> {
@@ -373,6 +376,7 @@ public abstract class ExecutionClientContract {
     var adopted = adopt(List.of());
     assertThat(
             await()
+                .atMost(LIMIT)
                 .until(
                     () -> client.read("eth_getFilterChanges", blocks), hashes -> !hashes.isEmpty()))
         .map(JsonNode::asString)
@@ -387,6 +391,7 @@ public abstract class ExecutionClientContract {
     client.submit(payment.raw());
 
     await()
+        .atMost(LIMIT)
         .untilAsserted(() -> {
           assertThat(client.read("eth_getBalance", payee.toString(), "pending").asString())
               .isNotEqualTo("0x0");

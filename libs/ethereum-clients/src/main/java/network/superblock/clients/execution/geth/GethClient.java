@@ -3,7 +3,6 @@ package network.superblock.clients.execution.geth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -21,6 +20,11 @@ import network.superblock.clients.execution.PayloadStatus.Syncing;
 import network.superblock.clients.execution.PayloadStatus.Valid;
 import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.engine.EngineApi;
+import network.superblock.clients.execution.engine.ExecutionPayloadV3;
+import network.superblock.clients.execution.engine.ForkchoiceStateV1;
+import network.superblock.clients.execution.engine.PayloadAttributesV3;
+import network.superblock.clients.execution.engine.PayloadStatusV1;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
@@ -33,9 +37,9 @@ import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.NullNode;
 
 /** A geth, or a client that answers the same calls. */
 public final class GethClient implements ExecutionClient {
@@ -49,9 +53,6 @@ public final class GethClient implements ExecutionClient {
   /** Limits rebuilds for single bad senders, since anyone can put bad transactions in the pool. */
   private static final int SENDERS_LEFT_OUT = 3;
 
-  /** JSON's null. */
-  private static final JsonNode NONE = NullNode.getInstance();
-
   private static final String START =
       "start geth 1.17.10 or newer with --http.api eth,debug,txpool,testing";
 
@@ -59,6 +60,8 @@ public final class GethClient implements ExecutionClient {
 
   private final EthereumRpc engine;
   private final EthereumRpc rpc;
+  private final EngineApi engineApi;
+  private final EngineApi testingApi;
 
   /** The client found this block valid last, so it can adopt it without executing it again. */
   private volatile Hash32 executed = Hash32.ZERO;
@@ -78,6 +81,8 @@ public final class GethClient implements ExecutionClient {
   public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
     this.engine = new EthereumRpc(engine, chain, START);
     this.rpc = new EthereumRpc(rpc, chain, START);
+    this.engineApi = new EngineApi(this.engine);
+    this.testingApi = new EngineApi(this.rpc);
   }
 
   @Override
@@ -154,16 +159,19 @@ public final class GethClient implements ExecutionClient {
 
   /** Builds a block of these transactions, or from the mempool if there is no list. */
   private BuildResult buildOf(BlockAttributes attributes, @Nullable List<Bytes> transactions) {
-    Object list = transactions == null ? NONE : transactions.stream().map(Bytes::toString).toList();
+    var wanted = PayloadAttributesV3.of(attributes);
     try {
-      return new Built(
-          PayloadJson.read(
-              rpc.call(
-                  "testing_buildBlockV1",
-                  attributes.parent().hash().toString(),
-                  PayloadJson.write(attributes),
-                  list,
-                  "0x")));
+      var built =
+          testingApi.buildBlockV1(
+              attributes.parent().hash(), wanted, Optional.ofNullable(transactions), Bytes.EMPTY);
+      return built
+          .executionPayload()
+          .toPayload(wanted.parentBeaconBlockRoot(), built.executionRequests().orElse(List.of()))
+          .map(Built::new)
+          .orElseThrow(() ->
+              new UnavailableException(
+                  "the execution client built a block that does not hash to its hash: is its chain on the"
+                      + " Prague or Osaka fork?"));
     } catch (JsonRpcException e) {
       var reason = e.nodeMessage();
       if (reason.contains("not current head")) {
@@ -189,15 +197,13 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public PayloadStatus execute(Payload payload) {
-    var requests = payload.requests().stream().map(Bytes::toString).toList();
     var status =
         status(
-            engine.call(
-                "engine_newPayloadV4",
-                PayloadJson.write(payload.block()),
+            engineApi.newPayloadV4(
+                ExecutionPayloadV3.of(payload.block()),
                 List.of(),
-                payload.header().parentBeaconBlockRoot().toString(),
-                requests));
+                payload.header().parentBeaconBlockRoot(),
+                payload.requests()));
     if (status instanceof Valid) {
       executed = payload.hash();
     }
@@ -260,15 +266,9 @@ public final class GethClient implements ExecutionClient {
 
   /** Makes a fork choice; false if the client refuses it. */
   private boolean choose(Hash32 head) {
-    var none = Hash32.ZERO.toString();
-    var choice =
-        Map.of(
-            "headBlockHash", head.toString(),
-            "safeBlockHash", none,
-            "finalizedBlockHash", none);
     try {
-      var answer = engine.call("engine_forkchoiceUpdatedV3", choice, NONE);
-      return status(Hex.required(answer, "payloadStatus")) instanceof Valid;
+      var answer = engineApi.forkchoiceUpdatedV3(ForkchoiceStateV1.of(head), Optional.empty());
+      return status(answer.payloadStatus()) instanceof Valid;
     } catch (JsonRpcException e) {
       if (e.code() == TOO_DEEP) {
         return false;
@@ -277,17 +277,18 @@ public final class GethClient implements ExecutionClient {
     }
   }
 
-  private static PayloadStatus status(JsonNode answer) {
-    var status = Hex.required(answer, "status").asString();
-    var reason = Hex.field(answer, "validationError").map(JsonNode::asString).orElse("no reason");
+  private static PayloadStatus status(PayloadStatusV1 answer) {
+    var status = answer.status();
+    var reason = answer.validationError().orElse("no reason");
     return switch (status) {
-      case "VALID" -> new Valid();
-      case "SYNCING", "ACCEPTED" ->
+      case VALID -> new Valid();
+      case SYNCING, ACCEPTED ->
           new Syncing(
               ("the execution client answers %s: it lacks the block's parent or its state;"
                       + " adopt the blocks before it first")
                   .formatted(status));
-      default -> new Invalid(status.equals("INVALID") ? reason : status + ": " + reason);
+      case INVALID -> new Invalid(reason);
+      case INVALID_BLOCK_HASH -> new Invalid(status + ": " + reason);
     };
   }
 

@@ -32,8 +32,10 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("acceptance")
 class GethClientTest extends ExecutionClientContract {
 
   private static final InstantSource CLOCK = InstantSource.system();
@@ -42,7 +44,7 @@ class GethClientTest extends ExecutionClientContract {
 
   @Override
   protected TestClient start() {
-    assumeTrue(Geth.isInstalled(), "LEFT OUT: there is no geth");
+    assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     var geth = Geth.start(GethOptions.of(GENESIS));
     started.add(geth);
     var client = new GethClient(engine(geth, token(geth)), rpc(geth), CHAIN);

@@ -1,0 +1,111 @@
+package network.superblock.clients.execution.engine;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.clients.execution.Payload;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.trie.OrderedRoot;
+import network.superblock.ethereum.trie.PatriciaTrie;
+import org.web3j.crypto.Hash;
+
+/**
+ * A block without its beacon root and its requests.
+ *
+ * @param timestamp in seconds since the epoch
+ * @param transactions each in its EIP-2718 encoding
+ */
+public record ExecutionPayloadV3(
+    Hash32 parentHash,
+    Address feeRecipient,
+    Hash32 stateRoot,
+    Hash32 receiptsRoot,
+    Bytes logsBloom,
+    Hash32 prevRandao,
+    long blockNumber,
+    long gasLimit,
+    long gasUsed,
+    long timestamp,
+    Bytes extraData,
+    BigInteger baseFeePerGas,
+    Hash32 blockHash,
+    List<Bytes> transactions,
+    List<WithdrawalV1> withdrawals,
+    long blobGasUsed,
+    long excessBlobGas) {
+
+  private static final Bytes NO_NONCE = Bytes.of(new byte[8]);
+
+  public ExecutionPayloadV3 {
+    transactions = List.copyOf(transactions);
+    withdrawals = List.copyOf(withdrawals);
+  }
+
+  public static ExecutionPayloadV3 of(EthereumBlock block) {
+    var header = block.header();
+    return new ExecutionPayloadV3(
+        header.parentHash(),
+        header.feeRecipient(),
+        header.stateRoot(),
+        header.receiptsRoot(),
+        header.logsBloom(),
+        header.randomness(),
+        header.number().value(),
+        header.gasLimit(),
+        header.gasUsed(),
+        header.timestamp().getEpochSecond(),
+        header.extraData(),
+        header.baseFee(),
+        header.hash(),
+        block.transactions(),
+        List.of(),
+        header.blobGasUsed(),
+        header.excessBlobGas());
+  }
+
+  /**
+   * Rebuilds a rollup's block, which has no withdrawals.
+   *
+   * @param requests the block's requests to the consensus layer (EIP-7685)
+   * @return empty if that block does not hash to {@link #blockHash}
+   */
+  public Optional<Payload> toPayload(Hash32 parentBeaconBlockRoot, List<Bytes> requests) {
+    var header =
+        new BlockHeader(
+            parentHash,
+            feeRecipient,
+            stateRoot,
+            OrderedRoot.of(transactions),
+            receiptsRoot,
+            logsBloom,
+            BigInteger.ZERO,
+            new BlockNumber(blockNumber),
+            gasLimit,
+            gasUsed,
+            Instant.ofEpochSecond(timestamp),
+            extraData,
+            prevRandao,
+            NO_NONCE,
+            baseFeePerGas,
+            PatriciaTrie.EMPTY_ROOT,
+            blobGasUsed,
+            excessBlobGas,
+            parentBeaconBlockRoot,
+            hash(requests));
+    return header.hash().equals(blockHash)
+        ? Optional.of(new Payload(new EthereumBlock(header, transactions), requests))
+        : Optional.empty();
+  }
+
+  /** The hash of a block's requests. See EIP-7685. */
+  private static Hash32 hash(List<Bytes> requests) {
+    var hashes = requests.stream().map(request -> Bytes.of(Hash.sha256(request.toArray())));
+    return Hash32.of(Hash.sha256(hashes.reduce(Bytes.EMPTY, Bytes::concat).toArray()));
+  }
+}
