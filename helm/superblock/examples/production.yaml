@@ -31,8 +31,9 @@ defaults:
   topologySpreadConstraints: [{ maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule }]
   extraEnv: [{ name: LOGGING_STRUCTURED_FORMAT_CONSOLE, value: ecs }]
   config:
-    superblock:
-      tracing: { endpoint: "http://collector.monitoring:4318/v1/traces", sample-ratio: 0.1 }
+    management:
+      opentelemetry: { tracing: { export: { otlp: { endpoint: "http://collector.monitoring:4318/v1/traces" } } } }
+      tracing: { sampling: { probability: 0.1 } }
 services:
   slot-service:
     image: { digest: "sha256:4444444444444444444444444444444444444444444444444444444444444444" }

@@ -37,7 +37,7 @@ class ChartSettingsTest {
   @CsvSource({
     "slot-service, superblock.l1.url, http://secret/l1-url",
     "slot-service, superblock.identity.sender, slot-service/pod",
-    "slot-service, superblock.tracing.sample-ratio, 0.1",
+    "slot-service, management.tracing.sampling.probability, 0.1",
     "sequencer-901, superblock.identity.sender, sequencer/901",
     "sequencer-901, superblock.sequencer.node, http://secret/sequencer-901.node-url",
     "sequencer-901, superblock.sequencer.engine, http://rollup-901.example.org:8551",

@@ -6,8 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import network.superblock.cli.trace.TraceText;
-import network.superblock.cli.trace.TracedSpan;
+import network.superblock.acceptance.Spans.TracedSpan;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
@@ -44,9 +43,8 @@ class TraceTest {
   }
 
   private static void assertHasEveryStep(List<TracedSpan> trace) {
-    var text = String.join("\n", TraceText.of(trace));
+
     assertThat(trace.stream().map(TracedSpan::replica))
-        .as(text)
         .contains(
             "xt-queue-service/devnet",
             "slot-service/devnet",
@@ -55,7 +53,6 @@ class TraceTest {
             "block-store-service/devnet",
             "superblock-service/devnet");
     assertThat(names(trace))
-        .as(text)
         .contains(
             "admit xt",
             "send xt_offer",

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.cli.trace.TracedSpan;
+import network.superblock.acceptance.Spans.TracedSpan;
 import network.superblock.contracts.PublisherRole;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;

@@ -48,8 +48,7 @@ public final class SuperblockCli {
         .addSubcommand(KeysCommand.class)
         .addSubcommand(DoctorCommand.class)
         .addSubcommand(TailCommand.class)
-        .addSubcommand(ReplayCommand.class)
-        .addSubcommand(TracesCommand.class);
+        .addSubcommand(ReplayCommand.class);
     var completion = new CommandLine(new GenerateCompletion());
     completion
         .getCommandSpec()

@@ -181,7 +181,8 @@ public final class ServicePlan {
   private ServiceSpec withNetwork(ServiceSpec service, String sender, DevKey key) {
     return options
         .traces
-        .map(collector -> service.with("superblock.tracing.endpoint", collector))
+        .map(collector ->
+            service.with("management.opentelemetry.tracing.export.otlp.endpoint", collector))
         .orElse(service)
         .with("superblock.security.profile", "devnet")
         // All requests come from this machine, so they share one address.

@@ -18,25 +18,25 @@ final class OutageLoggingExporter implements SpanExporter {
   private static final Logger WORDY = Logger.getLogger("io.opentelemetry.exporter");
 
   private final SpanExporter exporter;
-  private final String place;
-  private final OutageLog outage;
+  private final OutageLog outage = new OutageLog(log, "the collector takes traces again");
 
-  OutageLoggingExporter(SpanExporter exporter, String place) {
+  OutageLoggingExporter(SpanExporter exporter) {
     this.exporter = exporter;
-    this.place = place;
-    this.outage = new OutageLog(log, "traces are taken again at " + place);
+
     WORDY.setLevel(Level.OFF);
   }
 
   @Override
   public CompletableResultCode export(Collection<SpanData> spans) {
     var result = exporter.export(spans);
-    var advice = "; superblock.tracing.endpoint names a collector";
+
     return result.whenComplete(() -> {
       if (result.isSuccess()) {
         outage.worked();
       } else {
-        outage.failed("traces are lost: nobody takes them at " + place + advice);
+        outage.failed(
+            "traces are lost: check the collector and"
+                + " management.opentelemetry.tracing.export.otlp.endpoint");
       }
     });
   }

@@ -7,13 +7,15 @@ import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
-import io.opentelemetry.api.trace.TraceFlags;
-import io.opentelemetry.api.trace.TraceState;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.context.propagation.TextMapGetter;
+import io.opentelemetry.context.propagation.TextMapPropagator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,14 +32,29 @@ import org.springframework.util.ConcurrentLruCache;
  * the writer and for every reader. Spring Kafka's observation cannot do this: it puts a record into
  * one trace, while a block belongs to those of all its xTs.
  */
-public final class XtTracer implements AutoCloseable {
+public final class XtTracer {
 
   // A block with thousands of xTs must not flood the collector.
   private static final int XTS_PER_RECORD = 32;
   // A restarted service reads old records again, which were traced already.
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-  private final @Nullable SdkTracerProvider provider;
+  private static final TextMapPropagator W3C = W3CTraceContextPropagator.getInstance();
+  private static final String TRACE_PARENT = "traceparent";
+  private static final TextMapGetter<String> ONLY_TRACE_PARENT =
+      new TextMapGetter<>() {
+        @Override
+        public Iterable<String> keys(String header) {
+          return List.of(TRACE_PARENT);
+        }
+
+        @Override
+        public @Nullable String get(@Nullable String header, String name) {
+          return name.equals(TRACE_PARENT) ? header : null;
+        }
+      };
+
+  private final @Nullable Tracer tracer;
   private final InstantSource clock;
   private final MessageXts subjects = new MessageXts();
   // An xT's latest span in this process is the parent of its next one.
@@ -52,9 +69,12 @@ public final class XtTracer implements AutoCloseable {
       if (spans.size() != 1) {
         return Optional.empty();
       }
-      var span = spans.getFirst().getSpanContext();
-      return Optional.of(
-          "00-" + span.getTraceId() + "-" + span.getSpanId() + "-" + span.getTraceFlags());
+      var headers = new HashMap<String, String>();
+      W3C.inject(
+          Context.root().with(spans.getFirst()),
+          headers,
+          (_, name, value) -> headers.put(name, value));
+      return Optional.ofNullable(headers.get(TRACE_PARENT));
     }
 
     public void ended(@Nullable Throwable failure) {
@@ -67,8 +87,8 @@ public final class XtTracer implements AutoCloseable {
     }
   }
 
-  XtTracer(@Nullable SdkTracerProvider provider, InstantSource clock) {
-    this.provider = provider;
+  XtTracer(@Nullable Tracer tracer, InstantSource clock) {
+    this.tracer = tracer;
     this.clock = clock;
   }
 
@@ -83,7 +103,7 @@ public final class XtTracer implements AutoCloseable {
 
   /** Writes the root span, from the request's arrival until now. */
   public void admitted(XtId xt, Instant since) {
-    if (provider == null) {
+    if (tracer == null) {
       return;
     }
     var root = builder(xt, "admit xt", SpanKind.SERVER).setNoParent().setStartTimestamp(since);
@@ -110,16 +130,8 @@ public final class XtTracer implements AutoCloseable {
     xts.forEach(xt -> start(xt, traceParent, SpanKind.CONSUMER, topic, message).end());
   }
 
-  /** Sends the remaining spans, for a few seconds at most. */
-  @Override
-  public void close() {
-    if (provider != null) {
-      provider.close();
-    }
-  }
-
   private Stream<XtId> xtsOf(ProtocolMessage message) {
-    return provider == null ? Stream.empty() : subjects.of(message).stream().limit(XTS_PER_RECORD);
+    return tracer == null ? Stream.empty() : subjects.of(message).stream().limit(XTS_PER_RECORD);
   }
 
   private Span start(
@@ -139,18 +151,15 @@ public final class XtTracer implements AutoCloseable {
 
   /** A header counts only if it names a span of the xT's own trace. */
   private static Optional<SpanContext> parentIn(String header, XtId xt) {
-    if (!header.matches("00-" + traceIdOf(xt) + "-[0-9a-f]{16}-[0-9a-f]{2}")) {
-      return Optional.empty();
-    }
-    var parts = header.split("-", -1);
-    var flags = TraceFlags.fromHex(parts[3], 0);
-    var span =
-        SpanContext.createFromRemoteParent(parts[1], parts[2], flags, TraceState.getDefault());
-    return Optional.of(span).filter(SpanContext::isValid);
+    var span = Span.fromContext(W3C.extract(Context.root(), header, ONLY_TRACE_PARENT));
+    return Optional.of(span.getSpanContext())
+        .filter(parent -> parent.isValid() && parent.getTraceId().equals(traceIdOf(xt)));
   }
 
   private SpanBuilder builder(XtId xt, String name, SpanKind kind) {
-    var tracer = requireNonNull(provider).get("network.superblock");
-    return tracer.spanBuilder(name).setSpanKind(kind).setAttribute("superblock.xt", xt.toString());
+    return requireNonNull(tracer)
+        .spanBuilder(name)
+        .setSpanKind(kind)
+        .setAttribute("superblock.xt", xt.toString());
   }
 }

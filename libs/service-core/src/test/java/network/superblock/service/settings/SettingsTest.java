@@ -12,7 +12,6 @@ import network.superblock.ethereum.signature.Signer;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.service.tracing.TracingProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +43,7 @@ class SettingsTest {
 
   @TempDir Path directory;
 
-  @EnableConfigurationProperties({L1Properties.class, TracingProperties.class})
+  @EnableConfigurationProperties(L1Properties.class)
   static final class MoreSettings {}
 
   @Test
@@ -99,7 +98,6 @@ class SettingsTest {
     "superblock.l1.url=, superblock.l1.url is missing, SUPERBLOCK_L1_URL",
     "superblock.l1.registry=0x12, superblock.l1.registry cannot be read as 20 bytes, SUPERBLOCK_L1",
     "superblock.l1.deployed-at=-1, superblock.l1.deployed-at must not be negative, SUPERBLOCK_L1",
-    "superblock.tracing.sample-ratio=1.5, superblock.tracing.sample-ratio must be, SUPERBLOCK_TR",
     "superblock.network.scp-timer=9s, superblock.network: SCP timer must be, SUPERBLOCK_NETWORK",
     "superblock.network.slot-duration=abc,"
         + " superblock.network.slot-duration cannot be read as a duration such as 500ms,"

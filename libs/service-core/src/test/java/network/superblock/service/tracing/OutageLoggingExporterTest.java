@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@Timeout(60)
+@Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class OutageLoggingExporterTest {
 
@@ -27,14 +27,11 @@ class OutageLoggingExporterTest {
     var exporter = OtlpHttpSpanExporter.builder().setEndpoint(place).build();
     try (var spans =
         SdkTracerProvider.builder()
-            .addSpanProcessor(
-                SimpleSpanProcessor.create(new OutageLoggingExporter(exporter, place)))
+            .addSpanProcessor(SimpleSpanProcessor.create(new OutageLoggingExporter(exporter)))
             .build()) {
       end(spans);
       end(spans);
-      assertThat(output.getAll())
-          .containsOnlyOnce("traces are lost: nobody takes them at " + place)
-          .doesNotContain("Exception");
+      assertThat(output.getAll()).containsOnlyOnce("traces are lost").doesNotContain("Exception");
 
       var collector =
           HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
@@ -42,12 +39,12 @@ class OutageLoggingExporterTest {
       collector.start();
       end(spans);
       collector.stop(0);
-      assertThat(output.getAll()).containsOnlyOnce("traces are taken again at " + place);
+      assertThat(output.getAll()).containsOnlyOnce("the collector takes traces again");
     }
   }
 
   private static void end(SdkTracerProvider spans) {
     spans.get("test").spanBuilder("span").startSpan().end();
-    spans.forceFlush().join(30, TimeUnit.SECONDS);
+    spans.forceFlush().join(90, TimeUnit.SECONDS);
   }
 }

@@ -1,14 +1,12 @@
 package network.superblock.service.tracing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
-import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +36,7 @@ class XtTracerTest {
             .setSampler(Sampler.traceIdRatioBased(ratio))
             .addSpanProcessor(SimpleSpanProcessor.create(exported))
             .build();
-    return new XtTracer(spans, new ManualClock(NOW));
+    return new XtTracer(spans.get("test"), new ManualClock(NOW));
   }
 
   @Test
@@ -103,13 +101,6 @@ class XtTracerTest {
     }
     assertThat(XtTracer.off().sending(Topic.XT, ABOUT_IT).traceParent()).isEmpty();
     assertThat(exported.getFinishedSpanItems()).isEmpty();
-  }
-
-  @Test
-  void wrongSettingsAreRefusedWithTheReason() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> new TracingProperties(URI.create("collector:4318"), 1))
-        .withMessageContaining("http");
   }
 
   private SpanData only() {

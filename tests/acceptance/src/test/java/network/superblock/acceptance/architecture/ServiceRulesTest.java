@@ -88,8 +88,8 @@ class ServiceRulesTest {
   }
 
   /**
-   * The queue alone looks at what protobuf can hold and the protocol cannot, to say why. OTLP's and
-   * libp2p's messages are other formats.
+   * The queue alone looks at what protobuf can hold and the protocol cannot, to say why. libp2p's
+   * messages are another format.
    */
   @Test
   void protobufStaysInMessages() {
@@ -99,8 +99,6 @@ class ServiceRulesTest {
             ROOT + "messages..", "..libp2p..", "..preconfirmation..", "..gateway..")
         .and()
         .doNotHaveFullyQualifiedName(ROOT + "xtqueue.http.ProtobufSubmissionReader")
-        .and()
-        .doNotHaveFullyQualifiedName(ROOT + "cli.trace.SpanDecoding")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(ROOT + "messages.v1..", "com.google.protobuf..")

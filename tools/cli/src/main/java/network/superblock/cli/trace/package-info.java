@@ -1,2 +1,0 @@
-/** Receives and prints OpenTelemetry spans. */
-package network.superblock.cli.trace;
