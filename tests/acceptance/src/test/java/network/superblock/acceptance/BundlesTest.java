@@ -42,29 +42,28 @@ class BundlesTest {
 
   @Test
   void eachXtEndsAsItWouldAlone() {
-    try (var demos = new Demos(network.devnet().endpoints().sequencers(), new SecureRandom())) {
-      var creation = PingPongContract.numberedCreation(RollupView.CONTRACTS.mailbox());
-      var numbered =
-          demos
-              .rollup(A)
-              .transact(Accounts.user(1), Optional.empty(), creation, GAS)
-              .getContractAddress();
-      var plain = pings(demos, Accounts.user(0), PING_PONG, 12);
-      var conflicting = pings(demos, Accounts.user(1), Address.fromHex(numbered), 8);
-      var failing = network.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(14));
+    var demos = new Demos(network.devnet().endpoints().sequencers(), new SecureRandom());
+    var creation = PingPongContract.numberedCreation(RollupView.CONTRACTS.mailbox());
+    var numbered =
+        demos
+            .rollup(A)
+            .transact(Accounts.user(1), Optional.empty(), creation, GAS)
+            .getContractAddress();
+    var plain = pings(demos, Accounts.user(0), PING_PONG, 12);
+    var conflicting = pings(demos, Accounts.user(1), Address.fromHex(numbered), 8);
+    var failing = network.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(14));
 
-      Stream.of(plain, List.of(failing), conflicting)
-          .flatMap(List::stream)
-          .forEach(network.queue()::submit);
+    Stream.of(plain, List.of(failing), conflicting)
+        .flatMap(List::stream)
+        .forEach(network.queue()::submit);
 
-      assertThat(network.queue().end(failing.id()).get("status").asString()).isEqualTo("ABORTED");
-      assertThat(finalized(plain)).anyMatch(report -> !report.at("/bundles/0/ranWith").isEmpty());
-      assertThat(finalized(conflicting))
-          .flatMap(report -> report.get("timeline").findValues("reason"))
-          .anyMatch(reason ->
-              reason.path("blamed").asBoolean(false)
-                  && reason.path("cause").asString().equals("HEAD_MOVED"));
-    }
+    assertThat(network.queue().end(failing.id()).get("status").asString()).isEqualTo("ABORTED");
+    assertThat(finalized(plain)).anyMatch(report -> !report.at("/bundles/0/ranWith").isEmpty());
+    assertThat(finalized(conflicting))
+        .flatMap(report -> report.get("timeline").findValues("reason"))
+        .anyMatch(reason ->
+            reason.path("blamed").asBoolean(false)
+                && reason.path("cause").asString().equals("HEAD_MOVED"));
   }
 
   private List<JsonNode> finalized(List<XtRequest> xts) {

@@ -123,15 +123,14 @@ class RegistryChangeTest {
     assertItsGatewayShowsItsPromises(joined.gateway());
     var sequencer = joined.sequencer();
     var sequencers = Map.of(A, network.devnet().endpoints().sequencers().get(A), C, sequencer);
-    try (var demos = new Demos(sequencers, new SecureRandom())) {
-      assertThat(find(C).orElseThrow().get("inCurrentSlot").asBoolean()).isTrue();
-      var xt = demos.sign(Demo.PINGPONG, user, A, C);
-      var report = network.queue().finalized(network.queue().submitOnceItsRollupsAreKnown(xt));
-      var superblock = network.superblock(report.get("superblock").asLong());
-      assertThat(chainsIn(superblock)).contains(A, C);
-      var slot = network.slot(report.get("slot").asLong());
-      assertThat(chainsOf(slot)).containsExactly(A, B, C);
-    }
+    var demos = new Demos(sequencers, new SecureRandom());
+    assertThat(find(C).orElseThrow().get("inCurrentSlot").asBoolean()).isTrue();
+    var xt = demos.sign(Demo.PINGPONG, user, A, C);
+    var report = network.queue().finalized(network.queue().submitOnceItsRollupsAreKnown(xt));
+    var superblock = network.superblock(report.get("superblock").asLong());
+    assertThat(chainsIn(superblock)).contains(A, C);
+    var slot = network.slot(report.get("slot").asLong());
+    assertThat(chainsOf(slot)).containsExactly(A, B, C);
   }
 
   /** Its own sequencer's, and those that the gateways of the others gossip. */
@@ -185,9 +184,8 @@ class RegistryChangeTest {
   }
 
   private static BlockRef genesisOf(RollupNode on) {
-    try (var client = new ChainClient(on.node().rpc(), C.value())) {
-      return client.genesis();
-    }
+    var client = new ChainClient(on.node().rpc(), C.value());
+    return client.genesis();
   }
 
   private static boolean isAs(JsonNode rollup, RegisteredRollup entry) {

@@ -22,7 +22,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /** One rollup: its sequencer as users reach it, and its chain as its node has it. */
-final class RollupView implements AutoCloseable {
+final class RollupView {
 
   static final RollupDeployment CONTRACTS = RollupDeployment.by(Accounts.deployer().address());
 
@@ -149,11 +149,5 @@ final class RollupView implements AutoCloseable {
 
   static String hex(BigInteger number) {
     return "0x" + number.toString(16);
-  }
-
-  @Override
-  public void close() {
-
-    signer.close();
   }
 }

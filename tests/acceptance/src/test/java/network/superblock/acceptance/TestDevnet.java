@@ -193,9 +193,7 @@ public class TestDevnet implements AutoCloseable {
   @Override
   public void close() {
     gateways.values().forEach(GatewayView::close);
-    rollups.values().forEach(RollupView::close);
-    demos.close();
-    l1.close();
+
     queue.close();
     for (var service : List.of(slots, superblocks, blocks)) {
       service.close();

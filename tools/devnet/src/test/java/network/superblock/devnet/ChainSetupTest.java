@@ -25,9 +25,9 @@ class ChainSetupTest {
   void putsTheContractsIntoTheRollupsGenesisAndTheRollupIntoTheRegistry() {
     var rollup = Rollup.number(0);
     try (var l1Node = EthereumNode.start(NodeOptions.l1(1337, Duration.ofSeconds(1)));
-        var l2Node = EthereumNode.start(NodeOptions.l2(rollup.chain().value()));
-        var l1 = new ChainClient(l1Node.rpc(), 1337);
-        var l2 = new ChainClient(l2Node.rpc(), rollup.chain().value())) {
+        var l2Node = EthereumNode.start(NodeOptions.l2(rollup.chain().value()))) {
+      var l1 = new ChainClient(l1Node.rpc(), 1337);
+      var l2 = new ChainClient(l2Node.rpc(), rollup.chain().value());
       var onRollup = ChainSetup.prepareRollup(l2, rollup);
       assertThat(l2.blockNumber()).isZero();
       assertThat(l2.call(onRollup.mailbox(), MailboxContract.coordinator()))

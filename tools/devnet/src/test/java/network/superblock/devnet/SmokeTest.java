@@ -32,8 +32,8 @@ class SmokeTest {
             .l1Interval(Duration.ofSeconds(1))
             .on(ListenAddress.FREE);
     try (var devnet = Devnet.start(options, _ -> {});
-        var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom());
         var api = new XtApi(devnet.endpoints().console())) {
+      var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom());
       var chains = devnet.endpoints().sequencers();
       var xt = demos.sign(Demo.PINGPONG, Accounts.user(0), chains.firstKey(), chains.lastKey());
 

@@ -37,8 +37,8 @@ class FirstAlertsTest {
   @Test
   void anIdleNetworkIsQuietAndEachFirstFaultRaisesItsAlert(@TempDir Path data) throws Exception {
     try (var network = TestDevnet.start(data);
-        var l1 = network.devnet().chains().l1Client();
         var raw = new RawTopics(network.devnet().endpoints().kafka())) {
+      var l1 = network.devnet().chains().l1Client();
       var at = network.devnet().endpoints();
       var chain = at.sequencers().firstKey();
       var sequencer = requireNonNull(at.sequencers().get(chain));

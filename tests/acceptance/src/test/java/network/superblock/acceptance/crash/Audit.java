@@ -148,14 +148,13 @@ final class Audit {
 
   private void everySuperblockIsOnL1AsItWasBuilt() {
     var settlement = L1Deployment.by(Accounts.deployer().address()).settlement();
-    try (var l1 = network.devnet().chains().l1Client()) {
-      var head = l1.call(settlement, SettlementContract.head()).number();
-      for (var built : valid()) {
-        if (built.number().compareTo(head) <= 0) {
-          assertThat(l1.call(settlement, SettlementContract.superblock(built.number())).hash())
-              .as("superblock %s on L1", built.number())
-              .isEqualTo(built.hash());
-        }
+    var l1 = network.devnet().chains().l1Client();
+    var head = l1.call(settlement, SettlementContract.head()).number();
+    for (var built : valid()) {
+      if (built.number().compareTo(head) <= 0) {
+        assertThat(l1.call(settlement, SettlementContract.superblock(built.number())).hash())
+            .as("superblock %s on L1", built.number())
+            .isEqualTo(built.hash());
       }
     }
   }
@@ -184,11 +183,10 @@ final class Audit {
     var blocks = new HashMap<ChainId, BigInteger>();
     for (var leg : xt.transactions()) {
       var uri = requireNonNull(network.devnet().endpoints().nodes().get(leg.chain()));
-      try (var node = new ChainClient(uri, leg.chain().value())) {
-        for (var transaction : leg.transactions()) {
-          node.blockOf(Hash32.of(Keccak256.hash(transaction.toArray())))
-              .ifPresent(number -> blocks.put(leg.chain(), number));
-        }
+      var node = new ChainClient(uri, leg.chain().value());
+      for (var transaction : leg.transactions()) {
+        node.blockOf(Hash32.of(Keccak256.hash(transaction.toArray())))
+            .ifPresent(number -> blocks.put(leg.chain(), number));
       }
     }
     return blocks;

@@ -33,8 +33,7 @@ record Payment(ProcessDevnet network, Hash32 transaction) {
   /** It is in a block of the chain, where it succeeded, or gets there. */
   void arrives() {
     var node = requireNonNull(network.devnet().endpoints().nodes().get(A));
-    try (var chain = new ChainClient(node, A.value())) {
-      chain.receipt(transaction);
-    }
+    var chain = new ChainClient(node, A.value());
+    chain.receipt(transaction);
   }
 }

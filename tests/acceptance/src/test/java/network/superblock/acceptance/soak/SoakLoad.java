@@ -153,6 +153,5 @@ final class SoakLoad implements AutoCloseable {
   public void close() {
     isOver = true;
     threads.shutdownNow();
-    demos.close();
   }
 }

@@ -48,38 +48,36 @@ class WalletsOnAnvilTest extends WalletsTest {
         .contains("Transaction 0 of chain 5 is signed for chain 88888");
     assertThat(refusal(leg -> leg.putArray("rawTransactions").add("0x1234")))
         .contains("Transaction 0 of chain 88888");
-    try (var unknown = new ChainClient(rpc(B), 5)) {
-      var raw =
-          unknown.sign(Accounts.user(4), BigInteger.ZERO, Optional.empty(), Bytes.EMPTY, 60_000);
-      assertThat(
-              refusal(leg -> leg.put("chainId", 5).putArray("rawTransactions").add(raw.toString())))
-          .contains("Chain 5 is not registered");
-    }
+    var unknown = new ChainClient(rpc(B), 5);
+    var raw =
+        unknown.sign(Accounts.user(4), BigInteger.ZERO, Optional.empty(), Bytes.EMPTY, 60_000);
+    assertThat(
+            refusal(leg -> leg.put("chainId", 5).putArray("rawTransactions").add(raw.toString())))
+        .contains("Chain 5 is not registered");
   }
 
   @Test
   void safeAndFinalizedFollowTheSuperblocksOnL1() {
     awaitEvent(submit(5), "FINALIZED");
-    try (var l1 = devnet.chains().l1Client()) {
-      l1.control("evm_setIntervalMining", 0);
-      try {
-        var xt = submit(5);
-        var block = awaitEvent(xt, "PUBLISHED").at("/blocks/0/number").asLong();
-        await().atMost(LIMIT).until(() -> height("latest") > block + 2);
-        assertThat(height("safe")).isLessThan(block);
+    var l1 = devnet.chains().l1Client();
+    l1.control("evm_setIntervalMining", 0);
+    try {
+      var xt = submit(5);
+      var block = awaitEvent(xt, "PUBLISHED").at("/blocks/0/number").asLong();
+      await().atMost(LIMIT).until(() -> height("latest") > block + 2);
+      assertThat(height("safe")).isLessThan(block);
 
-        await()
-            .atMost(LIMIT)
-            .until(() -> l1.control("txpool_status").get("pending").asString().equals("0x1"));
-        l1.control("evm_mine");
-        await().atMost(LIMIT).until(() -> height("safe") >= block);
-        assertThat(height("finalized")).isLessThan(block);
+      await()
+          .atMost(LIMIT)
+          .until(() -> l1.control("txpool_status").get("pending").asString().equals("0x1"));
+      l1.control("evm_mine");
+      await().atMost(LIMIT).until(() -> height("safe") >= block);
+      assertThat(height("finalized")).isLessThan(block);
 
-        l1.control("anvil_mine", 2);
-        await().atMost(LIMIT).until(() -> height("finalized") >= block);
-      } finally {
-        l1.control("evm_setIntervalMining", 1);
-      }
+      l1.control("anvil_mine", 2);
+      await().atMost(LIMIT).until(() -> height("finalized") >= block);
+    } finally {
+      l1.control("evm_setIntervalMining", 1);
     }
   }
 
@@ -177,9 +175,8 @@ class WalletsOnAnvilTest extends WalletsTest {
   }
 
   private XtRequest sign(int user) {
-    try (var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom())) {
-      return demos.sign(Demo.PINGPONG, Accounts.user(user), A, B);
-    }
+    var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom());
+    return demos.sign(Demo.PINGPONG, Accounts.user(user), A, B);
   }
 
   private XtId submit(int user) {

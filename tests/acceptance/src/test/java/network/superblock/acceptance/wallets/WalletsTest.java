@@ -92,9 +92,9 @@ abstract class WalletsTest {
   @Test
   void anXtAndALocalTransactionWaitForEachOthersNonces() {
     var user = Accounts.user(3);
-    try (var a = new ChainClient(rpc(A), A.value());
-        var b = new ChainClient(rpc(B), B.value());
-        var queue = new XtApi(devnet.endpoints().console())) {
+    try (var queue = new XtApi(devnet.endpoints().console())) {
+      var a = new ChainClient(rpc(A), A.value());
+      var b = new ChainClient(rpc(B), B.value());
       BiFunction<ChainClient, Integer, Bytes> pay =
           (rollup, nonce) ->
               rollup.sign(

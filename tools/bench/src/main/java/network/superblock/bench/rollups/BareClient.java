@@ -74,7 +74,7 @@ final class BareClient implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-    users.close();
+
     geth.close();
   }
 }

@@ -86,6 +86,5 @@ final class HeadMonitor implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
-    node.close();
   }
 }

@@ -108,6 +108,5 @@ final class RunningXts implements AutoCloseable {
   public void close() {
     decisions.close();
     queue.close();
-    demos.close();
   }
 }

@@ -69,18 +69,17 @@ final class XtWallets implements AutoCloseable {
     this.b = devnet.sequencers().lastKey();
     this.queue = new XtApi(devnet.xtQueueService());
     this.decisions = new Decisions(devnet.kafka());
-    try (var demos = new Demos(devnet.sequencers(), new SecureRandom())) {
-      for (var chain : List.of(a, b)) {
-        fund(demos.rollup(chain), chain);
-      }
-      var creation = PingPongContract.numberedCreation(CONTRACTS.mailbox());
-      this.numberedPing =
-          Address.fromHex(
-              demos
-                  .rollup(a)
-                  .transact(Accounts.user(1), Optional.empty(), creation, 2 * GAS)
-                  .getContractAddress());
+    var demos = new Demos(devnet.sequencers(), new SecureRandom());
+    for (var chain : List.of(a, b)) {
+      fund(demos.rollup(chain), chain);
     }
+    var creation = PingPongContract.numberedCreation(CONTRACTS.mailbox());
+    this.numberedPing =
+        Address.fromHex(
+            demos
+                .rollup(a)
+                .transact(Accounts.user(1), Optional.empty(), creation, 2 * GAS)
+                .getContractAddress());
   }
 
   private void fund(ChainClient rollup, ChainId chain) {

@@ -32,7 +32,7 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import tools.jackson.databind.JsonNode;
 
 /** Deploys contracts and sends transactions through a node's JSON-RPC. Its calls block. */
-public final class ChainClient implements AutoCloseable {
+public final class ChainClient {
 
   private static final Duration INCLUSION = Duration.ofSeconds(30);
   private static final Wei TIP = Wei.of(1_000_000_000);
@@ -166,7 +166,4 @@ public final class ChainClient implements AutoCloseable {
         ? String.valueOf(error.getMessage())
         : Revert.of(Bytes.fromHex(data)).text();
   }
-
-  @Override
-  public void close() {}
 }

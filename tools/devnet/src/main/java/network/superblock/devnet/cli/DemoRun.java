@@ -50,8 +50,8 @@ record DemoRun(URI url, SortedMap<ChainId, URI> rollups, Terminal terminal) {
 
   /** The last report on the xT. */
   private JsonNode report(Demo demo, DevKey user) {
-    try (var demos = new Demos(rollups, new SecureRandom());
-        var api = new XtApi(url)) {
+    try (var api = new XtApi(url)) {
+      var demos = new Demos(rollups, new SecureRandom());
       var xt = api.submit(sign(demo, user, demos));
       say(
           "sent %s to rollups %s (A) and %s (B): %s"
@@ -63,9 +63,8 @@ record DemoRun(URI url, SortedMap<ChainId, URI> rollups, Terminal terminal) {
 
   /** Prints a request to post by other means; nothing is sent. */
   void print(Demo demo, DevKey user) {
-    try (var demos = new Demos(rollups, new SecureRandom())) {
-      terminal.line(XtApi.body(sign(demo, user, demos)).toString());
-    }
+    var demos = new Demos(rollups, new SecureRandom());
+    terminal.line(XtApi.body(sign(demo, user, demos)).toString());
   }
 
   private XtRequest sign(Demo demo, DevKey user, Demos demos) {

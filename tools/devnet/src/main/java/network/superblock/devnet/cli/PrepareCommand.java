@@ -70,12 +70,11 @@ final class PrepareCommand implements Callable<Integer> {
     for (var i = 0; i < rollups.size(); i++) {
       entries.add(rollup(Rollup.number(i), rollups.get(i), endpoints.get(i)));
     }
-    try (var client = new ChainClient(l1, Chains.L1_CHAIN)) {
-      var contracts = ChainSetup.prepareL1(client, genesis());
-      ChainSetup.register(client, entries);
-      var out = spec.commandLine().getOut();
-      out.printf("registry %s%nsettlement %s%n", contracts.registry(), contracts.settlement());
-    }
+    var client = new ChainClient(l1, Chains.L1_CHAIN);
+    var contracts = ChainSetup.prepareL1(client, genesis());
+    ChainSetup.register(client, entries);
+    var out = spec.commandLine().getOut();
+    out.printf("registry %s%nsettlement %s%n", contracts.registry(), contracts.settlement());
     return 0;
   }
 
@@ -91,9 +90,8 @@ final class PrepareCommand implements Callable<Integer> {
   }
 
   private static RegisteredRollup rollup(Rollup rollup, URI node, URI endpoint) {
-    try (var client = new ChainClient(node, rollup.chain().value())) {
-      ChainSetup.prepareRollup(client, rollup);
-      return ChainSetup.registration(rollup, client.genesis(), endpoint);
-    }
+    var client = new ChainClient(node, rollup.chain().value());
+    ChainSetup.prepareRollup(client, rollup);
+    return ChainSetup.registration(rollup, client.genesis(), endpoint);
   }
 }

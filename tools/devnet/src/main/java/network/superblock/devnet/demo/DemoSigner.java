@@ -117,6 +117,5 @@ public final class DemoSigner implements AutoCloseable {
   public void close() {
     server.stop(0);
     threads.close();
-    demos.close();
   }
 }

@@ -14,7 +14,7 @@ import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 
 /** Signs demo xTs against the running sequencers. */
-public final class Demos implements AutoCloseable {
+public final class Demos {
 
   private static final long GAS = 1_000_000;
 
@@ -59,10 +59,5 @@ public final class Demos implements AutoCloseable {
     var session = new byte[32];
     random.nextBytes(session);
     return Hash32.of(session);
-  }
-
-  @Override
-  public void close() {
-    rollups.values().forEach(ChainClient::close);
   }
 }

@@ -48,10 +48,9 @@ public final class Chains {
     var options = NodeOptions.l1(L1_CHAIN, l1Interval).keptIn(data.resolve("l1"));
     this.l1 = shutdown.start("L1", () -> EthereumNode.start(options.on(ports.of(Use.L1))));
     this.rollups = facts.rollups().stream().map(this::startRollup).toList();
-    try (var client = l1Client()) {
-      ChainSetup.prepareL1(client, facts.genesisHash());
-      ChainSetup.register(client, rollups.stream().map(this::registration).toList());
-    }
+    var client = l1Client();
+    ChainSetup.prepareL1(client, facts.genesisHash());
+    ChainSetup.register(client, rollups.stream().map(this::registration).toList());
   }
 
   public EthereumNode l1() {
@@ -80,9 +79,8 @@ public final class Chains {
     var name = "rollup-" + rollup.chain();
     var options = NodeOptions.l2(genesis.chainId()).from(genesis).on(ports.of(Use.NODE, rollup));
     var node = shutdown.start(name, () -> EthereumNode.start(options.keptIn(data.resolve(name))));
-    try (var client = new ChainClient(node.rpc(), genesis.chainId())) {
-      ChainSetup.prepareRollup(client, rollup, data.resolve(name, "state.json"));
-    }
+    var client = new ChainClient(node.rpc(), genesis.chainId());
+    ChainSetup.prepareRollup(client, rollup, data.resolve(name, "state.json"));
     return new RollupNode(rollup, node, Optional.empty(), Optional.empty());
   }
 
@@ -101,8 +99,7 @@ public final class Chains {
 
   private RegisteredRollup registration(RollupNode on) {
     var endpoint = ports.of(Use.SEQUENCER, on.rollup()).http();
-    try (var client = new ChainClient(on.node().rpc(), on.node().chainId())) {
-      return ChainSetup.registration(on.rollup(), client.genesis(), endpoint);
-    }
+    var client = new ChainClient(on.node().rpc(), on.node().chainId());
+    return ChainSetup.registration(on.rollup(), client.genesis(), endpoint);
   }
 }

@@ -38,8 +38,8 @@ public final class GenesisState {
   public static SortedMap<Address, Account> of(Rollup rollup) {
     var chainId = rollup.chain().value();
     var options = NodeOptions.l2(chainId).mining(new Mining.EveryTransaction());
-    try (var node = EthereumNode.start(options);
-        var chain = new ChainClient(node.rpc(), chainId)) {
+    try (var node = EthereumNode.start(options)) {
+      var chain = new ChainClient(node.rpc(), chainId);
       var funded = Accounts.fundedOn(rollup);
       for (var account : funded) {
         Accounts.fund(chain, account);

@@ -28,8 +28,8 @@ class PrepareCommandTest {
     var contracts = L1Deployment.by(Accounts.deployer().address());
     try (var l1 = EthereumNode.start(NodeOptions.l1(1337, Duration.ofSeconds(1)));
         var a = EthereumNode.start(NodeOptions.l2(Rollup.number(0).chain().value()));
-        var b = EthereumNode.start(NodeOptions.l2(Rollup.number(1).chain().value()));
-        var client = new ChainClient(l1.rpc(), 1337)) {
+        var b = EthereumNode.start(NodeOptions.l2(Rollup.number(1).chain().value()))) {
+      var client = new ChainClient(l1.rpc(), 1337);
       String[] line = {
         "prepare",
         "--l1",

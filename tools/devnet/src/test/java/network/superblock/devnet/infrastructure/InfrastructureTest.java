@@ -50,23 +50,20 @@ class InfrastructureTest {
 
   private static BlockRef genesisOf(Infrastructure parts) {
     var on = parts.chains().rollups().getFirst();
-    try (var l2 = new ChainClient(on.node().rpc(), on.rollup().chain().value())) {
-      assertThat(l2.blockNumber()).isZero();
-      var mailbox = RollupDeployment.by(Accounts.deployer().address()).mailbox();
-      assertThat(l2.call(mailbox, MailboxContract.coordinator()))
-          .isEqualTo(on.rollup().coordinator().address());
-      return l2.genesis();
-    }
+    var l2 = new ChainClient(on.node().rpc(), on.rollup().chain().value());
+    assertThat(l2.blockNumber()).isZero();
+    var mailbox = RollupDeployment.by(Accounts.deployer().address()).mailbox();
+    assertThat(l2.call(mailbox, MailboxContract.coordinator()))
+        .isEqualTo(on.rollup().coordinator().address());
+    return l2.genesis();
   }
 
   private static void assertIsSetUp(Infrastructure parts, NetworkFacts facts) {
-    try (var l1 = parts.chains().l1Client()) {
-      var contracts = L1Deployment.by(Accounts.deployer().address());
-      assertThat(l1.call(contracts.registry(), RegistryContract.rollups()))
-          .extracting(rollup -> rollup.chain())
-          .containsExactlyElementsOf(
-              facts.rollups().stream().map(rollup -> rollup.chain()).toList());
-      assertThat(l1.call(contracts.registry(), RegistryContract.publisherKeys())).hasSize(5);
-    }
+    var l1 = parts.chains().l1Client();
+    var contracts = L1Deployment.by(Accounts.deployer().address());
+    assertThat(l1.call(contracts.registry(), RegistryContract.rollups()))
+        .extracting(rollup -> rollup.chain())
+        .containsExactlyElementsOf(facts.rollups().stream().map(rollup -> rollup.chain()).toList());
+    assertThat(l1.call(contracts.registry(), RegistryContract.publisherKeys())).hasSize(5);
   }
 }
