@@ -6,31 +6,19 @@ CREATE TABLE queue (
   waiting integer NOT NULL DEFAULT 0,
   paused_since timestamptz,
   -- The highest id of an event that was deleted.
-  pruned_event bigint NOT NULL DEFAULT 0
-);
-
-INSERT INTO queue DEFAULT VALUES;
-
--- How far the log was folded, and the slot that it stands in. Written with the fold's effects.
-CREATE TABLE fold (
-  single boolean PRIMARY KEY DEFAULT true CHECK (single),
-  -- Counts the leaders: a deposed one finds another number here and writes nothing.
-  epoch bigint NOT NULL DEFAULT 0,
-  next_slot_offset bigint NOT NULL DEFAULT 0,
-  -- Whose records count in the slot topic, and the L1 block whose registry holds there.
-  term bigint NOT NULL DEFAULT 0,
-  leader text NOT NULL DEFAULT '',
-  l1_block bigint NOT NULL DEFAULT 0,
-  -- The next offset in each partition of the other topics.
-  partitions text[] NOT NULL DEFAULT '{}',
-  next_offsets bigint[] NOT NULL DEFAULT '{}',
-  -- The last slot, and the rollups that take part in it.
+  pruned_event bigint NOT NULL DEFAULT 0,
+  -- The last slot of the log, and the rollups that take part in it.
   slot bigint NOT NULL DEFAULT 0,
   chains bigint[] NOT NULL DEFAULT '{}'
 );
 
-INSERT INTO fold DEFAULT VALUES;
+INSERT INTO queue DEFAULT VALUES;
 
+-- How far the log was folded. The epoch counts the leaders, so a deposed one writes nothing.
+CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL);
+
+-- No foreign key refers to this table, because it would lock the xT's row for each insert. Pruning
+-- deletes the rows of the other tables together with their xT.
 CREATE TABLE xt (
   seq bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   id bytea NOT NULL UNIQUE,
@@ -43,15 +31,20 @@ CREATE TABLE xt (
   expires_at timestamptz NOT NULL,
   status text NOT NULL,
   attempts integer NOT NULL,
-  -- Where it ran last.
+  -- The publisher tells offers apart by all starts of an xT, also those of earlier submissions.
+  earlier_attempts integer NOT NULL DEFAULT 0,
+  -- Its last instance.
   slot bigint,
   sequence bigint,
   superblock bigint,
   l1_transaction bytea,
   -- Why it was aborted or queued again last, in JSON.
   reason text,
-  -- The slot that it stands offered for, until that slot starts it or is over.
+  -- This rollup found a nonce too high at the last attempt.
+  nonce_gap_on bigint,
+  -- The slot for which it is offered, until that slot decides it or is over.
   offered_slot bigint,
+  offered_at timestamptz NOT NULL DEFAULT '-infinity',
   ended_at timestamptz
 );
 
@@ -63,8 +56,8 @@ CREATE INDEX xt_expiring ON xt (expires_at) WHERE status = 'QUEUED';
 CREATE INDEX xt_superblock ON xt (superblock) WHERE superblock IS NOT NULL;
 CREATE INDEX xt_ended ON xt (ended_at) WHERE ended_at IS NOT NULL;
 
--- The accepted blocks that hold an xT, by the xT's last run. A verdict may be read before the slot
--- topic says which xT the run is of.
+-- The accepted blocks that hold an xT, by the xT's last instance. A verdict may be read before the
+-- slot topic says which xTs the instance holds.
 CREATE TABLE inclusion (
   slot bigint NOT NULL,
   sequence bigint NOT NULL,
@@ -74,7 +67,7 @@ CREATE TABLE inclusion (
   PRIMARY KEY (slot, sequence, chain)
 );
 
--- The queue's order, for each chain: the xTs in QUEUED that stand not offered.
+-- The queue's order, for each chain: the xTs in QUEUED that are not offered.
 CREATE TABLE candidate (
   chain bigint NOT NULL,
   rank bigint NOT NULL,
@@ -82,12 +75,19 @@ CREATE TABLE candidate (
   PRIMARY KEY (chain, rank, xt)
 );
 
--- The xTs in QUEUED or WITHDRAWING, for each signer.
-CREATE TABLE waiting_signer (
+-- Counts each signer's xTs in QUEUED or WITHDRAWING.
+CREATE TABLE signer (signer bytea PRIMARY KEY, waiting integer NOT NULL);
+
+-- Each transaction of an xT has a row here.
+CREATE TABLE xt_nonce (
+  chain bigint NOT NULL,
   signer bytea NOT NULL,
+  nonce bigint NOT NULL,
   xt bigint NOT NULL,
-  PRIMARY KEY (signer, xt)
+  PRIMARY KEY (chain, signer, nonce, xt)
 );
+
+CREATE INDEX xt_nonce_of_xt ON xt_nonce (xt);
 
 -- For lists by chain and by signer.
 CREATE TABLE xt_chain (
@@ -114,7 +114,7 @@ CREATE INDEX signer_abort_at ON signer_abort (at);
 
 CREATE TABLE event (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
-  xt bigint NOT NULL REFERENCES xt ON DELETE CASCADE,
+  xt bigint NOT NULL,
   at timestamptz NOT NULL,
   name text NOT NULL,
   status text NOT NULL,
@@ -127,6 +127,8 @@ CREATE TABLE event (
 );
 
 CREATE INDEX event_of_xt ON event (xt, id);
+-- Finds the xTs of one bundle.
+CREATE INDEX event_bundle ON event (slot, sequence) WHERE name = 'STARTED';
 
 -- What the slot topic built and what L1 made of it, whichever is read first.
 CREATE TABLE superblock (
@@ -140,21 +142,11 @@ CREATE TABLE superblock (
 
 CREATE INDEX superblock_built ON superblock (number) WHERE built;
 
--- Requests that sequencers passed on and the queue did not take: their users ask here.
-CREATE TABLE refusal (
-  id bytea PRIMARY KEY,
-  at timestamptz NOT NULL,
-  reason text NOT NULL,
-  detail text NOT NULL
-);
-
-CREATE INDEX refusal_at ON refusal (at);
-
-CREATE FUNCTION tell_news() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE FUNCTION notify_new_event() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM pg_notify(TG_TABLE_SCHEMA || '_news', '');
   RETURN NULL;
 END
 $$;
 
-CREATE TRIGGER tell_news AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION tell_news();
+CREATE TRIGGER notify_new_event AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION notify_new_event();

@@ -1,5 +1,8 @@
 package network.superblock.xtqueue;
 
+import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.xtqueue.postgres.OfferRepository;
+import network.superblock.service.kafka.TopicWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,10 +20,10 @@ import network.superblock.service.kafka.SlotReceiver;
 import network.superblock.service.kafka.TopicClients;
 import network.superblock.service.postgres.LeaderLoop;
 import network.superblock.service.postgres.TopicPositions.Lease;
-import network.superblock.xtqueue.fold.OpenSlot;
-import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
+import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.xtqueue.postgres.QueueStore;
-import network.superblock.xtqueue.xt.XtTransition;
+import network.superblock.protocol.queue.XtTransition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -44,7 +47,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record StoreChanged() implements Input {}
 
-  private record Ticked() implements Input {}
+  /** A timer cannot be cancelled, so it says for when it was set. */
+  private record Ticked(Instant due) implements Input {}
 
   private final QueueStore store;
   private final TopicClients topics;
@@ -55,6 +59,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final AtomicBoolean isNoticePending = new AtomicBoolean();
   private LogPosition position;
   private OpenSlot slot;
+  private Instant tickedAt = Instant.MIN;
+  private Instant tickAt = Instant.EPOCH;
   private Instant pruneAt = Instant.MIN;
   // While this is false the leader leaves Postgres alone.
   private boolean mayHaveWaiting = true;
@@ -62,16 +68,19 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   QueueLeader(
       QueueStore store,
       TopicClients topics,
-      OfferWriter offers,
+      OfferRepository offerRows,
+      TopicWriter offerTopic,
+      XtQueueProperties queue,
+      XtHaltSwitch haltSwitch,
       InstantSource clock,
       QueueMeters meters) {
     super(new InboxOptions("queue", /* capacity= */ 4096, /* maxBatch= */ 512));
     this.store = store;
     this.topics = topics;
-    this.offers = offers;
     this.clock = clock;
     this.meters = meters;
     this.lease = store.takeOver();
+    this.offers = new OfferWriter(offerRows, lease, offerTopic, queue.offerRules(), haltSwitch, meters);
     this.position = lease.position();
     this.slot = store.openSlot();
   }
@@ -95,7 +104,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     onClose(
         topics.read("outcomes", Set.of(Topic.BLOCK_VERDICT, Topic.SUPERBLOCK), offsets, outcomes)
             ::close);
-    inbox().at(clock.instant(), new Ticked());
+    inbox().at(Instant.EPOCH, new Ticked(Instant.EPOCH));
   }
 
   @Override
@@ -107,7 +116,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   @Override
   protected void step(List<Input> inputs) {
-    var batch = new RecordsAndAffectedKeys();
+    var batch = new RecordBatch();
     for (var input : inputs) {
       switch (input) {
         case SlotRead(var entry) when !position.isPast(entry) -> {
@@ -128,22 +137,24 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     if (!batch.isEmpty()) {
       fold(batch);
     }
-    if (inputs.contains(new Ticked())) {
-      tick(clock.instant());
+    var now = clock.instant();
+    // After the clock was set back, the next tick and the next pruning may lie far ahead.
+    var wasSetBack = now.isBefore(tickedAt);
+    if (wasSetBack) {
+      pruneAt = now;
+    }
+    if (wasSetBack || inputs.contains(new Ticked(tickAt))) {
+      tick(now);
     }
     if (mayHaveWaiting) {
-      offers.offer(lease, slot, clock.instant());
+      offers.writeDue(slot, clock.instant());
     }
   }
 
-  private void fold(RecordsAndAffectedKeys batch) {
+  private void fold(RecordBatch batch) {
     var fold = store.fold(lease, batch, position, clock.instant());
     slot = batch.openedSlot().orElse(slot);
-    for (var change : fold.changes()) {
-      if (change.after().offeredIn().isEmpty()) {
-        offers.ended(change.after().id());
-      }
-    }
+    offers.folded(fold.changes());
     fold.transitions().forEach(this::report);
   }
 
@@ -164,13 +175,15 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         pruneAt = now.plus(BETWEEN_PRUNINGS);
       }
     }
-    inbox().at(hasMore ? clock.instant() : now.plus(TICK), new Ticked());
+    tickedAt = now;
+    tickAt = hasMore ? clock.instant() : now.plus(TICK);
+    inbox().at(tickAt, new Ticked(tickAt));
   }
 
   private void report(XtTransition transition) {
     meters.happened(transition);
     // A busy queue has thousands of ordinary transitions a second.
-    log.atLevel(transition.reason().isPresent() ? Level.INFO : Level.DEBUG)
+    log.atLevel(XtReason.of(transition).isPresent() ? Level.INFO : Level.DEBUG)
         .log("{} {} {}", transition.name(), transition.xt().id(), transition.xt().status());
   }
 }

@@ -9,7 +9,7 @@ import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.Depth;
-import network.superblock.xtqueue.xt.XtTransition;
+import network.superblock.protocol.queue.XtTransition;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -67,8 +67,8 @@ public final class QueueMeters {
     meters.counter("superblock.queue.offers").increment(xts);
   }
 
-  void withdrawn(int offers) {
-    meters.counter("superblock.queue.withdrawals").increment(offers);
+  void withdrawn(long offers) {
+    meters.counter("superblock.queue.withdrawals").increment((double) offers);
   }
 
   /** Asks Postgres only when the metrics are read. During an outage the last answer holds. */

@@ -22,7 +22,7 @@ import org.springframework.validation.annotation.Validated;
  * @param maxExpiry the longest that a user may ask for
  * @param retention how long an xT that has ended is kept; beyond what a settlement rollback can
  *     reach back
- * @param maxOffers how many offers stand at a time
+ * @param maxOffers how many offers are open at a time
  * @param maxOffersPerChain how many of them touch one chain; no bundle is larger
  * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains;
  *     the slot service has the same setting

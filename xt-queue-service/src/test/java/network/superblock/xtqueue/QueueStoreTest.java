@@ -47,14 +47,14 @@ import network.superblock.service.postgres.LeaderElection;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
-import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
+import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Drives the store as the leader does, on a database that an earlier version has left. */
+/** Drives the store as the leader does. */
 @Timeout(240)
 class QueueStoreTest {
 
@@ -66,17 +66,7 @@ class QueueStoreTest {
   private final PostgresDatabase database = TestNetwork.database(QueueStoreTest.class);
 
   @Test
-  void upgradesAndLeavesNoRowsBehindAfterTheRetention() throws SQLException {
-    Flyway.configure()
-        .dataSource(database.jdbcUrl(), database.user(), database.password())
-        .schemas("xt_queue_service")
-        .locations("migration/xt-queue-service")
-        .target("2")
-        .load()
-        .migrate();
-    query(
-        "UPDATE fold SET slot = 3, chains = '{%s,%s}', term = 4, leader = 'a', partitions = '{p}', next_offsets = '{7}' RETURNING 1"
-            .formatted(Wallet.A, Wallet.B));
+  void leavesNoRowsBehindAfterTheRetention() throws SQLException {
     try (var network = new TestNetwork();
         var queue = network.startQueue(database, Map.of())) {
       new QueueClient(queue).awaitReady();
@@ -86,8 +76,7 @@ class QueueStoreTest {
       var now = network.clock.instant();
       var deposed = store.takeOver();
       var lease = store.takeOver();
-      assertThat(lease.position().others().next()).containsEntry("p", 7L);
-      assertThat(lease.position().slot().leader()).contains(new Leader(new Term(4), "a"));
+      query("UPDATE queue SET slot = 3, chains = '{%s,%s}' RETURNING 1".formatted(Wallet.A, Wallet.B));
       assertThat(store.openSlot().slot()).isEqualTo(SLOT);
 
       for (var i = 0; i < BATCHES; i++) {
@@ -102,7 +91,7 @@ class QueueStoreTest {
                 .toStream()
                 .map(row -> row.offer().xt())
                 .toList();
-        runToL1(store, lease, i, marked, now);
+        foldUntilFinalized(store, lease, i, marked, now);
       }
       assertThat(query("SELECT count(*) FROM xt WHERE status = 'FINALIZED'"))
           .containsExactly("" + BATCH * BATCHES);
@@ -121,7 +110,7 @@ class QueueStoreTest {
     }
   }
 
-  private static void runToL1(
+  private static void foldUntilFinalized(
       QueueStore store, Lease lease, int round, List<XtRequest> xts, Instant now) {
     var committed = new TreeMap<InstanceId, CommittedBundle>();
     var starts = new ArrayList<ProtocolMessage>();
@@ -154,7 +143,7 @@ class QueueStoreTest {
     for (var records :
         List.<List<ProtocolMessage>>of(
             starts, decisions, blocks.toList(), List.of(closed), List.of(onL1))) {
-      var batch = new RecordsAndAffectedKeys();
+      var batch = new RecordBatch();
       records.forEach(record -> batch.add(record, now));
       assertThat(store.fold(lease, batch, lease.position(), now).transitions()).hasSize(BATCH);
     }

@@ -18,7 +18,7 @@ final class SmallQueue {
 
   private SmallQueue() {
     var network = new TestNetwork();
-    network.rollups.put(IDLE, RollupStatusAndHaltSwitch.Registration.INACTIVE);
+    network.rollups.put(IDLE, RollupDirectory.Registration.INACTIVE);
     var context =
         network.startQueue(
             TestNetwork.database(SmallQueue.class),

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import network.superblock.protocol.queue.XtTraffic;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.messages.envelope.KeyRing;
@@ -31,9 +32,14 @@ class TestBeans {
     }
 
     @Bean
-    RollupStatusAndHaltSwitch rollups() {
+    RollupDirectory rollups() {
       return chain ->
-          network.rollups.getOrDefault(chain, RollupStatusAndHaltSwitch.Registration.UNKNOWN);
+          network.rollups.getOrDefault(chain, RollupDirectory.Registration.UNKNOWN);
+    }
+
+    @Bean
+    XtHaltSwitch haltSwitch() {
+      return () -> XtTraffic.OPEN;
     }
 
     @Bean

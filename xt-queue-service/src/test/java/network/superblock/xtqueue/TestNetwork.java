@@ -50,7 +50,7 @@ final class TestNetwork implements AutoCloseable {
   private static volatile @Nullable TestNetwork current;
 
   final ManualClock clock = new ManualClock(SCHEDULE.startOf(new Slot(1)));
-  final Map<ChainId, RollupStatusAndHaltSwitch.Registration> rollups = new ConcurrentHashMap<>();
+  final Map<ChainId, RollupDirectory.Registration> rollups = new ConcurrentHashMap<>();
   final Map<ChainId, URI> sequencers = new ConcurrentHashMap<>();
   private final Map<Sender, SigningKey> keys = new ConcurrentHashMap<>();
   private final KafkaOptions options;
@@ -71,7 +71,7 @@ final class TestNetwork implements AutoCloseable {
             new ByteArraySerializer(),
             new ByteArraySerializer());
     for (var chain : Set.of(Wallet.A, Wallet.B, Wallet.C)) {
-      rollups.put(chain, RollupStatusAndHaltSwitch.Registration.ACTIVE);
+      rollups.put(chain, RollupDirectory.Registration.ACTIVE);
     }
     current = this;
   }

@@ -2,7 +2,7 @@ package network.superblock.xtqueue.admission;
 
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.AdmissionRefusal;
-import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.protocol.queue.StatusName;
 
 /** The queue's answer to a submission. */
 public sealed interface AdmissionResult {

@@ -18,7 +18,7 @@ import network.superblock.protocol.queue.QueueOrder;
 import network.superblock.protocol.queue.QueueRules;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
-import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.protocol.queue.StatusName;
 
 /** Applies the queue's limits to one batch of requests, in their order of arrival. */
 public final class BatchAdmission {

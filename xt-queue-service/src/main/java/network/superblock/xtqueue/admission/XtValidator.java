@@ -1,5 +1,7 @@
 package network.superblock.xtqueue.admission;
 
+import network.superblock.xtqueue.XtHaltSwitch;
+import network.superblock.protocol.queue.XtTraffic;
 import static java.util.Objects.requireNonNullElse;
 
 import java.math.BigInteger;
@@ -19,7 +21,7 @@ import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.RequestLimits;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
+import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtSubmission.SubmittedLeg;
@@ -35,12 +37,14 @@ import reactor.core.scheduler.Schedulers;
 public final class XtValidator {
 
   private final XtQueueProperties rules;
-  private final RollupStatusAndHaltSwitch rollups;
+  private final RollupDirectory rollups;
+  private final XtHaltSwitch haltSwitch;
   private final InstantSource clock;
 
-  XtValidator(XtQueueProperties rules, RollupStatusAndHaltSwitch rollups, InstantSource clock) {
+  XtValidator(XtQueueProperties rules, RollupDirectory rollups, XtHaltSwitch haltSwitch, InstantSource clock) {
     this.rules = rules;
     this.rollups = rollups;
+    this.haltSwitch = haltSwitch;
     this.clock = clock;
   }
 
@@ -143,7 +147,7 @@ public final class XtValidator {
   }
 
   private Optional<Refused> objection(SortedSet<ChainId> chains) {
-    if (rollups.traffic() == RollupStatusAndHaltSwitch.Traffic.HALTED) {
+    if (haltSwitch.traffic() == XtTraffic.HALTED) {
       return refuse(
           AdmissionRefusal.ADMISSION_PAUSED, "An operator has halted all cross-chain transactions");
     }

@@ -1,9 +1,10 @@
 package network.superblock.xtqueue.http;
 
+import network.superblock.protocol.queue.XtTraffic;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.InstantSource;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
+import network.superblock.xtqueue.XtHaltSwitch;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import org.jspecify.annotations.Nullable;
@@ -20,16 +21,16 @@ class AdmissionPauseController {
 
   private final QueueStore queue;
   private final ReportRepository reader;
-  private final RollupStatusAndHaltSwitch rollups;
+  private final XtHaltSwitch haltSwitch;
   private final InstantSource clock;
 
   AdmissionPauseController(
       QueueStore queue,
       ReportRepository reader,
-      RollupStatusAndHaltSwitch rollups,
+      XtHaltSwitch haltSwitch,
       InstantSource clock) {
     this.clock = clock;
-    this.rollups = rollups;
+    this.haltSwitch = haltSwitch;
     this.queue = queue;
     this.reader = reader;
   }
@@ -41,14 +42,14 @@ class AdmissionPauseController {
    * @param traffic whether the registry on L1 halts all xTs, also those that wait
    */
   record AdmissionReport(
-      boolean paused, @Nullable Instant pausedSince, RollupStatusAndHaltSwitch.Traffic traffic) {}
+      boolean paused, @Nullable Instant pausedSince, XtTraffic traffic) {}
 
   @GetMapping
   @Operation(summary = "Show whether the queue admits new xTs")
   Mono<AdmissionReport> admission() {
     return reader
         .pause()
-        .map(pause -> new AdmissionReport(pause.since() != null, pause.since(), rollups.traffic()));
+        .map(pause -> new AdmissionReport(pause.since() != null, pause.since(), haltSwitch.traffic()));
   }
 
   @PostMapping("/pause")

@@ -19,7 +19,7 @@ import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.XtReports;
-import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.xt.XtReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;

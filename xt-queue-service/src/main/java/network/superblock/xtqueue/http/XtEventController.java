@@ -26,12 +26,12 @@ class XtEventController {
 
   private final ReportRepository reader;
   private final EventStreams streams;
-  private final NewEventSignal news;
+  private final NewEventSignal newEvents;
 
-  XtEventController(ReportRepository reader, EventStreams streams, NewEventSignal news) {
+  XtEventController(ReportRepository reader, EventStreams streams, NewEventSignal newEvents) {
     this.reader = reader;
     this.streams = streams;
-    this.news = news;
+    this.newEvents = newEvents;
   }
 
   @GetMapping("/events")
@@ -46,7 +46,7 @@ class XtEventController {
         PrunedEvents.guard(
             reader.lastPrunedEventId(),
             (after, limit) -> reader.events(after, limit).map(EventRow::streamed));
-    return from.flatMapMany(id -> streams.after(id, history, news));
+    return from.flatMapMany(id -> streams.after(id, history, newEvents));
   }
 
   @GetMapping("/{xtId}/events")
@@ -62,6 +62,6 @@ class XtEventController {
         .lastAdmission(id)
         .switchIfEmpty(Mono.error(() -> XtController.unknown(id)))
         .map(admission -> EventStreams.lastEventId(lastEventId, admission - 1))
-        .flatMapMany(from -> streams.after(from, history, news));
+        .flatMapMany(from -> streams.after(from, history, newEvents));
   }
 }

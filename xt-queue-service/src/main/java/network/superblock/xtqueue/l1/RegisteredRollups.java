@@ -7,9 +7,9 @@ import java.util.Optional;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Registration;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Traffic;
+import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupDirectory.Registration;
+import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.SequencerEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -17,19 +17,16 @@ import org.springframework.stereotype.Component;
 /** Asks the registry as of the last final L1 block. */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class RegisteredRollups implements RollupStatusAndHaltSwitch, SequencerEndpoints {
+final class RegisteredRollups implements RollupDirectory, SequencerEndpoints {
 
   private final RegistryReader registry;
   private final SlotSchedule schedule;
   private final InstantSource clock;
-  private final XtHaltSwitchWatcher halt;
 
   RegisteredRollups(
       RegistryReader registry,
       SlotSchedule schedule,
-      InstantSource clock,
-      XtHaltSwitchWatcher halt) {
-    this.halt = halt;
+      InstantSource clock) {
     this.registry = registry;
     this.schedule = schedule;
     this.clock = clock;
@@ -43,11 +40,6 @@ final class RegisteredRollups implements RollupStatusAndHaltSwitch, SequencerEnd
     }
     var slot = schedule.slotAt(clock.instant());
     return view.activeIn(slot).containsKey(chain) ? Registration.ACTIVE : Registration.INACTIVE;
-  }
-
-  @Override
-  public Traffic traffic() {
-    return halt.traffic();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.l1;
 
+import network.superblock.xtqueue.XtHaltSwitch;
 import java.time.Duration;
 import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.clients.l1.L1Client;
@@ -8,8 +9,7 @@ import network.superblock.contracts.RegistryContract;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.service.lifecycle.Failures;
-import network.superblock.service.lifecycle.UnavailableException;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Traffic;
+import network.superblock.protocol.queue.XtTraffic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -24,12 +24,12 @@ import reactor.core.publisher.Mono;
  */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class XtHaltSwitchWatcher implements AutoCloseable {
+final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(XtHaltSwitchWatcher.class);
 
   private final Disposable polling;
-  private volatile Traffic traffic = Traffic.NOT_READ_YET;
+  private volatile XtTraffic traffic = XtTraffic.NOT_READ_YET;
   private volatile long readAt = -1;
   private volatile boolean hasWarned;
 
@@ -43,7 +43,8 @@ final class XtHaltSwitchWatcher implements AutoCloseable {
             .subscribe();
   }
 
-  Traffic traffic() {
+  @Override
+  public XtTraffic traffic() {
     return traffic;
   }
 
@@ -52,7 +53,7 @@ final class XtHaltSwitchWatcher implements AutoCloseable {
       var block = l1.latestBlock();
       // A node that lags must not lift the halt.
       if (block.number() > readAt) {
-        set(isHalted(l1, properties, block));
+        set(l1.read(properties.registry(), RegistryContract.xtsHalted(), block));
         readAt = block.number();
       }
     } catch (RuntimeException e) {
@@ -60,22 +61,9 @@ final class XtHaltSwitchWatcher implements AutoCloseable {
     }
   }
 
-  private static boolean isHalted(L1Client l1, L1Properties properties, L1BlockRef at) {
-    try {
-      return l1.read(properties.registry(), RegistryContract.xtsHalted(), at);
-    } catch (UnavailableException e) {
-      // A registry of version 0.1 lacks the function.
-      if (e.getCause() instanceof JsonRpcException error
-          && error.nodeMessage().contains("revert")) {
-        return false;
-      }
-      throw e;
-    }
-  }
-
   /** After the first answer, the monitor of L1 reports outages. */
   private void report(Throwable failure) {
-    if (traffic == Traffic.NOT_READ_YET && !hasWarned) {
+    if (traffic == XtTraffic.NOT_READ_YET && !hasWarned) {
       log.warn(
           "no xT starts until the registry's halt switch is read: {}", Failures.describe(failure));
     }
@@ -83,13 +71,13 @@ final class XtHaltSwitchWatcher implements AutoCloseable {
   }
 
   private void set(boolean halted) {
-    if (halted && traffic != Traffic.HALTED) {
+    if (halted && traffic != XtTraffic.HALTED) {
       log.warn("the registry's owner has halted all xTs");
     }
-    if (!halted && traffic == Traffic.HALTED) {
+    if (!halted && traffic == XtTraffic.HALTED) {
       log.info("the registry's owner has lifted the halt");
     }
-    traffic = halted ? Traffic.HALTED : Traffic.OPEN;
+    traffic = halted ? XtTraffic.HALTED : XtTraffic.OPEN;
   }
 
   @Override

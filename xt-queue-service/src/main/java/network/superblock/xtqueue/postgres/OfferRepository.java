@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
+import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import java.time.Instant;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.XtOffer;
@@ -12,9 +13,6 @@ import reactor.core.publisher.Flux;
 /** Finds and marks the xTs to offer. It does not take the queue's lock, so admission goes on. */
 public interface OfferRepository extends Repository<XtRow, Long> {
 
-  /** An offered xT. It is not {@code queued} if its user has asked to withdraw it. */
-  record OfferRow(XtOffer offer, boolean queued) {}
-
   String OFFERS =
       """
       SELECT id, request, signers, rank, queued_at, expires_at, offered_slot,
@@ -22,7 +20,7 @@ public interface OfferRepository extends Repository<XtRow, Long> {
       """;
 
   @Query(OFFERS + "FROM xt WHERE offered_slot = :slot ORDER BY rank, seq")
-  Flux<OfferRow> offered(Slot slot);
+  Flux<MarkedOffer> offered(Slot slot);
 
   @Query(
       """
@@ -78,5 +76,5 @@ public interface OfferRepository extends Repository<XtRow, Long> {
       """
           + OFFERS
           + "FROM marked ORDER BY rank, seq")
-  Flux<OfferRow> mark(JsonRows ids, Slot slot, Instant now, long epoch);
+  Flux<MarkedOffer> mark(JsonRows ids, Slot slot, Instant now, long epoch);
 }

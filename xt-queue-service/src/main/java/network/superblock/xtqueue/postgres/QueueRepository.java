@@ -7,9 +7,9 @@ import network.superblock.protocol.XtId;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.BatchAdmission.SignerLoad;
-import network.superblock.xtqueue.fold.Inclusion;
-import network.superblock.xtqueue.fold.OpenSlot;
-import network.superblock.xtqueue.fold.SuperblockEntry;
+import network.superblock.protocol.queue.Inclusion;
+import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.SuperblockEntry;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
@@ -190,10 +190,10 @@ interface QueueRepository extends Repository<XtRow, Long> {
       SELECT * FROM superblock
       WHERE hash = ANY (ARRAY(SELECT jsonb_array_elements_text(:hashes)::bytea))
       """)
-  Flux<SuperblockEntry> superblocks(JsonRows hashes);
+  Flux<SuperblockRow> superblocks(JsonRows hashes);
 
   @Query("SELECT * FROM superblock WHERE built AND number > :number")
-  Flux<SuperblockEntry> builtAfter(long number);
+  Flux<SuperblockRow> builtAfter(long number);
 
   @Query(
       """

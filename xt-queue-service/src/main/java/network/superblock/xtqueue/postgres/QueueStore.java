@@ -24,15 +24,15 @@ import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
-import network.superblock.xtqueue.fold.Inclusion;
-import network.superblock.xtqueue.fold.OpenSlot;
-import network.superblock.xtqueue.fold.RecordsAndAffectedKeys;
-import network.superblock.xtqueue.fold.SuperblockEntry;
-import network.superblock.xtqueue.fold.XtEventApplier;
-import network.superblock.xtqueue.xt.AbortOrRequeueReason;
-import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.protocol.queue.Inclusion;
+import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.RecordBatch;
+import network.superblock.protocol.queue.SuperblockEntry;
+import network.superblock.protocol.queue.XtEventApplier;
+import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.xt.XtStatusColumns;
-import network.superblock.xtqueue.xt.XtTransition;
+import network.superblock.protocol.queue.XtTransition;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -74,7 +74,7 @@ public final class QueueStore {
   public List<AdmissionResult> admit(List<Passed> requests) {
     var known =
         rows.notFailed(JsonRows.of(requests, Passed::id))
-            .collectMap(XtRow::id, row -> row.facts().status());
+            .collectMap(XtRow::id, row -> row.columns().status());
     var signers = new JsonRows(requests.stream().flatMap(each -> each.signers().stream()).toList());
     var loads =
         rows.loads(signers, requests.getLast().receivedAt().minus(queue.abortMemory()))
@@ -114,7 +114,7 @@ public final class QueueStore {
                     List.of(row), new XtEvent.WithdrawalRequested(row.offeredSlot() != null), now));
     return locked(work)
         .timeout(TIMEOUT)
-        .map(fold -> XtStatusColumns.of(fold.entry(id).status()).status());
+        .map(fold -> StatusName.of(fold.entry(id).status()));
   }
 
   public Lease takeOver() {
@@ -131,7 +131,7 @@ public final class QueueStore {
 
   /** Stores the effects of a batch together with the position after it. */
   public XtEventApplier fold(
-      Lease lease, RecordsAndAffectedKeys batch, LogPosition after, Instant now) {
+      Lease lease, RecordBatch batch, LogPosition after, Instant now) {
     var saveSlot =
         Mono.justOrEmpty(batch.openedSlot())
             .flatMap(open -> rows.saveOpenSlot(open.slot(), new JsonRows(open.chains())));
@@ -162,7 +162,7 @@ public final class QueueStore {
     return result(locked(positions.save(lease, position).then(work)));
   }
 
-  private Mono<XtEventApplier> load(RecordsAndAffectedKeys batch) {
+  private Mono<XtEventApplier> load(RecordBatch batch) {
     var instances = new JsonRows(batch.instances);
     var xts =
         Flux.concat(
@@ -179,7 +179,7 @@ public final class QueueStore {
     }
     return Mono.zip(
             xts.collectList(),
-            superblocks.collectList(),
+            superblocks.map(SuperblockRow::entry).collectList(),
             instances.ifAny(rows::inclusions).collectList())
         .map(found -> foldOf(found.getT1(), found.getT2(), found.getT3()));
   }
@@ -201,7 +201,7 @@ public final class QueueStore {
     return Flux.concat(
             JsonRows.of(fold.changes(), XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
             new JsonRows(fold.newInclusions()).ifAny(rows::addInclusions),
-            new JsonRows(fold.superblocks()).ifAny(all -> rows.saveSuperblocks(all, now)))
+            JsonRows.of(List.copyOf(fold.superblocks()), SuperblockRow::of).ifAny(all -> rows.saveSuperblocks(all, now)))
         .then();
   }
 
@@ -217,13 +217,13 @@ public final class QueueStore {
       long xt,
       Instant at,
       String name,
-      @JsonUnwrapped XtStatusColumns facts,
+      @JsonUnwrapped XtStatusColumns columns,
       Optional<String> reason) {
 
     static NewEvent of(XtTransition event) {
-      var facts = XtStatusColumns.of(event.xt().status());
-      var reason = event.reason().map(AbortOrRequeueReason::toJson);
-      return new NewEvent(event.xt().seq(), event.at(), event.name(), facts, reason);
+      var columns = XtStatusColumns.of(event.xt().status());
+      var reason = XtReason.of(event).map(XtReason::toJson);
+      return new NewEvent(event.xt().seq(), event.at(), event.name(), columns, reason);
     }
   }
 
@@ -236,7 +236,7 @@ public final class QueueStore {
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   private record XtUpdate(
       long seq,
-      @JsonUnwrapped XtStatusColumns facts,
+      @JsonUnwrapped XtStatusColumns columns,
       Optional<Slot> offeredSlot,
       Optional<Instant> at,
       Optional<String> reason,
@@ -245,21 +245,21 @@ public final class QueueStore {
 
     static XtUpdate of(XtEventApplier.XtChange change) {
       var xt = change.after();
-      var facts = XtStatusColumns.of(xt.status());
+      var columns = XtStatusColumns.of(xt.status());
       // A start and its decision may come in one batch, and the row must still count that start.
       for (var each : change.transitions()) {
         if (each.xt().status() instanceof XtStatus.Started start) {
-          facts = XtStatusColumns.of(xt.status()).withRunOf(start);
+          columns = XtStatusColumns.of(xt.status()).withInstanceOf(start);
         }
       }
       var last = change.transitions().reversed().stream().findFirst();
-      var reason = last.flatMap(XtTransition::reason);
+      var reason = last.flatMap(XtReason::of);
       return new XtUpdate(
           xt.seq(),
-          facts,
+          columns,
           xt.offeredIn(),
           last.map(XtTransition::at),
-          reason.map(AbortOrRequeueReason::toJson),
+          reason.map(XtReason::toJson),
           reason
               .filter(
                   why -> why.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH && why.blamed() == null)

@@ -8,7 +8,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.service.http.StreamEvent;
-import network.superblock.xtqueue.xt.AbortOrRequeueReason;
+import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
 import network.superblock.xtqueue.xt.XtStatusColumns;
@@ -31,7 +31,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   record ReportRow(
       long seq,
       XtId id,
-      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns facts,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns columns,
       SortedSet<ChainId> chains,
       List<Address> signers,
       Instant queuedAt,
@@ -44,11 +44,11 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       XtId xtId,
       Instant at,
       String name,
-      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns facts,
+      @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns columns,
       @Nullable String reason) {
 
     EventReport report() {
-      return new EventReport(id, xtId, at, name, facts, AbortOrRequeueReason.fromJson(reason));
+      return new EventReport(id, xtId, at, name, columns, XtReason.fromJson(reason));
     }
 
     public StreamEvent<EventReport> streamed() {
@@ -68,7 +68,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       FROM event own JOIN event other USING (name, slot, sequence)
       WHERE own.xt = :xt AND other.xt <> :xt AND name = 'STARTED' GROUP BY 1, 2 ORDER BY 1, 2
       """)
-  Flux<XtReport.SharedRun> sharedRuns(long xt);
+  Flux<XtReport.SharedInstance> sharedInstances(long xt);
 
   @Query(COLUMNS + "FROM xt WHERE seq < :before" + PAGE)
   Flux<ReportRow> page(@Nullable String status, long before, int limit);

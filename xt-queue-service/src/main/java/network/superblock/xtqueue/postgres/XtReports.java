@@ -13,11 +13,11 @@ import network.superblock.service.http.Page;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.XtSubmission;
-import network.superblock.xtqueue.fold.Inclusion;
+import network.superblock.protocol.queue.Inclusion;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
-import network.superblock.xtqueue.xt.AbortOrRequeueReason;
-import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class XtReports {
         .find(id)
         .flatMap(row ->
             Mono.zip(
-                    inclusions(List.of(row)), reports.sharedRuns(row.seq()).collectList(), timeline)
+                    inclusions(List.of(row)), reports.sharedInstances(row.seq()).collectList(), timeline)
                 .map(found -> report(row, found.getT1(), found.getT2(), found.getT3())));
   }
 
@@ -77,7 +77,7 @@ public final class XtReports {
 
   private Mono<Map<InstanceId, List<Inclusion>>> inclusions(List<ReportRow> rows) {
     var instances =
-        rows.stream().flatMap(row -> row.facts().instance().stream()).distinct().toList();
+        rows.stream().flatMap(row -> row.columns().instance().stream()).distinct().toList();
     return new JsonRows(instances)
         .ifAny(queue::inclusions)
         .collect(groupingBy(Inclusion::instance));
@@ -86,24 +86,24 @@ public final class XtReports {
   private static XtReport report(
       ReportRow row,
       Map<InstanceId, List<Inclusion>> inclusions,
-      @Nullable List<XtReport.SharedRun> bundles,
+      @Nullable List<XtReport.SharedInstance> bundles,
       @Nullable List<EventReport> timeline) {
     var blocks =
-        row.facts().instance().map(inclusions::get).orElse(List.of()).stream()
+        row.columns().instance().map(inclusions::get).orElse(List.of()).stream()
             .map(each -> new XtReport.XtBlock(each.chain(), each.number(), each.hash()))
             .toList();
     var legs =
-        row.request() != null && row.facts().wasCommitted()
+        row.request() != null && row.columns().wasCommitted()
             ? XtSubmission.of(XtRow.request(row.request())).transactions()
             : null;
     return new XtReport(
         row.id(),
-        row.facts(),
+        row.columns(),
         row.chains(),
         row.signers(),
         row.queuedAt(),
         row.expiresAt(),
-        AbortOrRequeueReason.fromJson(row.reason()),
+        XtReason.fromJson(row.reason()),
         blocks.isEmpty() ? null : blocks,
         legs,
         bundles,

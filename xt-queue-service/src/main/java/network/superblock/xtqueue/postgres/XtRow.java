@@ -16,9 +16,9 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.XtLifecycle;
-import network.superblock.xtqueue.fold.Inclusion;
-import network.superblock.xtqueue.xt.AbortOrRequeueReason;
-import network.superblock.xtqueue.xt.XtEntry;
+import network.superblock.protocol.queue.Inclusion;
+import network.superblock.xtqueue.xt.XtReason;
+import network.superblock.protocol.queue.XtEntry;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ record XtRow(
     XtId id,
     SortedSet<ChainId> chains,
     Instant expiresAt,
-    XtStatusColumns facts,
+    XtStatusColumns columns,
     @Nullable String reason,
     @Nullable Slot offeredSlot) {
 
@@ -41,10 +41,10 @@ record XtRow(
 
   XtEntry entry(Map<InstanceId, List<Inclusion>> inclusions) {
     var blocks = new TreeMap<ChainId, BlockRef>();
-    for (var each : facts.instance().map(inclusions::get).orElse(List.of())) {
+    for (var each : columns.instance().map(inclusions::get).orElse(List.of())) {
       blocks.put(each.chain(), each.block());
     }
-    var status = facts.toStatus(AbortOrRequeueReason.fromJson(reason), blocks);
+    var status = columns.toStatus(XtReason.fromJson(reason), blocks);
     return new XtEntry(
         seq,
         id,

@@ -20,8 +20,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.service.postgres.ProtocolConverters;
-import network.superblock.xtqueue.postgres.OfferRepository.OfferRow;
-import network.superblock.xtqueue.xt.StatusName;
+import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
@@ -41,12 +41,12 @@ class XtRowMappers {
     return ProtocolConverters.conversions(
         ConverterBuilder.reading(Row.class, XtRow.class, XtRowMappers::xt),
         ConverterBuilder.reading(Row.class, WaitingXt.class, XtRowMappers::candidate),
-        ConverterBuilder.reading(Row.class, OfferRow.class, XtRowMappers::offer));
+        ConverterBuilder.reading(Row.class, MarkedOffer.class, XtRowMappers::offer));
   }
 
   private static XtRow xt(Row row) {
     var transaction = row.get("l1_transaction", byte[].class);
-    var facts =
+    var columns =
         new XtStatusColumns(
             StatusName.valueOf(get(row, "status", String.class)),
             row.get("attempts", Integer.class),
@@ -59,7 +59,7 @@ class XtRowMappers {
         id(row),
         chains(row),
         get(row, "expires_at", Instant.class),
-        facts,
+        columns,
         row.get("reason", String.class),
         number(row, "offered_slot", Slot::new));
   }
@@ -69,7 +69,7 @@ class XtRowMappers {
         id(row), get(row, "rank", Long.class), chains(row), get(row, "queued_at", Instant.class));
   }
 
-  private static OfferRow offer(Row row) {
+  private static MarkedOffer offer(Row row) {
     var offer =
         new XtOffer(
             new Slot(get(row, "offered_slot", Long.class)),
@@ -80,7 +80,7 @@ class XtRowMappers {
             get(row, "queued_at", Instant.class),
             get(row, "expires_at", Instant.class),
             Stream.of(get(row, "signers", ByteBuffer[].class)).map(XtRowMappers::address).toList());
-    return new OfferRow(offer, get(row, "queued", Boolean.class));
+    return new MarkedOffer(offer, get(row, "queued", Boolean.class));
   }
 
   private static Address address(ByteBuffer stored) {

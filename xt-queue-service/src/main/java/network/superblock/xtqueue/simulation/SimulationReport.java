@@ -6,7 +6,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.xtqueue.xt.AbortOrRequeueReason;
+import network.superblock.xtqueue.xt.XtReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SimulationReport(
-    XtId xtId, boolean wouldCommit, @Nullable AbortOrRequeueReason reason, List<VoteReport> votes) {
+    XtId xtId, boolean wouldCommit, @Nullable XtReason reason, List<VoteReport> votes) {
 
   /** A participant's vote. A vote against the xT has a cause and the participant's own words. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -26,9 +26,9 @@ public record SimulationReport(
       VoteRefusal.@Nullable Cause cause,
       @Nullable String detail) {}
 
-  static SimulationReport of(XtRequest xt, XtSimulationStateMachine run) {
-    var reason = run.objection().map(AbortOrRequeueReason::of).orElse(null);
-    var refusals = run.refusals();
+  static SimulationReport of(XtRequest xt, XtSimulationStateMachine machine) {
+    var reason = machine.objection().map(XtReason::of).orElse(null);
+    var refusals = machine.refusals();
     var votes = xt.chains().stream().map(chain -> vote(chain, refusals.get(chain))).toList();
     return new SimulationReport(xt.id(), reason == null, reason, votes);
   }

@@ -64,10 +64,10 @@ public final class XtSimulator {
         () -> free.tryAcquire() ? simulation : fail(Kind.BUSY, "Try again in a moment"));
   }
 
-  private Mono<SimulationReport> play(XtRequest xt, XtSimulationStateMachine run, int round) {
-    var questions = run.questions();
+  private Mono<SimulationReport> play(XtRequest xt, XtSimulationStateMachine machine, int round) {
+    var questions = machine.questions();
     if (questions.isEmpty()) {
-      return Mono.just(SimulationReport.of(xt, run));
+      return Mono.just(SimulationReport.of(xt, machine));
     }
     if (round > MAX_ROUNDS
         || questions.values().stream()
@@ -79,8 +79,8 @@ public final class XtSimulator {
         .flatMapSequential(leg -> ask(leg.getKey(), leg.getValue()).materialize())
         .<Map.Entry<ChainId, SimulationResult>>dematerialize()
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .doOnNext(answers -> run.answered(new TreeMap<>(answers)))
-        .flatMap(_ -> play(xt, run, round + 1));
+        .doOnNext(answers -> machine.answered(new TreeMap<>(answers)))
+        .flatMap(_ -> play(xt, machine, round + 1));
   }
 
   private Mono<Map.Entry<ChainId, SimulationResult>> ask(ChainId chain, Executing leg) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it was aborted or queued again last
  * @param blocks the accepted blocks that hold it, as far as they are known
  * @param transactions absent until the xT is decided 1: before, anyone could submit a leg alone
- * @param bundles the runs that it shared with other xTs; absent in lists
+ * @param bundles the instances that it shared with other xTs; absent in lists
  * @param timeline all that happened to it; absent in lists
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -32,14 +32,14 @@ public record XtReport(
     List<Address> signers,
     Instant queuedAt,
     Instant expiresAt,
-    @Nullable AbortOrRequeueReason reason,
+    @Nullable XtReason reason,
     @Nullable List<XtBlock> blocks,
     @Nullable List<XtSubmission.SubmittedLeg> transactions,
-    @Nullable List<SharedRun> bundles,
+    @Nullable List<SharedInstance> bundles,
     @Nullable List<EventReport> timeline) {
 
   /** An instance and the other xTs of its bundle. */
-  public record SharedRun(Slot slot, SequenceNumber sequence, List<XtId> ranWith) {}
+  public record SharedInstance(Slot slot, SequenceNumber sequence, List<XtId> ranWith) {}
 
   public record XtBlock(ChainId chainId, BlockNumber number, Hash32 hash) {}
 
@@ -50,5 +50,5 @@ public record XtReport(
       Instant at,
       String event,
       @JsonUnwrapped XtStatusColumns status,
-      @Nullable AbortOrRequeueReason reason) {}
+      @Nullable XtReason reason) {}
 }

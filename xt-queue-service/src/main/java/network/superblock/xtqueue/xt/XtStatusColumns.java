@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.xt;
 
+import network.superblock.protocol.queue.StatusName;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
@@ -26,21 +27,22 @@ public record XtStatusColumns(
     @Nullable Hash32 l1Transaction) {
 
   public static XtStatusColumns of(XtStatus status) {
+    var name = StatusName.of(status);
     return switch (status) {
-      case XtStatus.Queued s -> tried(StatusName.QUEUED, s.attempts());
-      case XtStatus.Withdrawing s -> tried(StatusName.WITHDRAWING, s.attempts());
-      case XtStatus.Started s -> ran(StatusName.STARTED, s.attempts(), s.instance());
-      case XtStatus.Committed s -> ran(StatusName.COMMITTED, null, s.blocks().instance());
-      case XtStatus.Included s -> ran(StatusName.INCLUDED, null, s.blocks().instance());
-      case XtStatus.Settled s -> settled(StatusName.SETTLED, s.blocks(), s.superblock(), null);
+      case XtStatus.Queued s -> tried(name, s.attempts());
+      case XtStatus.Withdrawing s -> tried(name, s.attempts());
+      case XtStatus.Started s -> inInstance(name, s.attempts(), s.instance());
+      case XtStatus.Committed s -> inInstance(name, null, s.blocks().instance());
+      case XtStatus.Included s -> inInstance(name, null, s.blocks().instance());
+      case XtStatus.Settled s -> settled(name, s.blocks(), s.superblock(), null);
       case XtStatus.Published s ->
-          settled(StatusName.PUBLISHED, s.blocks(), s.superblock(), s.l1Transaction());
+          settled(name, s.blocks(), s.superblock(), s.l1Transaction());
       case XtStatus.Finalized s ->
-          settled(StatusName.FINALIZED, s.blocks(), s.superblock(), s.l1Transaction());
-      case XtStatus.Aborted _ -> ended(StatusName.ABORTED);
-      case XtStatus.Exhausted s -> tried(StatusName.EXHAUSTED, s.attempts());
-      case XtStatus.Expired _ -> ended(StatusName.EXPIRED);
-      case XtStatus.Withdrawn _ -> ended(StatusName.WITHDRAWN);
+          settled(name, s.blocks(), s.superblock(), s.l1Transaction());
+      case XtStatus.Aborted _ -> ended(name);
+      case XtStatus.Exhausted s -> tried(name, s.attempts());
+      case XtStatus.Expired _ -> ended(name);
+      case XtStatus.Withdrawn _ -> ended(name);
     };
   }
 
@@ -48,7 +50,7 @@ public record XtStatusColumns(
     return new XtStatusColumns(name, attempts, null, null, null, null);
   }
 
-  private static XtStatusColumns ran(
+  private static XtStatusColumns inInstance(
       StatusName name, @Nullable Integer attempts, InstanceId instance) {
     return new XtStatusColumns(name, attempts, instance.slot(), instance.sequence(), null, null);
   }
@@ -75,7 +77,7 @@ public record XtStatusColumns(
    * @throws IllegalStateException if a fact of the status is missing
    */
   public XtStatus toStatus(
-      @Nullable AbortOrRequeueReason reason, SortedMap<ChainId, BlockRef> blocks) {
+      @Nullable XtReason reason, SortedMap<ChainId, BlockRef> blocks) {
     return switch (status) {
       case QUEUED -> new XtStatus.Queued(known(attempts));
       case WITHDRAWING -> new XtStatus.Withdrawing(known(attempts));
@@ -109,13 +111,13 @@ public record XtStatusColumns(
   }
 
   /** Takes the instance from another status, and the number of attempts if this has none. */
-  public XtStatusColumns withRunOf(XtStatus other) {
-    var run = of(other);
+  public XtStatusColumns withInstanceOf(XtStatus other) {
+    var columns = of(other);
     return new XtStatusColumns(
         status,
-        attempts == null ? run.attempts : attempts,
-        run.slot,
-        run.sequence,
+        attempts == null ? columns.attempts : attempts,
+        columns.slot,
+        columns.sequence,
         superblock,
         l1Transaction);
   }

@@ -1,5 +1,11 @@
 package network.superblock.xtqueue.l1;
 
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import network.superblock.protocol.queue.XtTraffic;
+import network.superblock.xtqueue.XtHaltSwitch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -27,8 +33,8 @@ import network.superblock.service.clock.ManualClock;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.testkit.LaggingBalancer;
 import network.superblock.testkit.TestL1;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch.Registration;
+import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.SequencerEndpoints;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +74,7 @@ class RegistryTest {
 
   @Test
   void aRollupIsActiveFromItsFirstSlotUntilItIsDeactivated() {
-    var rollups = new RegisteredRollups(registry, SCHEDULE, clock, halt);
+    var rollups = new RegisteredRollups(registry, SCHEDULE, clock);
     assertThatThrownBy(() -> rollups.registrationOf(EARLY))
         .isInstanceOf(UnavailableException.class);
 
@@ -91,11 +97,11 @@ class RegistryTest {
 
   @Test
   void aHaltCountsBeforeItIsFinal() {
-    await().until(halt::traffic, RollupStatusAndHaltSwitch.Traffic.OPEN::equals);
+    await().atMost(LONG).until(halt::traffic, XtTraffic.OPEN::equals);
     l1.own(RegistryContract.haltXts(true));
-    await().until(halt::traffic, RollupStatusAndHaltSwitch.Traffic.HALTED::equals);
+    await().atMost(LONG).until(halt::traffic, XtTraffic.HALTED::equals);
     l1.own(RegistryContract.haltXts(false));
-    await().until(halt::traffic, RollupStatusAndHaltSwitch.Traffic.OPEN::equals);
+    await().atMost(LONG).until(halt::traffic, XtTraffic.OPEN::equals);
   }
 
   @Test
@@ -105,18 +111,44 @@ class RegistryTest {
       try (var watcher = new XtHaltSwitchWatcher(client(balancer.url()), properties())) {
         await()
             .atMost(LONG)
-            .until(watcher::traffic, RollupStatusAndHaltSwitch.Traffic.HALTED::equals);
+            .until(watcher::traffic, XtTraffic.HALTED::equals);
         balancer.lagFor(_ -> true);
         // One look at the switch takes two calls.
         await().atMost(LONG).until(() -> balancer.staleAnswers() > 4);
-        assertThat(watcher.traffic()).isEqualTo(RollupStatusAndHaltSwitch.Traffic.HALTED);
+        assertThat(watcher.traffic()).isEqualTo(XtTraffic.HALTED);
+      }
+    }
+  }
+
+  @Test
+  void aSwitchWhoseReadingRevertsIsNotOpen() throws IOException, InterruptedException {
+    // This code reverts whatever it is asked.
+    var setCode =
+        """
+        {"jsonrpc":"2.0","id":1,"method":"anvil_setCode","params":["%s","0x60006000fd"]}
+        """;
+    var request =
+        HttpRequest.newBuilder(l1.url())
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(setCode.formatted(l1.registry())));
+    try (var http = HttpClient.newHttpClient()) {
+      assertThat(http.send(request.build(), BodyHandlers.ofString()).body()).contains("result");
+    }
+    l1.mine(1);
+
+    try (var balancer = new LaggingBalancer(l1.url(), 1)) {
+      // The balancer counts only the lagging node's answers, and both nodes have this code.
+      balancer.lagFor(_ -> true);
+      try (var watcher = new XtHaltSwitchWatcher(client(balancer.url()), properties())) {
+        await().atMost(LONG).until(() -> balancer.staleAnswers() > 4);
+        assertThat(watcher.traffic()).isEqualTo(XtTraffic.NOT_READ_YET);
       }
     }
   }
 
   @Test
   void anEndpointIsWhatIsRegisteredIfThatIsAnHttpAddress() {
-    var endpoints = new RegisteredRollups(registry, SCHEDULE, clock, halt);
+    var endpoints = new RegisteredRollups(registry, SCHEDULE, clock);
     assertThatThrownBy(() -> endpoints.endpointOf(EARLY)).isInstanceOf(UnavailableException.class);
 
     registry.open();
@@ -141,10 +173,12 @@ class RegistryTest {
   void isAskedOnlyWhereAnL1IsConfigured() {
     try (var without = context(Map.of());
         var with = context(Map.of("superblock.l1.url", l1.url().toString()))) {
-      assertThat(without.getBeansOfType(RollupStatusAndHaltSwitch.class)).isEmpty();
+      assertThat(without.getBeansOfType(RollupDirectory.class)).isEmpty();
       assertThat(without.getBeansOfType(SequencerEndpoints.class)).isEmpty();
-      assertThat(with.getBean(RollupStatusAndHaltSwitch.class))
+      assertThat(with.getBean(RollupDirectory.class))
           .isInstanceOf(RegisteredRollups.class);
+      assertThat(without.getBeansOfType(XtHaltSwitch.class)).isEmpty();
+      assertThat(with.getBean(XtHaltSwitch.class)).isInstanceOf(XtHaltSwitchWatcher.class);
       assertThat(with.getBean(SequencerEndpoints.class)).isInstanceOf(RegisteredRollups.class);
     }
   }

@@ -54,11 +54,6 @@ public final class OfferWindow {
     }
   }
 
-  public void clear() {
-    openOffers.clear();
-    load.clear();
-  }
-
   public int size() {
     return openOffers.size();
   }

@@ -15,7 +15,7 @@ public sealed interface XtEvent {
 
   record DecidedAs(InstanceId instance, Decision decision) implements XtEvent {}
 
-  /** Its bundle was decided 0. That does not count as an attempt, and its offer still stands. */
+  /** Its bundle was decided 0. That does not count as an attempt, and its offer stays open. */
   record PutOff(InstanceId instance, Decision.Abort decision) implements XtEvent {}
 
   /** Returns what a decision means for each xT of its bundle. */

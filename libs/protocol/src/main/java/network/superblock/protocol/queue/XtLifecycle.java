@@ -50,8 +50,8 @@ public final class XtLifecycle {
   private record When(XtStatus status, XtEvent event) {}
 
   /** The status after {@code event}; the same one when the event changes nothing. */
-  public XtStatus on(XtStatus status, XtEvent event, XtConstraints terms, Instant now) {
-    var isExpired = !now.isBefore(terms.expiresAt());
+  public XtStatus on(XtStatus status, XtEvent event, XtConstraints constraints, Instant now) {
+    var isExpired = !now.isBefore(constraints.expiresAt());
     return switch (new When(status, event)) {
       case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
       case When(Withdrawing s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
@@ -73,9 +73,9 @@ public final class XtLifecycle {
           };
 
       case When(Started s, IncludedIn e) when e.instance().equals(s.instance()) ->
-          include(XtBlocks.none(s.instance()), e, terms);
-      case When(Committed s, IncludedIn e) -> include(s.blocks(), e, terms);
-      case When(Included s, IncludedIn e) -> include(s.blocks(), e, terms);
+          include(XtBlocks.none(s.instance()), e, constraints);
+      case When(Committed s, IncludedIn e) -> include(s.blocks(), e, constraints);
+      case When(Included s, IncludedIn e) -> include(s.blocks(), e, constraints);
       case When(Settled s, IncludedIn e) ->
           new Settled(s.blocks().with(e.chain(), e.block()), s.superblock());
       case When(Published s, IncludedIn e) ->
@@ -119,9 +119,9 @@ public final class XtLifecycle {
     };
   }
 
-  private static Final include(XtBlocks known, IncludedIn e, XtConstraints terms) {
+  private static Final include(XtBlocks known, IncludedIn e, XtConstraints constraints) {
     var blocks = known.with(e.chain(), e.block());
-    return blocks.byChain().keySet().containsAll(terms.participants())
+    return blocks.byChain().keySet().containsAll(constraints.participants())
         ? new Included(blocks)
         : new Committed(blocks);
   }

@@ -1,5 +1,7 @@
 package network.superblock.bench.admission;
 
+import network.superblock.xtqueue.XtHaltSwitch;
+import network.superblock.protocol.queue.XtTraffic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Instant;
@@ -16,7 +18,7 @@ import network.superblock.messages.envelope.KeyRing;
 import network.superblock.messages.envelope.SenderKeys;
 import network.superblock.service.kafka.TopicsAutoConfiguration;
 import network.superblock.service.lifecycle.ServiceApplication;
-import network.superblock.xtqueue.RollupStatusAndHaltSwitch;
+import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.SequencerEndpoints;
 import network.superblock.xtqueue.XtQueueApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -70,8 +72,14 @@ class BenchedQueueService {
   }
 
   @Bean
-  RollupStatusAndHaltSwitch rollups() {
-    return _ -> RollupStatusAndHaltSwitch.Registration.ACTIVE;
+  RollupDirectory rollups() {
+    return _ -> RollupDirectory.Registration.ACTIVE;
+  }
+
+  /** The benchmark has no L1 on which anybody could halt xTs. */
+  @Bean
+  XtHaltSwitch haltSwitch() {
+    return () -> XtTraffic.OPEN;
   }
 
   /** Names no sequencer: only simulations need one, and the benchmark runs none. */

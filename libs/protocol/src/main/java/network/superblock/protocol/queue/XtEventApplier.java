@@ -1,4 +1,4 @@
-package network.superblock.xtqueue.fold;
+package network.superblock.protocol.queue;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
@@ -28,13 +28,9 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.protocol.queue.XtEvent;
 import network.superblock.protocol.queue.XtEvent.FinalizedOnL1;
 import network.superblock.protocol.queue.XtEvent.PublishedOnL1;
 import network.superblock.protocol.queue.XtEvent.ReorgedOut;
-import network.superblock.protocol.queue.XtLifecycle;
-import network.superblock.xtqueue.xt.XtEntry;
-import network.superblock.xtqueue.xt.XtTransition;
 
 /**
  * Applies events to the xTs that one transaction has loaded, and remembers what to store. It uses
@@ -69,7 +65,7 @@ public final class XtEventApplier {
     inclusions.forEach(each -> inclusionsOf(each.instance()).add(each));
   }
 
-  public XtEventApplier on(RecordsAndAffectedKeys batch) {
+  public XtEventApplier on(RecordBatch batch) {
     for (var record : batch.records) {
       on(record.message(), record.at());
     }
@@ -91,7 +87,7 @@ public final class XtEventApplier {
         var known = superblocks.get(status.hash());
         update(
             new SuperblockEntry(
-                status.hash(), status.number(), known != null && known.built(), status),
+                status.hash(), status.number(), known != null && known.built(), Optional.of(status)),
             at);
       }
       default -> throw new IllegalArgumentException("no batch holds " + message);
@@ -156,7 +152,7 @@ public final class XtEventApplier {
     }
   }
 
-  /** The publisher runs an xT that was put off again by itself, so its offer keeps standing. */
+  /** The publisher runs an xT that was put off again by itself, so its offer stays open. */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {
       if (!decided.putsOff()) {
@@ -200,7 +196,7 @@ public final class XtEventApplier {
     var known = superblocks.get(built.hash());
     update(
         new SuperblockEntry(
-            built.hash(), built.number(), true, known == null ? null : known.onL1()),
+            built.hash(), built.number(), true, known == null ? Optional.empty() : known.onL1()),
         at);
   }
 
@@ -215,11 +211,11 @@ public final class XtEventApplier {
 
   private void update(SuperblockEntry superblock, Instant at) {
     put(superblock);
-    if (!superblock.built() || superblock.onL1() == null) {
+    if (!superblock.built() || superblock.onL1().isEmpty()) {
       return;
     }
     var event =
-        switch (superblock.onL1()) {
+        switch (superblock.onL1().get()) {
           case SuperblockStatus.Published s -> new PublishedOnL1(s.number(), s.l1Transaction());
           case SuperblockStatus.Included s -> new PublishedOnL1(s.number(), s.l1Transaction());
           case SuperblockStatus.Finalized s -> new FinalizedOnL1(s.number(), s.l1Transaction());
@@ -233,7 +229,7 @@ public final class XtEventApplier {
     if (before == null) {
       return;
     }
-    var status = lifecycle.on(before.status(), event, before.terms(), at);
+    var status = lifecycle.on(before.status(), event, before.constraints(), at);
     if (status.equals(before.status())) {
       return;
     }

@@ -1,11 +1,9 @@
-package network.superblock.xtqueue.xt;
+package network.superblock.protocol.queue;
 
 import java.util.Optional;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.XtLifecycle;
-import network.superblock.protocol.queue.XtStatus;
 
 /**
  * One xT as the queue keeps it, without its transactions.
@@ -14,7 +12,7 @@ import network.superblock.protocol.queue.XtStatus;
  * @param offeredIn the slot for which it is offered; empty once that slot has decided it or is over
  */
 public record XtEntry(
-    long seq, XtId id, XtLifecycle.XtConstraints terms, XtStatus status, Optional<Slot> offeredIn) {
+    long seq, XtId id, XtLifecycle.XtConstraints constraints, XtStatus status, Optional<Slot> offeredIn) {
 
   /** Says whether it takes up a place in the queue. */
   public boolean isWaiting() {
@@ -23,14 +21,19 @@ public record XtEntry(
 
   /** Returns the instance in which it runs or was committed. */
   public Optional<InstanceId> instance() {
-    return XtStatusColumns.of(status).instance();
+    if (status instanceof XtStatus.Started started) {
+      return Optional.of(started.instance());
+    }
+    return status instanceof XtStatus.Final committed
+        ? Optional.of(committed.blocks().instance())
+        : Optional.empty();
   }
 
   public XtEntry with(XtStatus next) {
-    return new XtEntry(seq, id, terms, next, offeredIn);
+    return new XtEntry(seq, id, constraints, next, offeredIn);
   }
 
   public XtEntry notOffered() {
-    return new XtEntry(seq, id, terms, status, Optional.empty());
+    return new XtEntry(seq, id, constraints, status, Optional.empty());
   }
 }

@@ -3,7 +3,7 @@ package network.superblock.xtqueue;
 import network.superblock.ethereum.ChainId;
 
 /** The rollup registry as of the last finalized L1 block. */
-public interface RollupStatusAndHaltSwitch {
+public interface RollupDirectory {
 
   enum Registration {
     ACTIVE,
@@ -19,16 +19,4 @@ public interface RollupStatusAndHaltSwitch {
    *     read
    */
   Registration registrationOf(ChainId chain);
-
-  /** The state of the registry's switch for cross-chain traffic. */
-  enum Traffic {
-    OPEN,
-    HALTED,
-    NOT_READ_YET
-  }
-
-  /** Says what the switch showed when it was last read, at the latest L1 block. */
-  default Traffic traffic() {
-    return Traffic.OPEN;
-  }
 }

@@ -1,7 +1,10 @@
 package network.superblock.xtqueue.xt;
 
+import java.util.Optional;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.queue.XtEvent;
+import network.superblock.protocol.queue.XtTransition;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Collection;
 import java.util.List;
 import network.superblock.ethereum.ChainId;
@@ -20,8 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param blamed only if its bundle was put off: whether this xT caused that
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-@Schema(name = "XtReason")
-public record AbortOrRequeueReason(
+public record XtReason(
     Kind kind,
     List<ChainId> chains,
     VoteRefusal.@Nullable Cause cause,
@@ -38,37 +40,48 @@ public record AbortOrRequeueReason(
     CANDIDATE_REJECTED,
     CUTOVER,
     LEADER_CHANGED,
+    /** The superblock that held it was rolled back on L1. */
     ROLLED_BACK
   }
 
-  public AbortOrRequeueReason {
+  public XtReason {
     chains = chains == null ? List.of() : List.copyOf(chains);
   }
 
-  public static AbortOrRequeueReason of(AbortReason reason) {
+  public static XtReason of(AbortReason reason) {
     return switch (reason) {
       case AbortReason.VotedDown v ->
-          new AbortOrRequeueReason(
+          new XtReason(
               Kind.VOTED_DOWN, List.of(v.chain()), v.refusal().cause(), v.refusal().detail(), null);
       case AbortReason.MailboxMismatch m ->
-          new AbortOrRequeueReason(
+          new XtReason(
               Kind.MAILBOX_MISMATCH, List.of(m.one(), m.other()), null, null, null);
       case AbortReason.TimedOut t -> about(Kind.TIMEOUT, t.silent());
       case AbortReason.CutOff _ -> about(Kind.CUTOVER, List.of());
       case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, List.of());
       case AbortReason.CandidateRejected r ->
-          new AbortOrRequeueReason(
+          new XtReason(
               Kind.CANDIDATE_REJECTED, List.of(r.chain()), null, r.fault(), null);
     };
   }
 
-  AbortOrRequeueReason inBundle(boolean isBlamed) {
-    return new AbortOrRequeueReason(kind, chains, cause, detail, isBlamed);
+  /** Returns why a transition aborted an xT or took it back; empty for an ordinary step. */
+  public static Optional<XtReason> of(XtTransition transition) {
+    var event = transition.event();
+    if (event instanceof XtEvent.PutOff(_, var abort)) {
+      return Optional.of(of(abort.reason()).inBundle(abort.blamed().contains(transition.xt().id())));
+    }
+    if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason, _))) {
+      return Optional.of(of(reason));
+    }
+    if (event instanceof XtEvent.RolledBackTo) {
+      return Optional.of(about(Kind.ROLLED_BACK, List.of()));
+    }
+    return Optional.empty();
   }
 
-  /** The superblock that held it was rolled back on L1. */
-  public static AbortOrRequeueReason rolledBack() {
-    return about(Kind.ROLLED_BACK, List.of());
+  private XtReason inBundle(boolean isBlamed) {
+    return new XtReason(kind, chains, cause, detail, isBlamed);
   }
 
   /**
@@ -90,8 +103,8 @@ public record AbortOrRequeueReason(
     return JSON.writeValueAsString(this);
   }
 
-  public static @Nullable AbortOrRequeueReason fromJson(@Nullable String json) {
-    return json == null ? null : JSON.readValue(json, AbortOrRequeueReason.class);
+  public static @Nullable XtReason fromJson(@Nullable String json) {
+    return json == null ? null : JSON.readValue(json, XtReason.class);
   }
 
   private VoteRefusal toRefusal() {
@@ -101,7 +114,7 @@ public record AbortOrRequeueReason(
     return new VoteRefusal(cause, detail == null ? "" : detail);
   }
 
-  private static AbortOrRequeueReason about(Kind kind, Collection<ChainId> chains) {
-    return new AbortOrRequeueReason(kind, List.copyOf(chains), null, null, null);
+  private static XtReason about(Kind kind, Collection<ChainId> chains) {
+    return new XtReason(kind, List.copyOf(chains), null, null, null);
   }
 }

@@ -1,4 +1,4 @@
-package network.superblock.xtqueue.fold;
+package network.superblock.protocol.queue;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SuperblockStatus;
 
 /** Collects the records for one fold, and the keys of all rows that they may change. */
-public final class RecordsAndAffectedKeys {
+public final class RecordBatch {
 
   record Timed(ProtocolMessage message, Instant at) {}
 
@@ -38,7 +38,7 @@ public final class RecordsAndAffectedKeys {
   /** The fold needs the stored inclusions of these instances. */
   public final Set<InstanceId> instances = new HashSet<>();
 
-  /** L1 has news of these superblocks, which affects all their xTs. */
+  /** The status on L1 of these superblocks has changed, which affects all their xTs. */
   public final Set<SuperblockNumber> onL1 = new HashSet<>();
 
   private Optional<OpenSlot> openedSlot = Optional.empty();

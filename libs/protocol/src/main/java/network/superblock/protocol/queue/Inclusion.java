@@ -1,4 +1,4 @@
-package network.superblock.xtqueue.fold;
+package network.superblock.protocol.queue;
 
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;

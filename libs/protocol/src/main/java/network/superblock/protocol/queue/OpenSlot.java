@@ -1,4 +1,4 @@
-package network.superblock.xtqueue.fold;
+package network.superblock.protocol.queue;
 
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;

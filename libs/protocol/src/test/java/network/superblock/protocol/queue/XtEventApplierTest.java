@@ -1,4 +1,4 @@
-package network.superblock.xtqueue.fold;
+package network.superblock.protocol.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,10 +40,6 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.queue.QueueRules;
-import network.superblock.protocol.queue.XtLifecycle;
-import network.superblock.protocol.queue.XtStatus;
-import network.superblock.xtqueue.xt.XtEntry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,12 +66,12 @@ class XtEventApplierTest {
   private final Map<XtId, XtEntry> entries = new HashMap<>();
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();
   private final List<Inclusion> inclusions = new ArrayList<>();
-  private final List<String> news = new ArrayList<>();
+  private final List<String> transitions = new ArrayList<>();
 
   @BeforeEach
   void queue() {
-    var terms = new XtLifecycle.XtConstraints(XT.chains(), NOW.plusSeconds(600));
-    entries.put(XT.id(), new XtEntry(1, XT.id(), terms, new XtStatus.Queued(0), Optional.of(SLOT)));
+    var constraints = new XtLifecycle.XtConstraints(XT.chains(), NOW.plusSeconds(600));
+    entries.put(XT.id(), new XtEntry(1, XT.id(), constraints, new XtStatus.Queued(0), Optional.of(SLOT)));
   }
 
   static Stream<List<ProtocolMessage>> orders() {
@@ -87,7 +83,7 @@ class XtEventApplierTest {
   void whateverIsReadFirstAnXtIsSettledInTheEndAndEachStepIsToldOnce(List<ProtocolMessage> order) {
     order.forEach(record -> fold(List.of(record)));
     assertThat(status()).isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
-    assertThat(news).startsWith("STARTED").endsWith("SETTLED").doesNotHaveDuplicates();
+    assertThat(transitions).startsWith("STARTED").endsWith("SETTLED").doesNotHaveDuplicates();
 
     queue();
     superblocks.clear();
@@ -103,18 +99,18 @@ class XtEventApplierTest {
     assertThat(status()).isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
     fold(List.of(rollBackTo(new SuperblockNumber(0))));
     assertThat(status()).isEqualTo(new XtStatus.Included(blocks()));
-    assertThat(news).last().isEqualTo("ROLLED_BACK");
+    assertThat(transitions).last().isEqualTo("ROLLED_BACK");
   }
 
   private void fold(List<ProtocolMessage> records) {
-    var batch = new RecordsAndAffectedKeys();
+    var batch = new RecordBatch();
     records.forEach(record -> batch.add(record, NOW));
     var result =
         new XtEventApplier(LIFECYCLE, entries.values(), superblocks.values(), inclusions).on(batch);
     entries.put(XT.id(), result.entry(XT.id()));
     result.superblocks().forEach(superblock -> superblocks.put(superblock.hash(), superblock));
     inclusions.addAll(result.newInclusions());
-    result.transitions().forEach(each -> news.add(each.name()));
+    result.transitions().forEach(each -> transitions.add(each.name()));
   }
 
   private XtStatus status() {

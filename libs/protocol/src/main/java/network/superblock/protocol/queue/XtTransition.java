@@ -1,0 +1,26 @@
+package network.superblock.protocol.queue;
+
+import java.time.Instant;
+import java.util.Optional;
+import network.superblock.protocol.message.Decision;
+
+/** An event changed an xT's status; {@code xt} has the new one. Users see it in the timeline. */
+public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
+
+  /** Names the new status, or the way in which the xT returned to an earlier one. */
+  public String name() {
+    if (event instanceof XtEvent.PutOff) {
+      return "PUT_OFF";
+    }
+    if (xt.status() instanceof XtStatus.Queued) {
+      return "REQUEUED";
+    }
+    if (event instanceof XtEvent.ReorgedOut) {
+      return "REORGED";
+    }
+    if (event instanceof XtEvent.RolledBackTo) {
+      return "ROLLED_BACK";
+    }
+    return StatusName.of(xt.status()).name();
+  }
+}

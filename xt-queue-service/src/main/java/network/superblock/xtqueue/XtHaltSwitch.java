@@ -1,0 +1,13 @@
+package network.superblock.xtqueue;
+
+import network.superblock.protocol.queue.XtTraffic;
+
+/**
+ * The registry's switch that halts all xTs. It has no default: a queue without a switch does not
+ * start.
+ */
+public interface XtHaltSwitch {
+
+  /** Says what the switch showed when it was last read, at the latest L1 block. */
+  XtTraffic traffic();
+}

@@ -1,0 +1,21 @@
+package network.superblock.xtqueue.postgres;
+
+import java.util.Optional;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.protocol.queue.SuperblockEntry;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link SuperblockEntry} as the table {@code superblock} holds it. */
+record SuperblockRow(
+    Hash32 hash, SuperblockNumber number, boolean built, @Nullable SuperblockStatus onL1) {
+
+  static SuperblockRow of(SuperblockEntry entry) {
+    return new SuperblockRow(entry.hash(), entry.number(), entry.built(), entry.onL1().orElse(null));
+  }
+
+  SuperblockEntry entry() {
+    return new SuperblockEntry(hash, number, built, Optional.ofNullable(onL1));
+  }
+}
