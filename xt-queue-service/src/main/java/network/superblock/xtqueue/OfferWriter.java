@@ -1,35 +1,29 @@
 package network.superblock.xtqueue;
 
-import java.util.SortedSet;
-import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.queue.OfferPlanner;
-import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
-import network.superblock.protocol.queue.OfferRules;
-import network.superblock.protocol.queue.XtEventApplier;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtWithdrawal;
-import network.superblock.protocol.queue.OfferWindow;
+import network.superblock.protocol.queue.OfferPlanner;
+import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
+import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
+import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.XtEventApplier;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.kafka.OutgoingMessage;
 import network.superblock.service.kafka.TopicWriter;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;
-import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.xtqueue.postgres.OfferRepository;
-import org.springframework.context.annotation.Scope;
-import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 
 /** Connects one leadership's {@link OfferPlanner} to Postgres and Kafka. */

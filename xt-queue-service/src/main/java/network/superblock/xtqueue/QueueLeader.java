@@ -1,8 +1,5 @@
 package network.superblock.xtqueue;
 
-import network.superblock.xtqueue.xt.XtReason;
-import network.superblock.xtqueue.postgres.OfferRepository;
-import network.superblock.service.kafka.TopicWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,17 +10,20 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.messages.log.SlotEntry;
+import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.RecordBatch;
+import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.inbox.InboxOptions;
 import network.superblock.service.kafka.ReadFrom;
 import network.superblock.service.kafka.Receiver;
 import network.superblock.service.kafka.SlotReceiver;
 import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.kafka.TopicWriter;
 import network.superblock.service.postgres.LeaderLoop;
 import network.superblock.service.postgres.TopicPositions.Lease;
-import network.superblock.protocol.queue.OpenSlot;
-import network.superblock.protocol.queue.RecordBatch;
+import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
-import network.superblock.protocol.queue.XtTransition;
+import network.superblock.xtqueue.xt.XtReason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -80,7 +80,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     this.clock = clock;
     this.meters = meters;
     this.lease = store.takeOver();
-    this.offers = new OfferWriter(offerRows, lease, offerTopic, queue.offerRules(), haltSwitch, meters);
+    this.offers =
+        new OfferWriter(offerRows, lease, offerTopic, queue.offerRules(), haltSwitch, meters);
     this.position = lease.position();
     this.slot = store.openSlot();
   }

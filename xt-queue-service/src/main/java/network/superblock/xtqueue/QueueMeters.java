@@ -5,11 +5,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
+import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.Depth;
-import network.superblock.protocol.queue.XtTransition;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

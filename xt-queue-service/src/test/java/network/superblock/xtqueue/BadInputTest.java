@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever is sent, the answer says what is wrong with it, by a type that clients branch on. */
-@Timeout(120)
+@Timeout(240)
 class BadInputTest {
 
-  private final QueueClient client = SmallQueue.shared().client;
+  private final QueueClient client = QueueScene.shared().client;
 
   static Stream<Arguments> unreadable() {
     return Stream.of(

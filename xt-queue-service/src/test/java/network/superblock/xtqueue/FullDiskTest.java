@@ -1,34 +1,35 @@
 package network.superblock.xtqueue;
 
 import static network.superblock.testkit.RunningService.assertUnavailable;
+import static network.superblock.xtqueue.QueueClient.onceAvailable;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.SharedPostgres;
 import network.superblock.testkit.SmallDatabase;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** The disk of Postgres is full: nothing is taken that is not durable, and it is said. */
+@Tag("acceptance")
 @Timeout(240)
 class FullDiskTest {
 
-  private static final Duration LONG = Duration.ofSeconds(60);
-
   @Test
   void refusesUntilThereIsRoomAgain() {
-    try (var small = SmallDatabase.beside(TestNetwork.database(FullDiskTest.class));
-        var network = new TestNetwork();
-        var queue = network.startQueue(small.database(), Map.of())) {
+    try (var small = SmallDatabase.beside(SharedPostgres.databaseOf(FullDiskTest.class));
+        var network = TestNetwork.start();
+        var queue =
+            new ManualRegistry().queue(network, "queue").withDatabase(small.database()).start()) {
       var client = new QueueClient(queue);
       client.awaitReady();
       small.fill();
@@ -40,7 +41,7 @@ class FullDiskTest {
           .anySatisfy(
               event -> assertThat(event.getFormattedMessage()).contains("No space left on device"));
       small.empty();
-      await().atMost(LONG).until(() -> client.submit(refused).status(), status -> status == 202);
+      assertThat(onceAvailable(() -> client.submit(refused)).status()).isEqualTo(202);
       client.awaitReady();
     }
   }

@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.xtqueue.QueueScene.LONG;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static network.superblock.xtqueue.Wallet.C;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** How an xT leaves the queue without having run: its time is over, or its user wants it back. */
-@Timeout(120)
+@Timeout(240)
 class LeavingTest {
 
   private final QueueScene scene = QueueScene.shared();
@@ -27,21 +27,24 @@ class LeavingTest {
   }
 
   @Test
-  void whatStandsNotOfferedExpiresByItself() {
+  void whatIsNotOfferedExpiresByItself() {
     var xt = new Wallet(6).xt(A, C);
     scene.submit(xt, "PT5S");
     // The clock moves only once, so the leader must know by then that xTs wait. An offer shows it.
     scene.awaitOffer(scene.submitted(606));
-    scene.network.clock.advance(Duration.ofSeconds(5));
+    scene.network.clock().advance(Duration.ofSeconds(5));
     scene.awaitStatus(xt.id(), "EXPIRED");
   }
 
   @Test
   void anOfferedOneExpiresOnlyWhenTheSlotHasNotStartedIt() {
     var xt = new Wallet(7).xt(A, B);
+    var notOffered = new Wallet(607).xt(A, C);
+    scene.submit(notOffered, "PT5S");
     scene.submit(xt, "PT5S");
     scene.awaitOffer(xt.id());
-    scene.network.clock.advance(Duration.ofSeconds(6));
+    scene.network.clock().advance(Duration.ofSeconds(6));
+    scene.awaitStatus(notOffered.id(), "EXPIRED");
     assertThat(client.status(xt.id())).isEqualTo("QUEUED");
     publisher.nextSlot();
     scene.awaitStatus(xt.id(), "EXPIRED");
@@ -59,22 +62,44 @@ class LeavingTest {
 
     scene.submit(xt, "PT5M");
     scene.settle(xt.id());
-    assertThat(client.timeline(xt.id())).contains("EXPIRED QUEUED STARTED COMMITTED");
+    assertThat(client.timeline(xt.id()))
+        .isEqualTo("QUEUED STARTED EXPIRED QUEUED STARTED COMMITTED INCLUDED SETTLED");
   }
 
   /** Long after any rollback could take it back. */
   @Test
   void whatHasEndedIsForgottenInTime() {
-    var xt = new Wallet(83).xt(A, C);
+    forgetAnXtAndSetTheClockBack(83);
+  }
+
+  @Test
+  void expiresAndForgetsAlsoAfterTheClockWasSetBack() {
+    forgetAnXtAndSetTheClockBack(84);
+
+    var xt = new Wallet(85).xt(A, C);
+    scene.submit(xt, "PT5S");
+    scene.awaitOffer(scene.submitted(608));
+    scene.network.clock().advance(Duration.ofSeconds(5));
+    scene.awaitStatus(xt.id(), "EXPIRED");
+
+    forgetAnXtAndSetTheClockBack(86);
+  }
+
+  private void forgetAnXtAndSetTheClockBack(int wallet) {
+    var xt = new Wallet(wallet).xt(A, C);
     scene.submit(xt, "PT5M");
-    client.delete(xt.id());
-    scene.awaitStatus(xt.id(), "WITHDRAWN");
-    var now = scene.network.clock.instant();
+    scene.withdraw(xt.id());
+    // The leader has then read the clock, so it knows if an earlier test has set it back.
+    scene.nextSlot();
+    scene.nextSlot();
+
+    var clock = scene.network.clock();
+    var now = clock.instant();
     try {
-      scene.network.clock.set(now.plus(Duration.ofDays(7)).plusSeconds(61));
-      await().atMost(LONG).until(() -> client.get("/api/v1/xts/" + xt.id()).status() == 404);
+      clock.set(now.plus(Duration.ofDays(7)).plusSeconds(1));
+      await().atMost(PATIENCE).until(() -> client.get("/api/v1/xts/" + xt.id()).status() == 404);
     } finally {
-      scene.network.clock.set(now);
+      clock.set(now);
     }
   }
 
@@ -93,7 +118,7 @@ class LeavingTest {
     scene.awaitOffer(xt);
     assertThat(client.delete(xt).body().get("status").asString()).isEqualTo("WITHDRAWING");
     var withdrawal = new XtWithdrawal(publisher.slot(), xt);
-    await().atMost(LONG).until(() -> publisher.poll().contains(withdrawal));
+    await().atMost(PATIENCE).until(() -> publisher.poll().contains(withdrawal));
     publisher.nextSlot();
     scene.awaitStatus(xt, "WITHDRAWN");
   }

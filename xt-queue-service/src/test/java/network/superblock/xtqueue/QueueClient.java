@@ -1,5 +1,8 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -9,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.superblock.ethereum.Bytes;
 import network.superblock.messages.MessageCodec;
@@ -50,6 +54,13 @@ final class QueueClient {
 
   Answer submit(XtRequest xt) {
     return postJson("/api/v1/xts", json(xt, "PT5M"));
+  }
+
+  /** Asks again while the answer is that the service is unavailable, and returns the next one. */
+  static Answer onceAvailable(Supplier<Answer> request) {
+    return await()
+        .atMost(PATIENCE)
+        .until(request::get, answer -> !answer.type().equals("unavailable"));
   }
 
   Answer submitProtobuf(Bytes body) {

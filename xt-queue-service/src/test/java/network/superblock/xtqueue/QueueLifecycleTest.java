@@ -1,5 +1,6 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import java.math.BigInteger;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -16,14 +16,12 @@ import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.Term;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.SpoiledTopics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ways of an xT that runs, between real topics and a real Postgres. */
-@Timeout(120)
+@Timeout(240)
 class QueueLifecycleTest {
 
   private static final List<String> READ =
@@ -103,7 +101,7 @@ class QueueLifecycleTest {
     for (var xt : List.of(first, second)) {
       scene.awaitStatus(xt, "SETTLED");
     }
-    // Late news of the void superblock, whose number the new one has: it changes nothing.
+    // A late status of the void superblock, whose number the new one has: it changes nothing.
     tell(finalized(isVoid));
     var again = publisher.built();
     assertThat(again.number()).isEqualTo(isVoid.number());
@@ -139,7 +137,8 @@ class QueueLifecycleTest {
     assertThat(scene.submitted(181)).isEqualTo(xt);
     scene.settle(xt);
 
-    assertThat(client.timeline(xt)).startsWith("QUEUED STARTED ABORTED QUEUED STARTED");
+    assertThat(client.timeline(xt))
+        .isEqualTo("QUEUED STARTED ABORTED QUEUED STARTED COMMITTED INCLUDED SETTLED");
     assertThat(client.submit(new Wallet(181).xt(Wallet.A, B)).status()).isEqualTo(200);
   }
 
@@ -152,7 +151,8 @@ class QueueLifecycleTest {
 
     scene.settle(xt);
 
-    assertThat(client.timeline(xt)).startsWith("QUEUED STARTED REQUEUED STARTED");
+    assertThat(client.timeline(xt))
+        .isEqualTo("QUEUED STARTED REQUEUED STARTED COMMITTED INCLUDED SETTLED");
     assertThat(penaltiesOf(wallet)).isZero();
   }
 
@@ -188,12 +188,12 @@ class QueueLifecycleTest {
     publisher.awaitStart(second.id());
 
     publisher.votesAgainst(second.id(), B, VoteRefusal.Cause.NONCE_TOO_HIGH);
-    publisher.nextSlot();
+    scene.nextSlot();
     scene.settle(scene.submitted(183));
     assertThat(client.timeline(second.id())).isEqualTo("QUEUED STARTED REQUEUED");
     assertThat(client.xt(second.id()).at("/reason/cause").asString()).isEqualTo("NONCE_TOO_HIGH");
 
-    client.delete(first.id());
+    scene.withdraw(first.id());
     scene.settle(second.id());
     assertThat(client.text(nonces)).isEqualTo("[2]");
   }
@@ -206,7 +206,7 @@ class QueueLifecycleTest {
     publisher.timeOut();
     // The next start clears the reason.
     await()
-        .atMost(QueueScene.LONG)
+        .atMost(PATIENCE)
         .until(() -> client.xt(xt).at("/reason/kind").asString(""), "TIMEOUT"::equals);
     publisher.awaitStart(xt);
     publisher.votesFor(xt);
@@ -235,7 +235,7 @@ class QueueLifecycleTest {
     scene.awaitStatus(xt, "EXHAUSTED");
     assertThat(client.xt(xt).get("attempts").asInt()).isEqualTo(3);
     await()
-        .atMost(QueueScene.LONG)
+        .atMost(PATIENCE)
         .until(() -> scene.metric("superblock_queue_events_total", "event=\"exhausted\"") > 0);
     assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
     assertThat(penaltiesOf(5)).isZero();
@@ -243,7 +243,10 @@ class QueueLifecycleTest {
     assertThat(scene.submitted(5)).isEqualTo(xt);
     publisher.nextSlot();
     scene.settle(xt);
-    assertThat(client.timeline(xt)).contains("EXHAUSTED QUEUED STARTED COMMITTED");
+    assertThat(client.timeline(xt))
+        .isEqualTo(
+            "QUEUED STARTED REQUEUED STARTED REQUEUED STARTED EXHAUSTED"
+                + " QUEUED STARTED COMMITTED INCLUDED SETTLED");
   }
 
   @Test
@@ -251,11 +254,9 @@ class QueueLifecycleTest {
     scene.settle(scene.submitted(506));
     var built = publisher.built();
     tell(new SuperblockStatus.Reorged(built.number(), built.hash()));
-    try (var raw = new RawTopics(scene.network.bootstrapServers())) {
-      var spoiled = SpoiledTopics.spoil(raw, client.service(), READ);
-      scene.settle(scene.submitted(507));
-      spoiled.awaitPutAside();
-    }
+    var spoiled = SpoiledTopics.spoil(scene.network.raw(), client.service(), READ);
+    scene.settle(scene.submitted(507));
+    spoiled.awaitPutAside();
   }
 
   /** Counts the aborts that move the wallet's next xTs back in the queue. */
@@ -280,7 +281,7 @@ class QueueLifecycleTest {
   }
 
   private void tell(SuperblockStatus status) {
-    scene.network.write(L1, Topic.SUPERBLOCK, new Term(0), status);
+    scene.network.send(L1, Topic.SUPERBLOCK, status);
   }
 
   @Test
@@ -290,7 +291,7 @@ class QueueLifecycleTest {
     var good = scene.submitted(482);
     var bad = scene.submitted(483);
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(PATIENCE)
         .until(() -> {
           publisher.takeOffers();
           return publisher.offered().containsAll(List.of(good, bad));
@@ -314,11 +315,11 @@ class QueueLifecycleTest {
   void aHigherTipDoesNotOvertakeTheWalletsEarlierNonce() {
     var wallet = new Wallet(484);
     var xts = List.of(wallet.xt(BigInteger.ONE, Wallet.A, B), wallet.xt(Wallet.A, B));
-    xts.forEach(client::submit);
+    xts.forEach(xt -> scene.submit(xt, "PT5M"));
 
     var offers = new TreeSet<>(XtOffer.BY_RANK);
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(PATIENCE)
         .until(() -> {
           for (var message : publisher.poll()) {
             if (message instanceof XtOffer offer && xts.contains(offer.xt())) {

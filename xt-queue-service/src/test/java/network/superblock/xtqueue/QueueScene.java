@@ -1,66 +1,69 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.postgres.QueueStore;
-import org.springframework.context.ConfigurableApplicationContext;
+import org.jspecify.annotations.Nullable;
 
-/** One queue at work and its publisher, for all tests of the JVM; each goes on in a new slot. */
+/** One queue at work and its publisher. Tests share them, and each begins in a new slot. */
 final class QueueScene {
 
-  static final Duration LONG = Duration.ofSeconds(60);
+  private static @Nullable QueueScene shared;
 
-  private static final class Holder {
-    static final QueueScene SCENE = new QueueScene();
-  }
-
-  final TestNetwork network = new TestNetwork();
-  final PostgresDatabase database = TestNetwork.database(QueueScene.class);
+  final TestNetwork network = TestNetwork.start();
+  final ManualRegistry registry = new ManualRegistry();
+  final PostgresDatabase database = network.database();
   final QueueClient client;
   final TestPublisher publisher;
-  private final ConfigurableApplicationContext context;
+  private final QueueStore store;
 
   private QueueScene() {
-    this.context = network.startQueue(database, Map.of("superblock.queue.max-attempts", "3"));
-    this.client = new QueueClient(context);
+    var queue = registry.queue(network, "queue").set("superblock.queue.max-attempts", 3).start();
+    this.store = queue.getBean(QueueStore.class);
+    this.client = new QueueClient(queue);
     client.awaitReady();
-    this.publisher = new TestPublisher(network);
-    Runtime.getRuntime().addShutdownHook(new Thread(this::close, "queue-scene-close"));
+    this.publisher = network.closing(new TestPublisher(network));
   }
 
-  static QueueScene shared() {
-    return Holder.SCENE;
+  /** Returns the scene of the earlier tests, unless another network has taken the broker since. */
+  static synchronized QueueScene shared() {
+    if (shared == null || shared.network.isClosed()) {
+      shared = new QueueScene();
+    }
+    return shared;
   }
 
   /** What one test leaves would hold the chains that the next one needs. */
   void clear() {
-    publisher.nextSlot();
+    // The cutover returns running xTs to the queue, and the list must show them.
+    nextSlot();
     await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(() -> {
           var waiting = client.get("/api/v1/xts?status=QUEUED").body().get("items");
           waiting.forEach(xt -> client.delete(XtId.fromHex(xt.get("xtId").asString())));
           return waiting.isEmpty();
         });
-    // What stood offered is withdrawn when the next slot starts.
-    publisher.nextSlot();
-    await().atMost(LONG).until(() -> isEmpty("WITHDRAWING"));
-    // The next test must not see offers or events of the old slot.
-    var store = context.getBean(QueueStore.class);
-    await().atMost(LONG).until(() -> store.openSlot().slot(), publisher.slot()::equals);
+    // An offered xT is withdrawn when the next slot starts.
+    nextSlot();
+    for (var status : List.of("QUEUED", "WITHDRAWING", "STARTED")) {
+      assertThat(client.get("/api/v1/xts?status=" + status).body().get("items")).isEmpty();
+    }
   }
 
-  private boolean isEmpty(String status) {
-    return client.get("/api/v1/xts?status=" + status).body().get("items").isEmpty();
+  /** Starts the next slot, and waits until the queue has folded that. */
+  void nextSlot() {
+    publisher.nextSlot();
+    await().atMost(PATIENCE).until(() -> store.openSlot().slot(), publisher.slot()::equals);
   }
 
   XtId submitted(int wallet) {
@@ -72,6 +75,11 @@ final class QueueScene {
   void submit(XtRequest xt, String expiresIn) {
     var answer = client.postJson("/api/v1/xts", QueueClient.json(xt, expiresIn));
     assertThat(answer.status()).as(answer.response().body()).isEqualTo(202);
+  }
+
+  /** Withdraws an xT that is not offered. */
+  void withdraw(XtId xt) {
+    assertThat(client.delete(xt).body().path("status").asString("")).isEqualTo("WITHDRAWN");
   }
 
   /** The xT goes into a superblock. */
@@ -86,7 +94,7 @@ final class QueueScene {
 
   void awaitOffer(XtId xt) {
     await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(() -> {
           publisher.poll();
           return publisher.offered().contains(xt);
@@ -94,7 +102,7 @@ final class QueueScene {
   }
 
   void awaitStatus(XtId xt, String status) {
-    await().atMost(LONG).untilAsserted(() -> assertThat(client.status(xt)).isEqualTo(status));
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(client.status(xt)).isEqualTo(status));
   }
 
   /** A measurement's value; -1 where there is none. */
@@ -106,11 +114,5 @@ final class QueueScene {
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .findFirst()
         .orElse(-1);
-  }
-
-  private void close() {
-    publisher.close();
-    context.close();
-    network.close();
   }
 }

@@ -1,7 +1,6 @@
 package network.superblock.xtqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.math.BigInteger;
 import java.sql.DriverManager;
@@ -25,8 +24,6 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.protocol.Term;
-import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
@@ -42,15 +39,16 @@ import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
+import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.service.postgres.TopicPositions.Lease;
+import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
-import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
-import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -63,20 +61,22 @@ class QueueStoreTest {
   private static final Slot SLOT = new Slot(3);
   private static final Hash32 HASH = TestPublisher.hash("any");
 
-  private final PostgresDatabase database = TestNetwork.database(QueueStoreTest.class);
+  @AutoClose private final TestNetwork network = TestNetwork.start();
+  private final PostgresDatabase database = network.database();
 
   @Test
   void leavesNoRowsBehindAfterTheRetention() throws SQLException {
-    try (var network = new TestNetwork();
-        var queue = network.startQueue(database, Map.of())) {
+    try (var queue = new ManualRegistry().queue(network, "queue").start()) {
       new QueueClient(queue).awaitReady();
       queue.getBean(LeaderElection.class).stop();
       var store = queue.getBean(QueueStore.class);
       var offers = queue.getBean(OfferRepository.class);
-      var now = network.clock.instant();
+      var now = network.clock().instant();
       var deposed = store.takeOver();
       var lease = store.takeOver();
-      query("UPDATE queue SET slot = 3, chains = '{%s,%s}' RETURNING 1".formatted(Wallet.A, Wallet.B));
+      query(
+          "UPDATE queue SET slot = 3, chains = '{%s,%s}' RETURNING 1"
+              .formatted(Wallet.A, Wallet.B));
       assertThat(store.openSlot().slot()).isEqualTo(SLOT);
 
       for (var i = 0; i < BATCHES; i++) {
@@ -98,9 +98,10 @@ class QueueStoreTest {
       assertThat(store.hasWaiting()).isFalse();
 
       query("UPDATE queue SET slot = slot + 1 RETURNING 1");
-      await()
-          .atMost(QueueScene.LONG)
-          .until(() -> store.prune(lease, lease.position(), now.plus(Duration.ofDays(8))) == 0);
+      var later = now.plus(Duration.ofDays(8));
+      assertThat(store.prune(lease, lease.position(), later)).isEqualTo(QueueStore.PORTION);
+      assertThat(store.prune(lease, lease.position(), later))
+          .isEqualTo(BATCH * BATCHES - QueueStore.PORTION);
       for (var table :
           query("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")) {
         if (!Set.of("queue", "topic_position", "flyway_schema_history").contains(table)) {

@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.xtqueue.QueueScene.LONG;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What users and operators see of the queue: lists, streams, measurements. */
-@Timeout(120)
+@Timeout(240)
 class QueueViewTest {
 
   private final QueueScene scene = QueueScene.shared();
@@ -33,7 +33,7 @@ class QueueViewTest {
     assertThat(again.body().get("status").asString()).isEqualTo("QUEUED");
     assertThat(client.submitProtobuf(QueueClient.protobuf(xt)).status()).isEqualTo(200);
     assertThat(client.timeline(xt.id())).isEqualTo("QUEUED");
-    client.delete(xt.id());
+    scene.withdraw(xt.id());
     assertThat(client.submit(xt).body().get("status").asString()).isEqualTo("QUEUED");
     assertThat(client.timeline(xt.id())).isEqualTo("QUEUED WITHDRAWN QUEUED");
   }
@@ -51,7 +51,7 @@ class QueueViewTest {
     assertThat(second.get("items")).hasSize(1);
     assertThat(second.at("/items/0/xtId").asString()).isEqualTo(xts.get(0).id().toString());
     assertThat(second.has("next")).isFalse();
-    xts.forEach(xt -> client.delete(xt.id()));
+    xts.forEach(xt -> scene.withdraw(xt.id()));
   }
 
   @Test
@@ -67,7 +67,7 @@ class QueueViewTest {
       seen = event.id();
     }
     // While nobody listens.
-    client.delete(first.id());
+    scene.withdraw(first.id());
     var second = wallet.xt(A, C);
     scene.submit(second, "PT5M");
     try (var stream = new EventReader(client.stream(events, seen));
@@ -75,7 +75,7 @@ class QueueViewTest {
       assertThat(stream.next().name()).isEqualTo("WITHDRAWN");
       assertThat(all.next().data()).contains("WITHDRAWN", first.id().toString());
       assertThat(all.next().data()).contains("QUEUED", second.id().toString());
-      client.delete(second.id());
+      scene.withdraw(second.id());
       assertThat(all.next().data()).contains("WITHDRAWN", second.id().toString());
     }
   }
@@ -84,10 +84,10 @@ class QueueViewTest {
   void isMeasured() {
     scene.submitted(14);
     assertThat(scene.metric("superblock_queue_admissions_total", "result=\"queued\"")).isPositive();
-    await().atMost(LONG).until(() -> scene.metric("superblock_queue_leads", "") == 1);
-    await().atMost(LONG).until(() -> scene.metric("superblock_queue_depth", "") > 0);
-    await().atMost(LONG).until(() -> scene.metric("superblock_queue_oldest_seconds", "") >= 0);
+    await().atMost(PATIENCE).until(() -> scene.metric("superblock_queue_leads", "") == 1);
+    await().atMost(PATIENCE).until(() -> scene.metric("superblock_queue_depth", "") > 0);
+    await().atMost(PATIENCE).until(() -> scene.metric("superblock_queue_oldest_seconds", "") >= 0);
     var steps = "superblock_inbox_step_seconds_count";
-    await().atMost(LONG).until(() -> scene.metric(steps, "inbox=\"admission\"") > 0);
+    await().atMost(PATIENCE).until(() -> scene.metric(steps, "inbox=\"admission\"") > 0);
   }
 }

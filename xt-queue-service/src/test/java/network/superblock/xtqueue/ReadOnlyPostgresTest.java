@@ -1,6 +1,8 @@
 package network.superblock.xtqueue;
 
 import static network.superblock.testkit.RunningService.assertUnavailable;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.QueueClient.onceAvailable;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,21 +11,19 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
-import java.util.function.Supplier;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
 import network.superblock.testkit.PostgresAdmin;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Postgres answers every question and takes no writes. */
+@Tag("acceptance")
 @Timeout(240)
 class ReadOnlyPostgresTest {
-
-  private static final Duration LONG = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
@@ -35,8 +35,8 @@ class ReadOnlyPostgresTest {
     var database = server.createDatabase("queue");
     var admin = new PostgresAdmin(database);
     var data = admin.dataDirectory();
-    try (var network = new TestNetwork();
-        var queue = network.startQueue(database, Map.of())) {
+    try (var network = TestNetwork.start();
+        var queue = new ManualRegistry().queue(network, "queue").withDatabase(database).start()) {
       var client = new QueueClient(queue);
       client.awaitReady();
       assertThat(client.submit(new Wallet(70).xt(A, B)).status()).isEqualTo(202);
@@ -60,10 +60,9 @@ class ReadOnlyPostgresTest {
 
   @Test
   void takesNothingWhileItsDatabaseIsSetToReadOnly() {
-    var database = TestNetwork.database(ReadOnlyPostgresTest.class);
-    var admin = new PostgresAdmin(database);
-    try (var network = new TestNetwork();
-        var queue = network.startQueue(database, Map.of())) {
+    try (var network = TestNetwork.start();
+        var queue = new ManualRegistry().queue(network, "queue").start()) {
+      var admin = new PostgresAdmin(network.database());
       var client = new QueueClient(queue);
       client.awaitReady();
       var kept = new Wallet(72).xt(A, B);
@@ -78,17 +77,17 @@ class ReadOnlyPostgresTest {
       admin.takeWrites();
       client.awaitReady();
       // Its sessions are replaced one by one: until then some answers are that it is unavailable.
-      awaitStatus(200, () -> client.get("/api/v1/xts/" + kept.id()));
-      awaitStatus(404, () -> client.get("/api/v1/xts/" + refused.id()));
-      awaitStatus(202, () -> client.submit(refused));
+      assertThat(onceAvailable(() -> client.get("/api/v1/xts/" + kept.id())).status())
+          .isEqualTo(200);
+      assertThat(onceAvailable(() -> client.get("/api/v1/xts/" + refused.id())).status())
+          .isEqualTo(404);
+      assertThat(onceAvailable(() -> client.submit(refused)).status()).isEqualTo(202);
     }
   }
 
-  private static void awaitStatus(int status, Supplier<QueueClient.Answer> answer) {
-    await().atMost(LONG).until(() -> answer.get().status(), found -> found == status);
-  }
-
   private static void awaitReason(QueueClient client, String reason) {
-    await().atMost(LONG).until(() -> client.text("/actuator/health/readiness").contains(reason));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> client.text("/actuator/health/readiness").contains(reason));
   }
 }

@@ -1,9 +1,9 @@
 package network.superblock.xtqueue;
 
 import static java.util.stream.Collectors.joining;
+import static network.superblock.xtqueue.ManualRegistry.IDLE;
 import static network.superblock.xtqueue.ProblemDetails.assertPassing;
 import static network.superblock.xtqueue.ProblemDetails.assertProblem;
-import static network.superblock.xtqueue.SmallQueue.IDLE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static network.superblock.xtqueue.Wallet.C;
@@ -16,8 +16,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.AdmissionRefusal;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,18 +29,37 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What can be read and is no xT, or none that the queue takes now; each has a type of its own. */
-@Timeout(120)
+@Timeout(240)
 class RefusalTest {
 
   private static final BigInteger PRICE = BigInteger.valueOf(7_000_000_001L);
   private static final Wallet WALLET = new Wallet(21);
 
-  private final SmallQueue queue = SmallQueue.shared();
-  private final QueueClient client = queue.client;
+  private static TestNetwork network;
+  private static QueueClient client;
+
+  @BeforeAll
+  static void startASmallQueue() {
+    network = TestNetwork.start();
+    var queue =
+        new ManualRegistry()
+            .queue(network, "queue")
+            .set("superblock.queue.max-waiting", 4)
+            .set("superblock.queue.max-per-signer", 2);
+    client = new QueueClient(queue.start());
+    client.awaitReady();
+  }
+
+  @AfterAll
+  static void stop() {
+    network.close();
+  }
 
   @AfterEach
   void empty() {
-    queue.empty();
+    for (var xt : client.get("/api/v1/xts?status=QUEUED").body().get("items")) {
+      assertThat(client.delete(XtId.fromHex(xt.get("xtId").asString())).status()).isEqualTo(200);
+    }
   }
 
   static Stream<Arguments> refused() {

@@ -1,71 +1,52 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
-import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Two replicas on one queue, and what becomes of it when the leading one goes in mid-slot. */
-@Timeout(120)
+@Timeout(240)
 class ReplicasTest {
 
-  private static final Duration LONG = Duration.ofSeconds(60);
-
-  private static TestNetwork network;
-  private static PostgresDatabase database;
-
-  @BeforeAll
-  static void start() {
-    network = new TestNetwork();
-    database = TestNetwork.database(ReplicasTest.class);
-  }
-
-  @AfterAll
-  static void stop() {
-    network.close();
-  }
+  @AutoClose private final TestNetwork network = TestNetwork.start();
+  private final ManualRegistry registry = new ManualRegistry();
 
   /** One history: each part needs what the part before has left. */
   @Test
   void shareTheWorkAndLoseNothing() {
-    var first = network.startQueue(database, Map.of());
+    var first = registry.queue(network, "first").start();
     var one = new QueueClient(first);
     one.awaitReady();
-    await().atMost(LONG).until(() -> leads(one));
-    var second = network.startQueue(database, Map.of());
+    await().atMost(PATIENCE).until(() -> leads(one));
+    var second = registry.queue(network, "second").start();
     var other = new QueueClient(second);
     other.awaitReady();
     try (var publisher = new TestPublisher(network)) {
       bothAdmitAndOneOffers(publisher, one, other);
-      var waiting = offersStandWhenTheLeaderGoes(publisher, first, one, other);
-      theOtherGoesOn(publisher, other, waiting);
-      var left = offersStandWhenTheLastOneGoes(publisher, second, other);
-      var third = network.startQueue(database, Map.of());
-      try (third) {
-        var last = new QueueClient(third);
-        last.awaitReady();
-        publisher.commitAll(left);
-        publisher.makeBlocks();
-        for (var xt : left) {
-          awaitStatus(last, xt, "INCLUDED");
-          assertThat(publisher.startsOf(xt)).isEqualTo(1);
-        }
+      var waiting = offersAreOpenWhenTheLeaderStops(publisher, first, one, other);
+      theOtherTakesOver(publisher, other, waiting);
+      var left = offersAreOpenWhenTheLastOneStops(publisher, second, other);
+      var third = registry.queue(network, "third").start();
+      var last = new QueueClient(third);
+      last.awaitReady();
+      publisher.commitAll(left);
+      publisher.makeBlocks();
+      for (var xt : left) {
+        awaitStatus(last, xt, "INCLUDED");
+        assertThat(publisher.startsOf(xt)).isEqualTo(1);
       }
-    } finally {
-      second.close();
     }
   }
 
@@ -88,7 +69,7 @@ class ReplicasTest {
     assertThat(publisher.startsOf(there.id())).isEqualTo(1);
   }
 
-  private static List<XtId> offersStandWhenTheLeaderGoes(
+  private static List<XtId> offersAreOpenWhenTheLeaderStops(
       TestPublisher publisher,
       ConfigurableApplicationContext leading,
       QueueClient one,
@@ -99,18 +80,18 @@ class ReplicasTest {
     }
     var ids = xts.stream().map(XtRequest::id).toList();
     await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(() -> {
           publisher.takeOffers();
           return ids.stream().anyMatch(xt -> publisher.startsOf(xt) > 0);
         });
     leading.close();
-    await().atMost(LONG).until(() -> leads(other));
+    await().atMost(PATIENCE).until(() -> leads(other));
     return ids;
   }
 
   /** Nobody is left in the middle of a slot. */
-  private static List<XtId> offersStandWhenTheLastOneGoes(
+  private static List<XtId> offersAreOpenWhenTheLastOneStops(
       TestPublisher publisher, ConfigurableApplicationContext last, QueueClient client) {
     var xts = List.of(new Wallet(46).xt(A, B), new Wallet(47).xt(A, B));
     for (var xt : xts) {
@@ -118,7 +99,7 @@ class ReplicasTest {
     }
     var ids = xts.stream().map(XtRequest::id).toList();
     await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(() -> {
           publisher.takeOffers();
           return publisher.offered().containsAll(ids);
@@ -127,7 +108,7 @@ class ReplicasTest {
     return ids;
   }
 
-  private static void theOtherGoesOn(
+  private static void theOtherTakesOver(
       TestPublisher publisher, QueueClient other, List<XtId> waiting) {
     publisher.commitAll(waiting);
     publisher.makeBlocks();
@@ -146,6 +127,6 @@ class ReplicasTest {
   }
 
   private static void awaitStatus(QueueClient client, XtId xt, String status) {
-    await().atMost(LONG).untilAsserted(() -> assertThat(client.status(xt)).isEqualTo(status));
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(client.status(xt)).isEqualTo(status));
   }
 }

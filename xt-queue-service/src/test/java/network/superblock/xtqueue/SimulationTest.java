@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
@@ -27,44 +26,26 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.QueueClient.Answer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.context.ConfigurableApplicationContext;
 
 /** The sequencers' answers are scripted here; their own tests have real nodes behind them. */
-@Timeout(120)
+@Timeout(240)
 class SimulationTest {
 
-  private static TestNetwork network;
-  private static ConfigurableApplicationContext context;
-  private static QueueClient client;
+  private final QueueScene scene = QueueScene.shared();
+  private final QueueClient client = scene.client;
 
-  private final Wallet wallet = new Wallet(7);
+  private final Wallet wallet = new Wallet(700);
   private final ScriptedSequencer onA = new ScriptedSequencer();
   private final ScriptedSequencer onB = new ScriptedSequencer();
 
-  @BeforeAll
-  static void start() {
-    network = new TestNetwork();
-    context = network.startQueue(TestNetwork.database(SimulationTest.class), Map.of());
-    client = new QueueClient(context);
-    client.awaitReady();
-  }
-
-  @AfterAll
-  static void stop() {
-    context.close();
-    network.close();
-  }
-
   @BeforeEach
   void register() {
-    network.sequencers.put(A, onA.endpoint());
-    network.sequencers.put(B, onB.endpoint());
+    scene.registry.sequencers.put(A, onA.endpoint());
+    scene.registry.sequencers.put(B, onB.endpoint());
   }
 
   @AfterEach
@@ -79,6 +60,7 @@ class SimulationTest {
     onA.simulates(_ -> succeeded(new Written(hello)));
     onB.simulates(question -> reading(hello, question));
     var xt = wallet.xt(A, B);
+    var before = client.get("/api/v1/xts").body();
 
     var answer = simulate(xt);
 
@@ -88,7 +70,7 @@ class SimulationTest {
     assertThat(answer.body().get("votes")).hasSize(2);
     assertThat(answer.body().get("xtId").asString()).isEqualTo(xt.id().toString());
     assertThat(client.get("/api/v1/xts/" + xt.id()).status()).isEqualTo(404);
-    assertThat(client.get("/api/v1/xts").body().get("items")).isEmpty();
+    assertThat(client.get("/api/v1/xts").body()).isEqualTo(before);
   }
 
   @Test
@@ -147,9 +129,9 @@ class SimulationTest {
   @Test
   void saysWhichSequencerIsSilent() {
     onA.simulates(_ -> succeeded());
-    network.sequencers.put(B, URI.create("http://127.0.0.1:" + Port.findFree().number()));
+    scene.registry.sequencers.put(B, URI.create("http://127.0.0.1:" + Port.findFree().number()));
     assertSilent(simulate(wallet.xt(A, B)));
-    network.sequencers.remove(B);
+    scene.registry.sequencers.remove(B);
     assertSilent(simulate(wallet.xt(A, B)));
   }
 
@@ -210,7 +192,7 @@ class SimulationTest {
     assertThat(answer.body().get("detail").asString()).contains(B.toString());
   }
 
-  private static Answer simulate(XtRequest xt) {
+  private Answer simulate(XtRequest xt) {
     return client.postJson("/api/v1/xts/simulate", QueueClient.json(xt, "PT1M"));
   }
 }

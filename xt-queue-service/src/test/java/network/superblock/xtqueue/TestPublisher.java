@@ -1,6 +1,7 @@
 package network.superblock.xtqueue;
 
 import static java.util.stream.Collectors.toSet;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.awaitility.Awaitility.await;
@@ -22,7 +23,6 @@ import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.CommittedBundle;
@@ -36,6 +36,7 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.testkit.ManualPublisher;
+import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -45,7 +46,6 @@ final class TestPublisher implements AutoCloseable {
 
   static final Sender SENDER = new Sender.Publisher(Role.SLOT_SERVICE, ManualPublisher.NAME);
   static final Sender STORE = new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "store");
-  private static final Duration LONG = Duration.ofSeconds(60);
 
   private final TestNetwork network;
   private final ManualPublisher publisher;
@@ -70,9 +70,9 @@ final class TestPublisher implements AutoCloseable {
     this.publisher =
         new ManualPublisher(
             TestNetwork.SCHEDULE,
-            hash("genesis"),
+            TestNetwork.GENESIS_HASH,
             List.of(A, B),
-            (term, record) -> network.write(SENDER, Topic.SLOT, term, record));
+            (term, record) -> network.send(SENDER, Topic.SLOT, term, record));
   }
 
   /** The slot in progress. */
@@ -82,17 +82,17 @@ final class TestPublisher implements AutoCloseable {
 
   /** Moves the clock to the cutover, where the next slot starts, and has new blocks accepted. */
   void nextSlot() {
-    if (network.clock.instant().isBefore(publisher.cutover())) {
-      network.clock.set(publisher.cutover());
+    if (network.clock().instant().isBefore(publisher.cutover())) {
+      network.clock().set(publisher.cutover());
     }
-    publisher.passTimeUntil(network.clock.instant());
+    publisher.passTimeUntil(network.clock().instant());
     makeBlocks();
   }
 
   /** Has the next block of each rollup accepted, with all xTs that it owes. */
   void makeBlocks() {
     for (var chain : List.of(A, B)) {
-      network.write(STORE, Topic.BLOCK_VERDICT, new Term(0), publisher.makeBlock(chain));
+      network.send(STORE, Topic.BLOCK_VERDICT, publisher.makeBlock(chain));
     }
   }
 
@@ -141,7 +141,7 @@ final class TestPublisher implements AutoCloseable {
   /** Takes offers until the xT is being voted on. */
   void awaitStart(XtId xt) {
     await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(() -> {
           takeOffers();
           return publisher.running(xt).isPresent();
@@ -152,7 +152,7 @@ final class TestPublisher implements AutoCloseable {
   void commitAll(Collection<XtId> xts) {
     var undecided = new ArrayList<>(xts);
     await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(() -> {
           takeOffers();
           for (var xt : List.copyOf(undecided)) {
@@ -189,11 +189,11 @@ final class TestPublisher implements AutoCloseable {
 
   /** Nobody votes until the SCP timer runs out. */
   void timeOut() {
-    network.clock.advance(TestNetwork.SCHEDULE.scpTimer());
-    publisher.passTimeUntil(network.clock.instant());
+    network.clock().advance(TestNetwork.SCHEDULE.scpTimer());
+    publisher.passTimeUntil(network.clock().instant());
   }
 
-  /** Where settlement stands. */
+  /** Returns the state of settlement. */
   SettledState settled() {
     return publisher.settled();
   }

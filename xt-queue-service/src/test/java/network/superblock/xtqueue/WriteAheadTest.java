@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.xtqueue.QueueScene.LONG;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What is in Postgres when the queue gets no further. */
-@Timeout(120)
+@Timeout(240)
 class WriteAheadTest {
 
   private final QueueScene scene = QueueScene.shared();
@@ -32,12 +32,12 @@ class WriteAheadTest {
     CompletableFuture<QueueClient.Answer> answer;
     try (var held = HeldPoint.at("xt-queue.admitted")) {
       answer = CompletableFuture.supplyAsync(() -> scene.client.submit(xt));
-      assertThat(held.isReachedWithin(LONG)).isTrue();
+      assertThat(held.isReachedWithin(PATIENCE)).isTrue();
 
       assertThat(text("SELECT status FROM xt WHERE id = %s", xt.id())).isEqualTo("QUEUED");
       assertThat(answer).isNotDone();
     }
-    assertThat(answer.get(LONG.toSeconds(), TimeUnit.SECONDS).status()).isEqualTo(202);
+    assertThat(answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).status()).isEqualTo(202);
   }
 
   @Test
@@ -45,7 +45,7 @@ class WriteAheadTest {
     XtId xt;
     try (var held = HeldPoint.at("xt-queue.offer-marked")) {
       xt = scene.submitted(82);
-      assertThat(held.isReachedWithin(LONG)).isTrue();
+      assertThat(held.isReachedWithin(PATIENCE)).isTrue();
 
       assertThat(text("SELECT offered_slot::text FROM xt WHERE id = %s", xt))
           .isEqualTo(scene.publisher.slot().toString());

@@ -16,9 +16,9 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.QueueOrder;
 import network.superblock.protocol.queue.QueueRules;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
-import network.superblock.protocol.queue.StatusName;
 
 /** Applies the queue's limits to one batch of requests, in their order of arrival. */
 public final class BatchAdmission {

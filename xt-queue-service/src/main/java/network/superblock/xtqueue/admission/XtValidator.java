@@ -1,7 +1,5 @@
 package network.superblock.xtqueue.admission;
 
-import network.superblock.xtqueue.XtHaltSwitch;
-import network.superblock.protocol.queue.XtTraffic;
 import static java.util.Objects.requireNonNullElse;
 
 import java.math.BigInteger;
@@ -21,7 +19,9 @@ import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.RequestLimits;
+import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.XtHaltSwitch;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtSubmission.SubmittedLeg;
@@ -41,7 +41,11 @@ public final class XtValidator {
   private final XtHaltSwitch haltSwitch;
   private final InstantSource clock;
 
-  XtValidator(XtQueueProperties rules, RollupDirectory rollups, XtHaltSwitch haltSwitch, InstantSource clock) {
+  XtValidator(
+      XtQueueProperties rules,
+      RollupDirectory rollups,
+      XtHaltSwitch haltSwitch,
+      InstantSource clock) {
     this.rules = rules;
     this.rollups = rollups;
     this.haltSwitch = haltSwitch;

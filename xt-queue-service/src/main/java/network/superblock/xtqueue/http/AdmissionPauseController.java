@@ -1,9 +1,9 @@
 package network.superblock.xtqueue.http;
 
-import network.superblock.protocol.queue.XtTraffic;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.InstantSource;
+import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.XtHaltSwitch;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
@@ -25,10 +25,7 @@ class AdmissionPauseController {
   private final InstantSource clock;
 
   AdmissionPauseController(
-      QueueStore queue,
-      ReportRepository reader,
-      XtHaltSwitch haltSwitch,
-      InstantSource clock) {
+      QueueStore queue, ReportRepository reader, XtHaltSwitch haltSwitch, InstantSource clock) {
     this.clock = clock;
     this.haltSwitch = haltSwitch;
     this.queue = queue;
@@ -41,15 +38,15 @@ class AdmissionPauseController {
    * @param pausedSince absent while the admission is open
    * @param traffic whether the registry on L1 halts all xTs, also those that wait
    */
-  record AdmissionReport(
-      boolean paused, @Nullable Instant pausedSince, XtTraffic traffic) {}
+  record AdmissionReport(boolean paused, @Nullable Instant pausedSince, XtTraffic traffic) {}
 
   @GetMapping
   @Operation(summary = "Show whether the queue admits new xTs")
   Mono<AdmissionReport> admission() {
     return reader
         .pause()
-        .map(pause -> new AdmissionReport(pause.since() != null, pause.since(), haltSwitch.traffic()));
+        .map(pause ->
+            new AdmissionReport(pause.since() != null, pause.since(), haltSwitch.traffic()));
   }
 
   @PostMapping("/pause")

@@ -9,7 +9,6 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;
-import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.SequencerEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -23,10 +22,7 @@ final class RegisteredRollups implements RollupDirectory, SequencerEndpoints {
   private final SlotSchedule schedule;
   private final InstantSource clock;
 
-  RegisteredRollups(
-      RegistryReader registry,
-      SlotSchedule schedule,
-      InstantSource clock) {
+  RegisteredRollups(RegistryReader registry, SlotSchedule schedule, InstantSource clock) {
     this.registry = registry;
     this.schedule = schedule;
     this.clock = clock;

@@ -1,15 +1,13 @@
 package network.superblock.xtqueue.l1;
 
-import network.superblock.xtqueue.XtHaltSwitch;
 import java.time.Duration;
 import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.clients.l1.L1Client;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.RegistryContract;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.service.lifecycle.Failures;
 import network.superblock.protocol.queue.XtTraffic;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.xtqueue.XtHaltSwitch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;

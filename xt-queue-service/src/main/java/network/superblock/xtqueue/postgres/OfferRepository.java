@@ -1,9 +1,8 @@
 package network.superblock.xtqueue.postgres;
 
-import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import java.time.Instant;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.message.XtOffer;
+import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;

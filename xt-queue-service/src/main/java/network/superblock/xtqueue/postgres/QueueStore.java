@@ -14,9 +14,16 @@ import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.queue.Inclusion;
+import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.RecordBatch;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.protocol.queue.SuperblockEntry;
 import network.superblock.protocol.queue.XtEvent;
+import network.superblock.protocol.queue.XtEventApplier;
 import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.protocol.queue.XtStatus;
+import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions;
 import network.superblock.service.postgres.TopicPositions.Lease;
@@ -24,15 +31,8 @@ import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
-import network.superblock.protocol.queue.Inclusion;
-import network.superblock.protocol.queue.OpenSlot;
-import network.superblock.protocol.queue.RecordBatch;
-import network.superblock.protocol.queue.SuperblockEntry;
-import network.superblock.protocol.queue.XtEventApplier;
 import network.superblock.xtqueue.xt.XtReason;
-import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.xt.XtStatusColumns;
-import network.superblock.protocol.queue.XtTransition;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -112,9 +112,7 @@ public final class QueueStore {
             .flatMap(row ->
                 apply(
                     List.of(row), new XtEvent.WithdrawalRequested(row.offeredSlot() != null), now));
-    return locked(work)
-        .timeout(TIMEOUT)
-        .map(fold -> StatusName.of(fold.entry(id).status()));
+    return locked(work).timeout(TIMEOUT).map(fold -> StatusName.of(fold.entry(id).status()));
   }
 
   public Lease takeOver() {
@@ -130,8 +128,7 @@ public final class QueueStore {
   }
 
   /** Stores the effects of a batch together with the position after it. */
-  public XtEventApplier fold(
-      Lease lease, RecordBatch batch, LogPosition after, Instant now) {
+  public XtEventApplier fold(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
     var saveSlot =
         Mono.justOrEmpty(batch.openedSlot())
             .flatMap(open -> rows.saveOpenSlot(open.slot(), new JsonRows(open.chains())));
@@ -201,7 +198,8 @@ public final class QueueStore {
     return Flux.concat(
             JsonRows.of(fold.changes(), XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
             new JsonRows(fold.newInclusions()).ifAny(rows::addInclusions),
-            JsonRows.of(List.copyOf(fold.superblocks()), SuperblockRow::of).ifAny(all -> rows.saveSuperblocks(all, now)))
+            JsonRows.of(List.copyOf(fold.superblocks()), SuperblockRow::of)
+                .ifAny(all -> rows.saveSuperblocks(all, now)))
         .then();
   }
 

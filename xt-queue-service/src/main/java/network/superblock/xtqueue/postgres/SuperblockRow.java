@@ -12,7 +12,8 @@ record SuperblockRow(
     Hash32 hash, SuperblockNumber number, boolean built, @Nullable SuperblockStatus onL1) {
 
   static SuperblockRow of(SuperblockEntry entry) {
-    return new SuperblockRow(entry.hash(), entry.number(), entry.built(), entry.onL1().orElse(null));
+    return new SuperblockRow(
+        entry.hash(), entry.number(), entry.built(), entry.onL1().orElse(null));
   }
 
   SuperblockEntry entry() {

@@ -8,16 +8,16 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.Inclusion;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.Cursor;
 import network.superblock.service.http.Page;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.XtSubmission;
-import network.superblock.protocol.queue.Inclusion;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
 import network.superblock.xtqueue.xt.XtReason;
-import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,9 @@ public final class XtReports {
         .find(id)
         .flatMap(row ->
             Mono.zip(
-                    inclusions(List.of(row)), reports.sharedInstances(row.seq()).collectList(), timeline)
+                    inclusions(List.of(row)),
+                    reports.sharedInstances(row.seq()).collectList(),
+                    timeline)
                 .map(found -> report(row, found.getT1(), found.getT2(), found.getT3())));
   }
 

@@ -15,10 +15,10 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.queue.XtLifecycle;
 import network.superblock.protocol.queue.Inclusion;
-import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.protocol.queue.XtEntry;
+import network.superblock.protocol.queue.XtLifecycle;
+import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 

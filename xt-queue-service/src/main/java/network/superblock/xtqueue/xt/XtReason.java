@@ -1,15 +1,15 @@
 package network.superblock.xtqueue.xt;
 
-import java.util.Optional;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.queue.XtEvent;
-import network.superblock.protocol.queue.XtTransition;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.queue.XtEvent;
+import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.http.ProtocolJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -54,14 +54,12 @@ public record XtReason(
           new XtReason(
               Kind.VOTED_DOWN, List.of(v.chain()), v.refusal().cause(), v.refusal().detail(), null);
       case AbortReason.MailboxMismatch m ->
-          new XtReason(
-              Kind.MAILBOX_MISMATCH, List.of(m.one(), m.other()), null, null, null);
+          new XtReason(Kind.MAILBOX_MISMATCH, List.of(m.one(), m.other()), null, null, null);
       case AbortReason.TimedOut t -> about(Kind.TIMEOUT, t.silent());
       case AbortReason.CutOff _ -> about(Kind.CUTOVER, List.of());
       case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, List.of());
       case AbortReason.CandidateRejected r ->
-          new XtReason(
-              Kind.CANDIDATE_REJECTED, List.of(r.chain()), null, r.fault(), null);
+          new XtReason(Kind.CANDIDATE_REJECTED, List.of(r.chain()), null, r.fault(), null);
     };
   }
 
@@ -69,7 +67,8 @@ public record XtReason(
   public static Optional<XtReason> of(XtTransition transition) {
     var event = transition.event();
     if (event instanceof XtEvent.PutOff(_, var abort)) {
-      return Optional.of(of(abort.reason()).inBundle(abort.blamed().contains(transition.xt().id())));
+      return Optional.of(
+          of(abort.reason()).inBundle(abort.blamed().contains(transition.xt().id())));
     }
     if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason, _))) {
       return Optional.of(of(reason));

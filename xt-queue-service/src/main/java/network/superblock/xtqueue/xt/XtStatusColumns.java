@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.xt;
 
-import network.superblock.protocol.queue.StatusName;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.protocol.queue.XtStatus.XtBlocks;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +35,8 @@ public record XtStatusColumns(
       case XtStatus.Committed s -> inInstance(name, null, s.blocks().instance());
       case XtStatus.Included s -> inInstance(name, null, s.blocks().instance());
       case XtStatus.Settled s -> settled(name, s.blocks(), s.superblock(), null);
-      case XtStatus.Published s ->
-          settled(name, s.blocks(), s.superblock(), s.l1Transaction());
-      case XtStatus.Finalized s ->
-          settled(name, s.blocks(), s.superblock(), s.l1Transaction());
+      case XtStatus.Published s -> settled(name, s.blocks(), s.superblock(), s.l1Transaction());
+      case XtStatus.Finalized s -> settled(name, s.blocks(), s.superblock(), s.l1Transaction());
       case XtStatus.Aborted _ -> ended(name);
       case XtStatus.Exhausted s -> tried(name, s.attempts());
       case XtStatus.Expired _ -> ended(name);
@@ -76,8 +74,7 @@ public record XtStatusColumns(
    * @param blocks the accepted blocks that are known to hold the xT
    * @throws IllegalStateException if a fact of the status is missing
    */
-  public XtStatus toStatus(
-      @Nullable XtReason reason, SortedMap<ChainId, BlockRef> blocks) {
+  public XtStatus toStatus(@Nullable XtReason reason, SortedMap<ChainId, BlockRef> blocks) {
     return switch (status) {
       case QUEUED -> new XtStatus.Queued(known(attempts));
       case WITHDRAWING -> new XtStatus.Withdrawing(known(attempts));

@@ -1,17 +1,15 @@
 package network.superblock.xtqueue.l1;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
-import network.superblock.protocol.queue.XtTraffic;
-import network.superblock.xtqueue.XtHaltSwitch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,6 +27,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.testkit.LaggingBalancer;
@@ -36,6 +35,7 @@ import network.superblock.testkit.TestL1;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.SequencerEndpoints;
+import network.superblock.xtqueue.XtHaltSwitch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -109,9 +109,7 @@ class RegistryTest {
     try (var balancer = new LaggingBalancer(l1.url(), 1)) {
       l1.own(RegistryContract.haltXts(true));
       try (var watcher = new XtHaltSwitchWatcher(client(balancer.url()), properties())) {
-        await()
-            .atMost(LONG)
-            .until(watcher::traffic, XtTraffic.HALTED::equals);
+        await().atMost(LONG).until(watcher::traffic, XtTraffic.HALTED::equals);
         balancer.lagFor(_ -> true);
         // One look at the switch takes two calls.
         await().atMost(LONG).until(() -> balancer.staleAnswers() > 4);
@@ -175,8 +173,7 @@ class RegistryTest {
         var with = context(Map.of("superblock.l1.url", l1.url().toString()))) {
       assertThat(without.getBeansOfType(RollupDirectory.class)).isEmpty();
       assertThat(without.getBeansOfType(SequencerEndpoints.class)).isEmpty();
-      assertThat(with.getBean(RollupDirectory.class))
-          .isInstanceOf(RegisteredRollups.class);
+      assertThat(with.getBean(RollupDirectory.class)).isInstanceOf(RegisteredRollups.class);
       assertThat(without.getBeansOfType(XtHaltSwitch.class)).isEmpty();
       assertThat(with.getBean(XtHaltSwitch.class)).isInstanceOf(XtHaltSwitchWatcher.class);
       assertThat(with.getBean(SequencerEndpoints.class)).isInstanceOf(RegisteredRollups.class);

@@ -16,8 +16,8 @@ import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 
 /**
  * Decides which offers and withdrawals the queue's leader writes. It has an offer marked in the
- * store before it returns it. After a takeover or a failed write it returns the marked offers again,
- * which does the publisher no harm. Only one thread may use it.
+ * store before it returns it. After a takeover or a failed write it returns the marked offers
+ * again, which does the publisher no harm. Only one thread may use it.
  */
 public final class OfferPlanner {
 

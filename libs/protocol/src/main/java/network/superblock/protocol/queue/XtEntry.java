@@ -12,7 +12,11 @@ import network.superblock.protocol.XtId;
  * @param offeredIn the slot for which it is offered; empty once that slot has decided it or is over
  */
 public record XtEntry(
-    long seq, XtId id, XtLifecycle.XtConstraints constraints, XtStatus status, Optional<Slot> offeredIn) {
+    long seq,
+    XtId id,
+    XtLifecycle.XtConstraints constraints,
+    XtStatus status,
+    Optional<Slot> offeredIn) {
 
   /** Says whether it takes up a place in the queue. */
   public boolean isWaiting() {

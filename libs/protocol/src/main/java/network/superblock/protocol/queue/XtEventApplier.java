@@ -87,7 +87,10 @@ public final class XtEventApplier {
         var known = superblocks.get(status.hash());
         update(
             new SuperblockEntry(
-                status.hash(), status.number(), known != null && known.built(), Optional.of(status)),
+                status.hash(),
+                status.number(),
+                known != null && known.built(),
+                Optional.of(status)),
             at);
       }
       default -> throw new IllegalArgumentException("no batch holds " + message);

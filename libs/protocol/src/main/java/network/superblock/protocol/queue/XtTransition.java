@@ -1,8 +1,6 @@
 package network.superblock.protocol.queue;
 
 import java.time.Instant;
-import java.util.Optional;
-import network.superblock.protocol.message.Decision;
 
 /** An event changed an xT's status; {@code xt} has the new one. Users see it in the timeline. */
 public record XtTransition(XtEntry xt, XtEvent event, Instant at) {

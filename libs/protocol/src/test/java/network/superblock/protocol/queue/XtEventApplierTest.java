@@ -71,7 +71,8 @@ class XtEventApplierTest {
   @BeforeEach
   void queue() {
     var constraints = new XtLifecycle.XtConstraints(XT.chains(), NOW.plusSeconds(600));
-    entries.put(XT.id(), new XtEntry(1, XT.id(), constraints, new XtStatus.Queued(0), Optional.of(SLOT)));
+    entries.put(
+        XT.id(), new XtEntry(1, XT.id(), constraints, new XtStatus.Queued(0), Optional.of(SLOT)));
   }
 
   static Stream<List<ProtocolMessage>> orders() {

@@ -156,7 +156,8 @@ final class MemoryQueueStore implements OfferPlanner.Store {
             .sorted(BY_RANK)
             .toList();
     return chains.stream()
-        .flatMap(chain -> ready.stream().filter(row -> row.chains().contains(chain)).limit(perChain))
+        .flatMap(
+            chain -> ready.stream().filter(row -> row.chains().contains(chain)).limit(perChain))
         .distinct()
         .map(row -> new WaitingXt(row.entry.id(), row.rank, row.chains(), row.queuedAt))
         .toList();

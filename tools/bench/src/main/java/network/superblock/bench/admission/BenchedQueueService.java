@@ -1,7 +1,5 @@
 package network.superblock.bench.admission;
 
-import network.superblock.xtqueue.XtHaltSwitch;
-import network.superblock.protocol.queue.XtTraffic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Instant;
@@ -16,10 +14,12 @@ import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.messages.envelope.SenderKeys;
+import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.service.kafka.TopicsAutoConfiguration;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.SequencerEndpoints;
+import network.superblock.xtqueue.XtHaltSwitch;
 import network.superblock.xtqueue.XtQueueApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;

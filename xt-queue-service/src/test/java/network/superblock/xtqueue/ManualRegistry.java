@@ -1,0 +1,50 @@
+package network.superblock.xtqueue;
+
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.protocol.queue.XtTraffic;
+import network.superblock.testkit.ServiceBuilder;
+import network.superblock.testkit.TestNetwork;
+import network.superblock.xtqueue.RollupDirectory.Registration;
+
+/**
+ * Stands in for the registry on L1. The test sets the sequencers' endpoints and the halt switch.
+ */
+final class ManualRegistry {
+
+  /** This rollup is registered, but takes no part now. */
+  static final ChainId IDLE = new ChainId(55555);
+
+  private static final Map<ChainId, Registration> ROLLUPS =
+      Map.of(
+          Wallet.A,
+          Registration.ACTIVE,
+          Wallet.B,
+          Registration.ACTIVE,
+          Wallet.C,
+          Registration.ACTIVE,
+          IDLE,
+          Registration.INACTIVE);
+
+  final Map<ChainId, URI> sequencers = new ConcurrentHashMap<>();
+  volatile XtTraffic traffic = XtTraffic.OPEN;
+
+  /** Prepares a replica of the queue that asks this registry and uses the network's database. */
+  ServiceBuilder queue(TestNetwork network, String replica) {
+    return queueWithoutHaltSwitch(network, replica).withBean(XtHaltSwitch.class, () -> traffic);
+  }
+
+  ServiceBuilder queueWithoutHaltSwitch(TestNetwork network, String replica) {
+    return network
+        .service(XtQueueApplication.class, new Sender.Publisher(Role.XT_QUEUE_SERVICE, replica))
+        .withDatabase()
+        .set("superblock.http.keep-alive", "1s")
+        .withBean(RollupDirectory.class, chain -> ROLLUPS.getOrDefault(chain, Registration.UNKNOWN))
+        .withBean(SequencerEndpoints.class, chain -> Optional.ofNullable(sequencers.get(chain)));
+  }
+}
