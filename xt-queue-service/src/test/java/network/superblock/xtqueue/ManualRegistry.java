@@ -11,6 +11,7 @@ import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.testkit.ServiceBuilder;
 import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.RollupDirectory.Registration;
+import network.superblock.xtqueue.simulation.XtSimulator.Timeouts;
 
 /**
  * Stands in for the registry on L1. The test sets the sequencers' endpoints and the halt switch.
@@ -44,6 +45,8 @@ final class ManualRegistry {
         .service(XtQueueApplication.class, new Sender.Publisher(Role.XT_QUEUE_SERVICE, replica))
         .withDatabase()
         .set("superblock.http.keep-alive", "1s")
+        // These run on the machine's clock, so a slow machine must not reach them.
+        .withBean(Timeouts.class, new Timeouts(TestNetwork.PATIENCE, TestNetwork.PATIENCE))
         .withBean(RollupDirectory.class, chain -> ROLLUPS.getOrDefault(chain, Registration.UNKNOWN))
         .withBean(SequencerEndpoints.class, chain -> Optional.ofNullable(sequencers.get(chain)));
   }

@@ -3,6 +3,7 @@ package network.superblock.xtqueue.simulation;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -33,20 +34,25 @@ public final class XtSimulator {
 
   private static final int AT_A_TIME = 16;
   private static final int MAX_ROUNDS = 64;
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
+  private static final Timeouts DEFAULT_TIMEOUTS =
+      new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(3));
   private static final long MAX_ANSWER = 2 << 20;
+
+  /** How long a whole simulation may take, and one call to a sequencer. */
+  public record Timeouts(Duration simulation, Duration call) {}
 
   private record Client(URI endpoint, JsonRpcClient rpc) {}
 
   private final SequencerEndpoints endpoints;
   private final CallGuardFactory guards;
+  private final Timeouts timeouts;
   private final Map<ChainId, Client> clients = new ConcurrentHashMap<>();
   private final Semaphore free = new Semaphore(AT_A_TIME);
 
-  XtSimulator(SequencerEndpoints endpoints, CallGuardFactory guards) {
+  XtSimulator(SequencerEndpoints endpoints, CallGuardFactory guards, Optional<Timeouts> timeouts) {
     this.endpoints = endpoints;
     this.guards = guards;
+    this.timeouts = timeouts.orElse(DEFAULT_TIMEOUTS);
   }
 
   /**
@@ -58,7 +64,7 @@ public final class XtSimulator {
     var simulation =
         validation
             .flatMap(xt -> play(xt, new XtSimulationStateMachine(xt), 1))
-            .timeout(TIMEOUT, fail(Kind.TOO_SLOW, "Try again, or submit it"))
+            .timeout(timeouts.simulation(), fail(Kind.TOO_SLOW, "Try again, or submit it"))
             .doFinally(_ -> free.release());
     return Mono.defer(
         () -> free.tryAcquire() ? simulation : fail(Kind.BUSY, "Try again in a moment"));
@@ -110,7 +116,7 @@ public final class XtSimulator {
       return known.rpc();
     }
     var guard = guards.create("sequencer-" + chain + "@" + endpoint);
-    var rpc = new JsonRpcClient(endpoint, CALL_TIMEOUT, MAX_ANSWER, guard);
+    var rpc = new JsonRpcClient(endpoint, timeouts.call(), MAX_ANSWER, guard);
     clients.put(chain, new Client(endpoint, rpc));
     return rpc;
   }

@@ -6,10 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,6 +21,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.queue.XtTraffic;
@@ -119,19 +116,9 @@ class RegistryTest {
   }
 
   @Test
-  void aSwitchWhoseReadingRevertsIsNotOpen() throws IOException, InterruptedException {
+  void aSwitchWhoseReadingRevertsIsNotOpen() throws IOException {
     // This code reverts whatever it is asked.
-    var setCode =
-        """
-        {"jsonrpc":"2.0","id":1,"method":"anvil_setCode","params":["%s","0x60006000fd"]}
-        """;
-    var request =
-        HttpRequest.newBuilder(l1.url())
-            .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(setCode.formatted(l1.registry())));
-    try (var http = HttpClient.newHttpClient()) {
-      assertThat(http.send(request.build(), BodyHandlers.ofString()).body()).contains("result");
-    }
+    JsonRpcClient.of(l1.url()).call("anvil_setCode", l1.registry().toString(), "0x60006000fd");
     l1.mine(1);
 
     try (var balancer = new LaggingBalancer(l1.url(), 1)) {
