@@ -121,13 +121,16 @@ class ReplayTest {
     var broker = SharedKafka.topicsOf(ReplayTest.class).bootstrapServers();
     try (var admin = Admin.create(Map.of("bootstrap.servers", broker));
         var raw = new RawTopics(broker)) {
-      admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all().get();
+      // The records carry an old time, so Kafka would delete them during the test.
+      var topic = new NewTopic(TOPIC, 1, (short) 1).configs(Map.of("retention.ms", "-1"));
+      admin.createTopics(List.of(topic)).all().get();
       for (var text : log) {
         raw.write(record(LogLine.parse(text)));
       }
     }
     var copy = folder.resolve("copy");
     var said = Terminal.run("replay", "--kafka", broker, "--save", copy.toString());
+    assertThat(said.code()).isEqualTo(Exit.NO);
     assertThat(said.err()).contains("the log contradicts itself at offset 2: ");
     assertThat(copy).hasContent(String.join("\n", log));
     assertThat(folder).isDirectoryNotContaining("glob:**.part");

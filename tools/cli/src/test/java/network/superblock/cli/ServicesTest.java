@@ -161,9 +161,9 @@ class ServicesTest {
         .contains("a key is never overwritten");
 
     answers.put("/api/v1/admission/pause", "{\"paused\":true}");
-    Terminal.run("pause", "--url", url());
+    assertThat(Terminal.run("pause", "--url", url()).code()).isZero();
     assertThat(keysShown).isEmpty();
-    Terminal.run("pause", "--url", url(), "--api-key-file", file);
+    assertThat(Terminal.run("pause", "--url", url(), "--api-key-file", file).code()).isZero();
     assertThat(keysShown).containsEntry("/api/v1/admission/pause", "Bearer " + key);
 
     var none = directory.resolve("none").toString();

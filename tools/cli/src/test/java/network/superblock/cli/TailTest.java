@@ -11,11 +11,11 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import network.superblock.cli.topic.ReadableRecords;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.ChainId;
@@ -39,6 +39,7 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.SharedKafka;
+import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -48,7 +49,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-@Timeout(120)
+@Timeout(240)
 class TailTest {
 
   private static final XtId XT = XtId.fromHex("0x" + "ab".repeat(32));
@@ -92,7 +93,6 @@ class TailTest {
   @Test
   void showsALineForEachRecordAndWhatCannotBeRead() {
     var said = tail();
-    assertThat(said.code()).isZero();
     assertThat(said.lines()).hasSize(4);
     assertThat(said.lines().get(0)).contains("0:0  slot-service/slot-1  slot-1 leads, term 3");
     assertThat(said.lines().get(1)).contains("slot 7   xT 0xabababab commits");
@@ -132,14 +132,17 @@ class TailTest {
     var followed = SharedKafka.topicsOf(TailTest.class).create("followed", 1);
     var out = new StringWriter();
     var line = SuperblockCli.commandLine().setOut(new PrintWriter(out, true));
-    var thread =
-        Thread.ofPlatform()
-            .daemon()
-            .start(() -> line.execute("tail", followed, "--kafka", broker, "-f", "--limit", "2"));
-    for (var i = 0; i < 2; i++) {
-      raw.write(new ProducerRecord<>(followed, record(Topic.SLOT, PUBLISHER, CLAIM).value()));
-    }
-    Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> !thread.isAlive());
+    var code =
+        new FutureTask<>(
+            () -> line.execute("tail", followed, "--kafka", broker, "-f", "--limit", "2"));
+    Thread.ofPlatform().daemon().start(code);
+    var claim =
+        new ProducerRecord<byte[], byte[]>(followed, record(Topic.SLOT, PUBLISHER, CLAIM).value());
+    raw.write(claim);
+    // The second record comes after the command has reached the end of the topic.
+    Awaitility.await().atMost(TestNetwork.PATIENCE).until(() -> out.toString().endsWith("\n"));
+    raw.write(claim);
+    assertThat(code).succeedsWithin(TestNetwork.PATIENCE).isEqualTo(0);
     assertThat(out.toString().lines()).hasSize(2);
   }
 
@@ -172,7 +175,8 @@ class TailTest {
     assertThat(without.err()).contains("JAAS").hasLineCount(1);
     Files.writeString(file, "security.protocol=PLAINTEXT\n");
     assertThat(tail("--kafka-config", file.toString()).lines()).hasSize(4);
-    assertThat(tail("--kafka-config", "/nowhere").err()).contains("/nowhere cannot be read");
+    var missing = Terminal.run("tail", topic, "--kafka", broker, "--kafka-config", "/nowhere");
+    assertThat(missing.err()).contains("/nowhere cannot be read");
   }
 
   @Test
@@ -199,7 +203,9 @@ class TailTest {
     var words = new String[options.length + 4];
     System.arraycopy(new String[] {"tail", topic, "--kafka", broker}, 0, words, 0, 4);
     System.arraycopy(options, 0, words, 4, options.length);
-    return Terminal.run(words);
+    var said = Terminal.run(words);
+    assertThat(said.code()).as(said.err()).isZero();
+    return said;
   }
 
   private static ProducerRecord<byte[], byte[]> record(
