@@ -18,8 +18,8 @@ import network.superblock.ethereum.ChainId;
 final class AnvilNode implements AutoCloseable {
 
   private static final Pattern LISTENING = Pattern.compile("Listening on (127\\.0\\.0\\.1:\\d+)");
-  private static final Path PINNED =
-      Path.of("node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil");
+  // npm installs only the anvil of this platform here.
+  private static final Path PACKAGES = Path.of("../../contracts/node_modules/@foundry-rs");
 
   private final Process process;
   private final URI endpoint;
@@ -94,9 +94,11 @@ final class AnvilNode implements AutoCloseable {
     var path = System.getenv().getOrDefault("PATH", "");
     return Stream.concat(
             Stream.of(path.split(java.io.File.pathSeparator)).map(dir -> Path.of(dir, "anvil")),
-            Stream.of(PINNED))
+            Stream.of("linux-amd64", "linux-arm64", "darwin-amd64", "darwin-arm64")
+                .map(platform -> PACKAGES.resolve("anvil-" + platform + "/bin/anvil")))
         .filter(Files::isExecutable)
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException("no anvil: install Foundry or run npm ci"));
+        .orElseThrow(() ->
+            new IllegalStateException("no anvil: install Foundry or run npm ci in contracts/"));
   }
 }
