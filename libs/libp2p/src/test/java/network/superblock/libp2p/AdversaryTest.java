@@ -147,8 +147,8 @@ class AdversaryTest {
         () ->
             host.gossip().stats().toCompletableFuture().join().scores().getOrDefault(bad, 0.0)
                 < -5);
-    // Two are enough; each time that the score has decayed to the threshold one more is looked at.
-    assertThat(host.gossip().stats().toCompletableFuture().join().invalid()).isBetween(2L, 20L);
+    // Two are enough, and the score takes minutes to decay to the threshold again.
+    assertThat(host.gossip().stats().toCompletableFuture().join().invalid()).isEqualTo(2);
     assertHonestTrafficContinues();
   }
 

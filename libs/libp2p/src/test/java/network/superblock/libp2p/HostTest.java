@@ -26,6 +26,7 @@ import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.reqresp.RequestProtocol;
 import network.superblock.libp2p.reqresp.RequestResult;
+import network.superblock.libp2p.swarm.DialFailed;
 import network.superblock.libp2p.swarm.SwarmConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,15 +48,18 @@ class HostTest {
     var server = start();
     var client = connected(server);
     server.serve(ECHO, (_, request) -> Optional.of(request));
-    var answers =
-        IntStream.range(0, 500)
-            .mapToObj(
-                i -> client.request(server.peerId(), ECHO, ByteString.copyFromUtf8("request " + i)))
-            .map(stage -> stage.toCompletableFuture().join())
-            .toList();
-    for (var i = 0; i < 500; i++) {
-      assertThat(answers.get(i))
-          .isEqualTo(new RequestResult.Received(ByteString.copyFromUtf8("request " + i)));
+    // A server takes 100 requests at a time, and may still be closing those of the round before.
+    for (var round = 0; round < 10; round++) {
+      var requests =
+          IntStream.range(50 * round, 50 * (round + 1))
+              .mapToObj(i -> ByteString.copyFromUtf8("request " + i))
+              .toList();
+      var answers =
+          requests.stream()
+              .map(each -> client.request(server.peerId(), ECHO, each).toCompletableFuture())
+              .toList();
+      assertThat(answers.stream().map(CompletableFuture::join))
+          .containsExactlyElementsOf(requests.stream().map(RequestResult.Received::new).toList());
     }
   }
 
@@ -223,10 +227,9 @@ class HostTest {
   @Test
   void refusesToDialItself() {
     var host = start();
-    var other = start();
-    var self = other.addresses().getFirst().parts().subList(0, 2);
-    assertThatThrownBy(() -> other.dial(new Multiaddr(self)).toCompletableFuture().join())
-        .isInstanceOf(CompletionException.class);
+    var self = host.addresses().getFirst().parts().subList(0, 2);
+    assertThatThrownBy(() -> host.dial(new Multiaddr(self)).toCompletableFuture().join())
+        .hasCauseInstanceOf(DialFailed.class);
     assertThat(host.peers()).isEmpty();
   }
 

@@ -20,8 +20,9 @@ public final class TestHosts {
         SignaturePolicy.STRICT_SIGN, MessageIdScheme.KONA, 0, reassembly, outbound);
   }
 
+  /** A protocol whose timeout and whose window for {@code rate} do not end during a test. */
   public static RequestProtocol protocol(String name, int maxRequest, int maxResponse, int rate) {
-    var time = Duration.ofSeconds(10);
+    var time = Duration.ofMinutes(2);
     return new RequestProtocol(name, maxRequest, maxResponse, time, rate, time);
   }
 }

@@ -9,6 +9,7 @@ import static network.superblock.preconfirmation.Samples.signed;
 import static network.superblock.preconfirmation.Samples.txList;
 import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
@@ -172,7 +173,7 @@ class BadPeersTest {
       var number = i + 1;
       var told =
           honest.sdk().publish(blocks.get(i), txList(number)).handle((_, failure) -> failure);
-      assertThat(told.join()).as("nobody is there to hear").isNotNull();
+      assertThat(told.join()).hasCauseInstanceOf(SdkException.MissingPeer.class);
       eventually("kept", () -> honest.headNumber() == number);
     }
     var node = open(TestNode.start());
@@ -198,12 +199,14 @@ class BadPeersTest {
       for (var i = 0; i < 5; i++) {
         assertThat(
                 bad.request(node.id(), PROTOCOLS.head(), ByteString.copyFromUtf8("garbage " + i)))
-            .succeedsWithin(Duration.ofSeconds(30))
+            .succeedsWithin(Duration.ofMinutes(1))
             .isInstanceOf(RequestResult.Failed.class);
       }
       now.updateAndGet(time -> time.plusSeconds(10));
     }
-    assertThat(conductOf(node, bad.peerId())).isBetween(-10.0, -5.0);
+    assertThat(conductOf(node, bad.peerId()))
+        .as("the bound, decayed once")
+        .isCloseTo(-9, within(1e-9));
     now.updateAndGet(time -> time.plusSeconds(31));
     eventually("the ban", () -> !node.events(SdkEvent.PeerBanned.class).isEmpty());
     assertThat(node.events(SdkEvent.PeerBanned.class))

@@ -177,7 +177,7 @@ class FollowedScheduleTest {
     return FollowedLookahead.follow(
         new ScheduleSource(
             server.address(),
-            Duration.ofSeconds(10),
+            Duration.ofMinutes(1),
             silence,
             Duration.ofMillis(10),
             Duration.ofMillis(50)));

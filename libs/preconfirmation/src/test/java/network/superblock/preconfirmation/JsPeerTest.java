@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The whole node against js-libp2p, an implementation by other people: what both sides see are the
- * network's bytes. Left out only where there is no npm.
+ * network's bytes.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(120)
@@ -73,7 +73,7 @@ class JsPeerTest {
 
   @BeforeEach
   void join() {
-    node = TestNode.start();
+    node = TestNode.start(TestNode.patientConfig());
     node.node().host().dial(js.address()).toCompletableFuture().join();
     eventually("our mesh", () -> node.isMeshed(js.id()));
     for (var topic : List.of(PROTOCOLS.commitmentTopic(), PROTOCOLS.txListTopic())) {

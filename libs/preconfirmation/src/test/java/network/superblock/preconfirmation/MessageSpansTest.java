@@ -36,7 +36,7 @@ class MessageSpansTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger(SdkMetrics.class);
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
   private final TestNode a = TestNode.start();
-  private final TestNode b = TestNode.start().connect(a);
+  private final TestNode b = TestNode.start(TestNode.patientConfig()).connect(a);
 
   @BeforeEach
   void listen() {

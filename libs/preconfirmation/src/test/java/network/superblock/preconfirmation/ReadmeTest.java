@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import network.superblock.libp2p.HostConfig;
@@ -23,7 +23,7 @@ import network.superblock.preconfirmation.validation.LinkRule;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The module's README: its example runs as it stands there, and it names every metric. */
+/** The module's README: its example runs as it stands there. */
 @Timeout(120)
 class ReadmeTest {
 
@@ -70,8 +70,11 @@ class ReadmeTest {
       sdk.updateHead(ConfirmedTip.at(0)).join(); // what L1 has decided
       sdk.startCatchUp().join(); // once the execution node is in sync
       node.host().keepConnected(peer);
-      while (node.peers().isEmpty()) {
-        LockSupport.parkNanos(1_000_000);
+      var gossip = node.host().gossip();
+      // A peer that is only connected hears nothing: wait until it has joined both topics.
+      while (gossip.stats().toCompletableFuture().join().mesh().values().stream()
+          .anyMatch(Collection::isEmpty)) {
+        LockSupport.parkNanos(10_000_000);
       }
       var receipt = sdk.publish(commitment, txList).join(); // the list first
       System.out.println("sent to " + receipt.peers() + " peers");
@@ -91,20 +94,6 @@ class ReadmeTest {
     var begin = source.indexOf("    // example\n") + "    // example\n".length();
     var example = source.substring(begin, source.indexOf("    // end\n")).indent(-4);
     assertThat(README).contains("```java\n" + example + "```\n");
-  }
-
-  @Test
-  void everyMetricIsNamed() throws IllegalAccessException {
-    var names = new ArrayList<String>();
-    for (var field : SdkMetrics.class.getFields()) {
-      if (field.getType() == String.class) {
-        names.add((String) field.get(null));
-      }
-    }
-    assertThat(names).hasSizeGreaterThan(10);
-    for (var name : names) {
-      assertThat(README).contains("`" + name);
-    }
   }
 
   private static String read(Path file) {

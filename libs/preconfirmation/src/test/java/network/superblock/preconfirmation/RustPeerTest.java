@@ -6,7 +6,6 @@ import static network.superblock.preconfirmation.TestNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +31,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A peer that serves as the Rust nodes do: it reads requests strictly, serves eight in a window
- * (shorter here) and drops the rest without a word. A node that asks it for more than that, as it
- * may by accident, still learns everything.
+ * A peer that serves as the Rust nodes do: it reads requests strictly, serves eight in a window and
+ * drops the rest without a word. A node that asks it for more than that, as it may by accident,
+ * still learns everything. Here a window lasts twelve requests, so a slow node meets its end too.
  */
 @Timeout(120)
 class RustPeerTest {
 
-  private static final Duration WINDOW = Duration.ofMillis(500);
+  private static final int WINDOW = 12;
+  private static final int SERVED = 8;
   private static final int BLOCKS = 30;
   private static final int PAGE = 5;
 
@@ -56,11 +56,7 @@ class RustPeerTest {
           Identity.generate(),
           InstantSource.system());
   private final TestNode node =
-      TestNode.start(
-          TestNode.config(it -> {
-            it.maxCommitmentsPerPage = PAGE;
-            it.pace = new SdkConfig.RequestRate(1000, 8, WINDOW);
-          }));
+      TestNode.start(TestNode.config(it -> it.maxCommitmentsPerPage = PAGE));
 
   @AfterEach
   void stop() {
@@ -93,20 +89,16 @@ class RustPeerTest {
       RequestProtocol protocol,
       Function<String, Boolean> isStrict,
       Function<ByteString, ByteString> answer) {
+    var requests = new AtomicInteger();
     rust.serve(
-        new RequestProtocol(
-            protocol.name(),
-            protocol.maxRequest(),
-            protocol.maxResponse(),
-            protocol.timeout(),
-            8,
-            WINDOW),
+        protocol,
         (_, request) -> {
-          if (isStrict.apply(TestBytes.hex(request))) {
-            return Optional.of(answer.apply(request));
+          if (!isStrict.apply(TestBytes.hex(request))) {
+            strange.incrementAndGet();
+            return Optional.empty();
           }
-          strange.incrementAndGet();
-          return Optional.empty();
+          var isServed = requests.getAndIncrement() % WINDOW < SERVED;
+          return isServed ? Optional.of(answer.apply(request)) : Optional.empty();
         });
   }
 

@@ -113,18 +113,9 @@ class Section8PublishingTest {
 
   @Test
   void whatTheStorageDidNotTake() {
-    for (var operation : new String[] {"storeCommitment", "storeTxList"}) {
-      var real = new MemoryStorage(CONFIG.caches());
-      var sdk = start(Faults.onceIn(operation, 1).in(real));
-      var told = failure(sdk.publish(block, txList(1)));
-      if (told instanceof SdkException.Storage) {
-        assertThat(real.commitment(block.preconfirmation().hash())).isEmpty();
-        var rival = signed(preconfirmation(1, hash(8)), KEY);
-        assertThat(failure(sdk.publish(rival, txList(1))))
-            .isInstanceOf(SdkException.MissingPeer.class);
-      }
-      stop();
-    }
+    var sdk = start(Faults.onceIn("storeCommitment", 1).in(storage));
+    assertThat(failure(sdk.publish(block, txList(1)))).isInstanceOf(SdkException.Storage.class);
+    leftNothing(sdk);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static network.superblock.preconfirmation.Samples.chain;
 import static network.superblock.preconfirmation.Samples.txList;
 import static network.superblock.preconfirmation.TestNode.eventually;
 
-import java.time.Duration;
 import java.util.Optional;
 import network.superblock.preconfirmation.storage.Faults;
 import network.superblock.preconfirmation.storage.KnownCommitment;
@@ -35,18 +34,8 @@ class SmallPagesTest {
   /** What gossip may be about to bring is left to it for a while; what catch-up named is not. */
   @Test
   void asksForTheLastPagesListsAtOnce() {
-    var usual = TestNode.config().timeouts();
-    var hour = Duration.ofHours(1);
-    var patient =
-        new SdkConfig.Timeouts(
-            usual.request(),
-            usual.bootstrap(),
-            hour,
-            hour,
-            usual.publishRetry(),
-            usual.publishAttempts());
     try (var peer = TestNode.start();
-        var node = TestNode.start(TestNode.config(it -> it.timeouts = patient))) {
+        var node = TestNode.start(TestNode.patientConfig())) {
       fill(peer);
       node.connect(peer).sdk().startCatchUp().join();
       eventually("the head", () -> node.headNumber() == LENGTH);

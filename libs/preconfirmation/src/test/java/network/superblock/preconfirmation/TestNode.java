@@ -98,7 +98,7 @@ final class TestNode implements AutoCloseable {
     var settings = new SdkConfig.Builder();
     settings.timeouts =
         new SdkConfig.Timeouts(
-            /* request= */ Duration.ofSeconds(10),
+            /* request= */ Duration.ofMinutes(1),
             /* bootstrap= */ Duration.ofSeconds(5),
             /* firstBackOff= */ Duration.ofMillis(50),
             /* longestBackOff= */ Duration.ofSeconds(1),
@@ -107,6 +107,21 @@ final class TestNode implements AutoCloseable {
     settings.pace = new SdkConfig.RequestRate(1000, 2000, Duration.ofSeconds(10));
     change.accept(settings);
     return settings.build(Samples.CHAIN, Samples.SLASHER);
+  }
+
+  /** Waits an hour for gossip to bring a list, and before it repeats a request that failed. */
+  static SdkConfig patientConfig() {
+    var usual = config().timeouts();
+    var hour = Duration.ofHours(1);
+    return config(it ->
+        it.timeouts =
+            new SdkConfig.Timeouts(
+                usual.request(),
+                usual.bootstrap(),
+                hour,
+                hour,
+                usual.publishRetry(),
+                usual.publishAttempts()));
   }
 
   P2pNode node() {

@@ -47,7 +47,7 @@ class TwoNodesTest {
   @Test
   void gossipsBothKindsAndAnswersAllThreeRequests() {
     var a = start(TestNode.config());
-    var b = start(TestNode.config()).connect(a);
+    var b = start(TestNode.patientConfig()).connect(a);
     var block = chain(1).getFirst();
     var receipt = a.sdk().publish(block, txList(1)).join();
     assertThat(receipt.peers()).isEqualTo(1);
@@ -144,6 +144,8 @@ class TwoNodesTest {
     var b = start(TestNode.config()).connect(a);
     a.sdk().publish(chain(1).getFirst(), txList(1)).join();
     assertThat(b.sdk().requestHead(a.id()).join().blockNumber()).isEqualTo(UInt256.of(1));
+    eventually(
+        "its description", () -> b.node().host().peers().getFirst().description().isPresent());
     a.sdk().close();
     assertThatThrownBy(() -> b.sdk().requestHead(a.id()).join())
         .hasCauseInstanceOf(SdkException.Network.class);
@@ -165,7 +167,7 @@ class TwoNodesTest {
     b.sdk().startCatchUp().join();
     eventually("live", () -> b.sdk().status() instanceof HeadSyncStatus.Live);
     var blocks = chain(2);
-    refuses(a, () -> a.sdk().publish(blocks.get(0), txList(1)), "too_late");
+    refuses(() -> a.sdk().publish(blocks.get(0), txList(1)), "too_late");
     now.set(Instant.ofEpochSecond(Samples.WINDOW_END - 1));
     a.sdk().publish(blocks.get(1), txList(2)).join();
     eventually("the next, and what it stands on", () -> b.headNumber() == 2);
@@ -180,13 +182,13 @@ class TwoNodesTest {
     var a = start(TestNode.config());
     var b = start(TestNode.config()).connect(a);
     var block = preconfirmation(1, Samples.GENESIS);
-    refuses(a, () -> a.sdk().publish(signed(block, Samples.KEY), txList(2)), "mismatch");
-    refuses(a, () -> a.sdk().publish(signed(block, Samples.OTHER_KEY)), "wrong_slot_signer");
+    refuses(() -> a.sdk().publish(signed(block, Samples.KEY), txList(2)), "mismatch");
+    refuses(() -> a.sdk().publish(signed(block, Samples.OTHER_KEY)), "wrong_slot_signer");
     var orphan = preconfirmation(5, Samples.hash(5));
-    refuses(a, () -> a.sdk().publish(signed(orphan, Samples.KEY)), "missing_parent");
+    refuses(() -> a.sdk().publish(signed(orphan, Samples.KEY)), "missing_parent");
     a.sdk().publish(signed(block, Samples.KEY), txList(1)).join();
     var rival = preconfirmation(1, Samples.hash(8));
-    refuses(a, () -> a.sdk().publish(signed(rival, Samples.KEY)), "equivocation");
+    refuses(() -> a.sdk().publish(signed(rival, Samples.KEY)), "equivocation");
     eventually("the good one", () -> b.headNumber() == 1);
     assertThat(b.events(SdkEvent.Refused.class)).isEmpty();
     assertThat(a.sdk().storage().evidence(10)).hasSize(1);
@@ -287,7 +289,7 @@ class TwoNodesTest {
     assertThat(a.sdk().storage().commitments(UInt256.ZERO, 10))
         .extracting(KnownCommitment::blockNumber)
         .containsExactly(UInt256.of(3), UInt256.of(4), UInt256.of(5));
-    refuses(a, () -> a.sdk().publish(blocks.get(1)), "stale");
+    refuses(() -> a.sdk().publish(blocks.get(1)), "stale");
     assertThat(a.sdk().storage().txList(txList(1).hash())).isEmpty();
     assertThat(a.sdk().storage().txList(txList(4).hash())).isPresent();
   }
@@ -323,9 +325,7 @@ class TwoNodesTest {
     eventually("kept", () -> node.headNumber() == number);
   }
 
-  private static void refuses(
-      TestNode node, Supplier<CompletableFuture<PublishReceipt>> publish, String reason) {
-    assertThat(node.sdk().status()).isNotNull();
+  private static void refuses(Supplier<CompletableFuture<PublishReceipt>> publish, String reason) {
     assertThatThrownBy(() -> publish.get().join())
         .cause()
         .isInstanceOfSatisfying(

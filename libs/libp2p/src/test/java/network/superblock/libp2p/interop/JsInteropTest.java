@@ -2,9 +2,9 @@ package network.superblock.libp2p.interop;
 
 import static network.superblock.libp2p.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -25,6 +25,7 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.peer.Sha256;
 import network.superblock.libp2p.reqresp.RequestProtocol;
 import network.superblock.libp2p.reqresp.RequestResult;
+import network.superblock.libp2p.swarm.DialFailed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,7 +95,9 @@ class JsInteropTest {
     var host = start(SignaturePolicy.STRICT_SIGN);
     var stranger = js.address().parts().subList(0, 2);
     var wrong = new Multiaddr(stranger).withPeerId(Identity.generate().peerId());
-    assertThat(host.dial(wrong).toCompletableFuture()).failsWithin(Duration.ofSeconds(20));
+    assertThatThrownBy(() -> host.dial(wrong).toCompletableFuture().join())
+        .hasCauseInstanceOf(DialFailed.class);
+    assertThat(host.peers()).isEmpty();
   }
 
   @Test

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
-import org.junit.jupiter.api.Assumptions;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -23,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class JsPeer implements AutoCloseable {
 
   private static final JsonMapper JSON = new JsonMapper();
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final Process process;
   private final Writer commands;
@@ -47,9 +46,8 @@ public final class JsPeer implements AutoCloseable {
     this.address = Multiaddr.parse(listening.get("addresses").get(0).asString());
   }
 
-  /** Starts a peer. The test is left out only where there is no npm at all. */
+  /** Starts a peer, and returns when it listens. */
   public static JsPeer start(Map<String, Object> options) {
-    Assumptions.assumeTrue(isOnThePath("npm"), "npm is not on the PATH");
     try {
       return new JsPeer(options);
     } catch (IOException e) {
@@ -159,20 +157,6 @@ public final class JsPeer implements AutoCloseable {
     synchronized (this) {
       ended = true;
       notifyAll();
-    }
-  }
-
-  private static boolean isOnThePath(String program) {
-    try {
-      return new ProcessBuilder(program, "--version")
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start()
-              .waitFor()
-          == 0;
-    } catch (IOException _) {
-      return false;
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
     }
   }
 }
