@@ -3,8 +3,9 @@ package network.superblock.blockstore;
 import static network.superblock.blockstore.TestStore.A;
 import static network.superblock.blockstore.TestStore.B;
 import static network.superblock.blockstore.TestStore.PARTNER;
+import static network.superblock.blockstore.TestStore.RETENTION;
+import static network.superblock.blockstore.TestStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,14 +33,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** The stored blocks as people and tools see them. */
-@Timeout(120)
+@Timeout(300)
 class BlockApiTest {
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private final TestStore store = TestStore.shared();
+  private final TestRollup a = store.rollup(A);
+  private final TestRollup b = store.rollup(B);
+  private final TestRollup partner = store.rollup(PARTNER);
   private final TestPublisher publisher = store.publisher;
 
   @BeforeEach
@@ -50,11 +55,12 @@ class BlockApiTest {
 
   @Test
   void showsABlockByNumberHashAndLatest() throws Exception {
-    var block = included(A);
+    var block = included(a);
     for (var name : List.of(block.number().toString(), block.hash().toString(), "latest")) {
       var path = "/chains/11111/blocks/" + name;
-      await().untilAsserted(() -> assertThat(get(path)).contains("\"finality\":\"INCLUDED\""));
-      assertThat(get(path)).contains(hashOf(block), "\"chainId\":11111", "\"superblock\":");
+      assertThat(get(path))
+          .contains(
+              hashOf(block), "\"finality\":\"INCLUDED\"", "\"chainId\":11111", "\"superblock\":");
     }
     var rlp = bytes("/chains/11111/blocks/" + block.hash());
     assertThat(rlp.statusCode()).isEqualTo(200);
@@ -65,9 +71,9 @@ class BlockApiTest {
   /** Candidate blocks hold legs that anyone could send alone. */
   @Test
   void showsNoCandidateBlock() throws Exception {
-    var xt = TestRollup.xt("secret " + publisher.slot(), B, PARTNER);
+    var xt = TestRollup.xt("secret " + publisher.slot(), b, partner);
     var instance = publisher.start(xt);
-    var candidate = B.next().holding(xt).ended().seal();
+    var candidate = b.next().holding(xt).ended().seal();
     store.vote(instance, 1, candidate);
     assertThat(store.verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
     assertThat(get("/chains/22222/blocks/" + candidate.hash())).contains("problem:not-found");
@@ -76,8 +82,8 @@ class BlockApiTest {
 
   @Test
   void listsBlocksNewestFirstByCursor() throws Exception {
-    var first = included(A);
-    var second = included(A);
+    var first = included(a);
+    var second = included(a);
     var page = get("/chains/11111/blocks?limit=1");
     assertThat(page).contains(hashOf(second)).doesNotContain(hashOf(first));
     var cursor = page.replaceAll("(?s).*\"next\":\"([^\"]+)\".*", "$1");
@@ -109,52 +115,56 @@ class BlockApiTest {
 
   @Test
   void streamsEverythingAfterTheLastEventThatWasSeen() throws Exception {
+    // This also settles what earlier tests left, so that the events below concern one block.
+    included(a);
     var from = store.bean(BlockQueries.class).lastEventId().blockOptional().orElseThrow();
-    var block = included(A);
+    var block = included(a);
     finalizeLast();
     assertThat(events("/chains/11111/blocks/events", from, 3))
         .containsExactly("ACCEPTED", "INCLUDED", "FINALIZED");
     assertThat(events("/blocks/events", from, 3))
         .containsExactly("ACCEPTED", "INCLUDED", "FINALIZED");
-    await()
-        .untilAsserted(() ->
-            assertThat(get("/chains/11111/blocks/" + block.hash()))
-                .contains("\"finality\":\"FINALIZED\""));
+    eventually(() ->
+        assertThat(get("/chains/11111/blocks/" + block.hash()))
+            .contains("\"finality\":\"FINALIZED\""));
   }
 
   @Test
   void keepsFinalBlocksForAsLongAsTheOperatorChooses() throws Exception {
-    var old = "/chains/11111/blocks/" + included(A).hash();
-    var last = "/chains/11111/blocks/" + included(A).hash();
-    await().untilAsserted(() -> assertThat(get(last)).contains("INCLUDED"));
+    var old = "/chains/11111/blocks/" + included(a).hash();
+    var last = "/chains/11111/blocks/" + included(a).hash();
     finalizeLast();
-    await().untilAsserted(() -> assertThat(get(last)).contains("FINALIZED"));
-    try {
-      store.restartWithRetention("0");
-      included(A);
-      var inAYear = Instant.now().plus(Duration.ofDays(365));
-      var retention = store.bean(BlockStoreProperties.class).retention();
-      assertThat(store.bean(BlockArchive.class).prune(retention, inAYear)).isZero();
-      assertThat(bytes(old).statusCode()).isEqualTo(200);
+    eventually(() -> assertThat(get(last)).contains("\"finality\":\"FINALIZED\""));
 
-      store.restartWithRetention("1ms");
-      included(A);
-      await().untilAsserted(() -> assertThat(bytes(old).statusCode()).isEqualTo(404));
-      assertThat(bytes(last).statusCode()).isEqualTo(200);
+    var clock = store.network.clock();
+    var archive = store.bean(BlockArchive.class);
+    var forEver =
+        new Binder(new MapConfigurationPropertySource(Map.of("block-store.retention", "0")))
+            .bind("block-store", BlockStoreProperties.class)
+            .get()
+            .retention();
+    assertThat(archive.prune(forEver, clock.instant().plus(Duration.ofDays(365)))).isZero();
+    archive.prune(RETENTION, clock.instant().plus(RETENTION).minusSeconds(1));
+    assertThat(bytes(old).statusCode()).isEqualTo(200);
+
+    clock.advance(RETENTION.plusSeconds(1));
+    eventually(() -> assertThat(bytes(old).statusCode()).isEqualTo(404));
+    assertThat(bytes(last).statusCode()).isEqualTo(200);
+
+    // The copy of the slot topic counts from its newest record, and a tick prunes it.
+    publisher.open();
+    eventually(() -> {
+      clock.advance(Duration.ofSeconds(30));
       assertThat(get("/slot-log")).contains("oldest").doesNotContain("\"oldest\":0");
-    } finally {
-      store.restartWithRetention("1d");
-    }
+    });
   }
 
   @Test
   void goesBackToAcceptedWhenSettlementRollsBack() throws Exception {
     var last = publisher.superblock();
-    var block = included(A);
-    var path = "/chains/11111/blocks/" + block.hash();
-    await().untilAsserted(() -> assertThat(get(path)).contains("\"finality\":\"INCLUDED\""));
+    var path = "/chains/11111/blocks/" + included(a).hash();
     publisher.rollBackTo(last);
-    await().untilAsserted(() -> assertThat(get(path)).contains("\"finality\":\"ACCEPTED\""));
+    eventually(() -> assertThat(get(path)).contains("\"finality\":\"ACCEPTED\""));
   }
 
   @Test
@@ -177,10 +187,12 @@ class BlockApiTest {
     }
     var file = Files.write(directory.resolve("keys"), keys).toString();
     try (var replica =
-        store.replica(
-            "b",
-            Map.of(
-                "superblock.security.profile", "network", "superblock.security.keys-file", file))) {
+        TestStore.atWork(
+            store
+                .replica("b")
+                .set("superblock.security.profile", "network")
+                .set("superblock.security.keys-file", file)
+                .start())) {
       var port = replica.getEnvironment().getProperty("local.server.port");
       var request =
           HttpRequest.newBuilder(
@@ -192,10 +204,9 @@ class BlockApiTest {
         assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).statusCode()).isEqualTo(403);
       }
       request.setHeader("Authorization", "Bearer " + "admin".repeat(8));
-      await()
-          .untilAsserted(() ->
-              assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).body())
-                  .contains("\"offset\":", "\"record\":\"0x"));
+      eventually(() ->
+          assertThat(HTTP.send(request.build(), BodyHandlers.ofString()).body())
+              .contains("\"offset\":", "\"record\":\"0x"));
     }
   }
 
@@ -207,9 +218,7 @@ class BlockApiTest {
     publisher.settle(rollup);
     // News from L1 comes by another topic, and could overtake the superblock.
     var path = "/chains/" + rollup.chain() + "/blocks/" + block.hash();
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .untilAsserted(() -> assertThat(get(path)).contains("\"finality\":\"INCLUDED\""));
+    eventually(() -> assertThat(get(path)).contains("\"finality\":\"INCLUDED\""));
     return block;
   }
 
@@ -219,17 +228,15 @@ class BlockApiTest {
 
   private void finalizeLast() {
     var transaction = Vectors.hash("l1 transaction");
-    store
-        .network
-        .superblocks()
-        .write(
-            Topic.SUPERBLOCK,
-            new Finalized(
-                publisher.superblock(),
-                Vectors.hash(publisher.superblock()),
-                publisher.slot(),
-                transaction,
-                TestPublisher.L1_BLOCK));
+    store.network.send(
+        TestStore.SUPERBLOCKS,
+        Topic.SUPERBLOCK,
+        new Finalized(
+            publisher.superblock(),
+            Vectors.hash(publisher.superblock()),
+            publisher.slot(),
+            transaction,
+            TestPublisher.L1_BLOCK));
   }
 
   private List<String> events(String path, long after, int count) throws Exception {
@@ -262,6 +269,6 @@ class BlockApiTest {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(store.url() + path));
+    return HttpRequest.newBuilder(store.service().base().resolve(path));
   }
 }

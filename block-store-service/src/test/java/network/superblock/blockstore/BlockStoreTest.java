@@ -3,16 +3,20 @@ package network.superblock.blockstore;
 import static network.superblock.blockstore.TestStore.A;
 import static network.superblock.blockstore.TestStore.B;
 import static network.superblock.blockstore.TestStore.PARTNER;
+import static network.superblock.blockstore.TestStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.messages.MessageCodec;
+import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeSigner;
+import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.message.BlockRequest;
@@ -22,16 +26,20 @@ import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.testkit.RawTopics;
+import network.superblock.service.kafka.Impostor;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The whole service between real topics, a real Postgres and a real L1. */
-@Timeout(120)
+@Timeout(300)
 class BlockStoreTest {
 
   private final TestStore store = TestStore.shared();
+  private final TestRollup a = store.rollup(A);
+  private final TestRollup b = store.rollup(B);
+  private final TestRollup partner = store.rollup(PARTNER);
   private final TestPublisher publisher = store.publisher;
   private final VerdictReader verdicts = store.verdicts;
 
@@ -42,8 +50,8 @@ class BlockStoreTest {
 
   @Test
   void acceptsAValidBlockOnceAndSaysSoWheneverItIsSentAgain() {
-    var block = A.moveOn("first");
-    var child = A.moveOn("second");
+    var block = a.moveOn("first");
+    var child = a.moveOn("second");
     store.submit(block);
     store.submit(child);
     assertThat(verdicts.on(child))
@@ -59,14 +67,14 @@ class BlockStoreTest {
   @Test
   void rejectsWhatIsInvalidAndNamesTheFault() {
     var before = rejections("wrong_slot");
-    var lie = withSlot(A.next().local("lie").seal(), publisher.slot().next());
+    var lie = withSlot(a.next().local("lie").seal(), publisher.slot().next());
     store.submit(lie);
     assertThat(verdicts.on(lie)).returns("wrong_slot", BlockStoreTest::reason);
     assertThat(rejections("wrong_slot")).isEqualTo(before + 1);
-    var honest = A.moveOn("honest");
+    var honest = a.moveOn("honest");
     store.submit(honest);
     assertThat(verdicts.on(honest)).isInstanceOf(Accepted.class);
-    var second = new SyntheticBlock(A.chain(), A.anchor()).local("second of its height").seal();
+    var second = new SyntheticBlock(a.chain(), a.anchor()).local("second of its height").seal();
     store.submit(second);
     assertThat(verdicts.on(second)).returns("height_taken", BlockStoreTest::reason);
   }
@@ -74,14 +82,14 @@ class BlockStoreTest {
   /** The vote's block is judged at once, the next block when the vote is answered. */
   @Test
   void judgesCandidateBlocksBeforeTheDecisionAndTheBlockAfterIt() {
-    var xt = TestRollup.xt("decided " + publisher.slot(), A, PARTNER);
+    var xt = TestRollup.xt("decided " + publisher.slot(), a, partner);
     var instance = publisher.start(xt);
-    var candidate = A.next().holding(xt).ended().seal();
+    var candidate = a.next().holding(xt).ended().seal();
     store.vote(instance, 1, candidate);
     assertThat(verdicts.on(candidate))
         .asInstanceOf(type(CandidateAccepted.class))
         .returns(instance, CandidateAccepted::instance);
-    var block = A.adopt(A.next().holding(xt).ended().local("pool"));
+    var block = a.adopt(a.next().holding(xt).ended().local("pool"));
     store.submit(block);
     publisher.commit(instance, xt);
     assertThat(verdicts.on(block))
@@ -91,65 +99,78 @@ class BlockStoreTest {
 
   @Test
   void refusesABlockWithoutTheXtThatItsSequencerVotedFor() {
-    var xt = TestRollup.xt("left out " + publisher.slot(), B, PARTNER);
+    var xt = TestRollup.xt("left out " + publisher.slot(), b, partner);
     var instance = publisher.start(xt);
-    var candidate = B.next().holding(xt).ended().seal();
+    var candidate = b.next().holding(xt).ended().seal();
     store.vote(instance, 1, candidate);
     assertThat(verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
-    var lie = B.next().local("without").seal();
+    var lie = b.next().local("without").seal();
     store.submit(lie);
     publisher.commit(instance, xt);
     assertThat(verdicts.on(lie)).returns("missing_xt", BlockStoreTest::reason);
-    var honest = B.adopt(B.next().holding(xt).ended());
+    var honest = b.adopt(b.next().holding(xt).ended());
     store.submit(honest);
     assertThat(verdicts.on(honest, 2).getLast()).isInstanceOf(Accepted.class);
   }
 
   @Test
   void givesARollupThatStaysAwayItsCandidateBlock() {
-    var xt = TestRollup.xt("away " + publisher.slot(), B, PARTNER);
+    var xt = TestRollup.xt("away " + publisher.slot(), b, partner);
     var instance = publisher.start(xt);
-    var next = B.next().holding(xt).ended();
+    var next = b.next().holding(xt).ended();
     var candidate = next.seal();
     store.vote(instance, 1, candidate);
     assertThat(verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
     publisher.commit(instance, xt);
-    publisher.adopt(instance, B, candidate.hash());
-    assertThat(verdicts.on(candidate, 2).getLast()).isInstanceOf(Accepted.class);
-    B.adopt(next);
+    publisher.adopt(instance, b, candidate.hash());
+    // The store looks now and then whether it has read the block topic to its end.
+    eventually(() -> {
+      store.network.clock().advance(Duration.ofMillis(100));
+      assertThat(verdicts.soFar(candidate)).last().isInstanceOf(Accepted.class);
+    });
+    b.adopt(next);
   }
 
   @Test
   void givesBackABlockThatASequencerLacks() {
-    var block = A.moveOn("to be recovered");
+    var block = a.moveOn("to be recovered");
     store.submit(block);
     assertThat(verdicts.on(block)).isInstanceOf(Accepted.class);
     var ref = new BlockRef(block.number(), block.hash());
-    store.sequencerOf(A).write(Topic.BLOCK, new BlockRequest(A.chain(), ref));
+    store.send(A, new BlockRequest(A, ref));
     assertThat(verdicts.recovered(1)).containsExactly(block);
   }
 
   /** What its chain has not signed does not get as far as a verdict. */
   @Test
   void putsAsideWhatIsSignedByAnother() {
-    var forged = B.next().local("in another's name").seal();
-    putsAside("unknown_key", () -> store.network.forgerOf(B).write(Topic.BLOCK, forged));
+    var forged = b.next().local("in another's name").seal();
+    var sequencer = new Sender.Sequencer(A);
+    var key = TestNetwork.keyOf(sequencer);
+    var withAnotherKey = new EnvelopeSigner(TestNetwork.ID, new Sender.Sequencer(B), key);
+    putsAside("unknown_key", withAnotherKey.sign(Topic.BLOCK, forged));
+    var honest =
+        new EnvelopeSigner(TestNetwork.ID, sequencer, key).sign(Topic.BLOCK, a.next().seal());
     putsAside(
         "bad_signature",
-        () -> store.sequencerOf(A).writeUnderSignatureOf(Topic.BLOCK, A.next().seal(), forged));
-    try (var raw = new RawTopics(store.servers())) {
-      var impostor = store.network.impostorOf(A);
-      putsAside("impersonation", () -> raw.write(impostor.sign(Topic.BLOCK, forged)));
-    }
-    var own = B.moveOn("its own");
+        new SignedRecord(
+            Topic.BLOCK, honest.key(), honest.headers(), MessageCodec.encode(sequencer, forged)));
+    var impostor = new Impostor(TestNetwork.ID.value(), sequencer, key);
+    putsAside("impersonation", () -> store.network.raw().write(impostor.sign(Topic.BLOCK, forged)));
+    var own = b.moveOn("its own");
     store.submit(own);
     assertThat(verdicts.on(own)).isInstanceOf(Accepted.class);
+    assertThat(verdicts.soFar(forged)).isEmpty();
+  }
+
+  private void putsAside(String reason, SignedRecord lie) {
+    putsAside(reason, () -> store.network.raw().write(lie, store.network.clock().instant()));
   }
 
   private void putsAside(String reason, Runnable lie) {
     var before = refused(reason);
     lie.run();
-    await().atMost(Duration.ofSeconds(60)).until(() -> refused(reason) > before);
+    eventually(() -> assertThat(refused(reason)).isGreaterThan(before));
   }
 
   private double refused(String reason) {

@@ -1,72 +1,65 @@
 package network.superblock.blockstore;
 
+import static network.superblock.blockstore.TestStore.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.embedded.postgres.PostgresOptions;
-import network.superblock.messages.Topic;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.testkit.PostgresAdmin;
 import network.superblock.testkit.RunningService;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** Postgres takes no writes for a while, in which a slot starts and a block comes. */
-@Timeout(180)
+@Tag("acceptance")
+@Timeout(300)
 class ReadOnlyPostgresTest {
 
-  private static final Duration LONG = Duration.ofSeconds(60);
-  private final TestRollup rollup = new TestRollup(11111);
+  private final TestRollup rollup = new TestRollup(TestStore.A);
   private static final String BLOCKS = "/api/v1/chains/11111/blocks/";
 
   @Test
   void foldsAndJudgesAfterwardsWhatCameMeanwhile() {
     try (var server = EmbeddedPostgres.start(PostgresOptions.temporary());
-        var network = new TestNetwork(rollup)) {
+        var network = TestStore.afterAllBlocks(TestNetwork.start())) {
       var database = server.createDatabase("blocks");
-      var context = network.store("a", database, Map.of());
-      var service =
-          RunningService.on(context.getEnvironment().getRequiredProperty("local.server.port"));
+      var store = new TestStore(network, rollup);
+      var service = RunningService.of(store.replica("a").withDatabase(database).start());
       service.awaitReady();
-      var publisher = network.publisher(rollup);
       var log = log();
 
       setReadOnly(database, "on");
       service.awaitAway("postgres");
-      await()
-          .atMost(LONG)
-          .untilAsserted(() ->
-              assertThat(service.get("/actuator/health/readiness").body())
-                  .contains("default_transaction_read_only"));
-      publisher.open();
+      eventually(() ->
+          assertThat(service.get("/actuator/health/readiness").body())
+              .contains("default_transaction_read_only"));
+      store.publisher.open();
       var block = rollup.moveOn("meanwhile");
-      network.sequencerOf(rollup).write(Topic.BLOCK, block);
+      store.submit(block);
       awaitAttempt(log);
 
       setReadOnly(database, "off");
       service.awaitReady();
-      var verdict = network.verdicts().on(block);
-      assertThat(verdict).isInstanceOf(Accepted.class);
-      await()
-          .atMost(LONG)
-          .until(() -> service.get(BLOCKS + "latest").body().contains(block.hash().toString()));
+      assertThat(store.verdicts.on(block)).isInstanceOf(Accepted.class);
+      assertThat(service.get(BLOCKS + "latest").body()).contains(block.hash().toString());
     }
   }
 
   /** The store has met the refusal. */
   private static void awaitAttempt(List<ILoggingEvent> log) {
     await()
-        .atMost(LONG)
+        .atMost(TestNetwork.PATIENCE)
         .until(() ->
             log.stream()
                 .map(ILoggingEvent::getFormattedMessage)

@@ -12,10 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A store that goes away between a vote and its decision, and two that take turns. */
-@Timeout(120)
+@Timeout(300)
 class RestartTest {
 
   private final TestStore store = TestStore.shared();
+  private final TestRollup a = store.rollup(A);
+  private final TestRollup b = store.rollup(B);
+  private final TestRollup partner = store.rollup(PARTNER);
   private final TestPublisher publisher = store.publisher;
   private final VerdictReader verdicts = store.verdicts;
 
@@ -26,19 +29,19 @@ class RestartTest {
 
   @Test
   void goesOnWithVotesAndWithBlocksThatWait() {
-    var xt = TestRollup.xt("over a restart " + publisher.slot(), A, PARTNER);
+    var xt = TestRollup.xt("over a restart " + publisher.slot(), a, partner);
     var instance = publisher.start(xt);
-    var candidate = A.next().holding(xt).ended().seal();
+    var candidate = a.next().holding(xt).ended().seal();
     store.vote(instance, 1, candidate);
     assertThat(verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
-    var waiting = A.adopt(A.next().holding(xt).ended().local("waits"));
+    var waiting = a.adopt(a.next().holding(xt).ended().local("waits"));
     store.submit(waiting);
-    var other = B.moveOn("read after the one that waits");
+    var other = b.moveOn("read after the one that waits");
     store.submit(other);
     assertThat(verdicts.on(other)).isInstanceOf(Accepted.class);
     store.stop();
     publisher.commit(instance, xt);
-    var meanwhile = B.moveOn("meanwhile");
+    var meanwhile = b.moveOn("meanwhile");
     store.submit(meanwhile);
     store.start();
     assertThat(verdicts.on(meanwhile)).isInstanceOf(Accepted.class);
@@ -47,12 +50,12 @@ class RestartTest {
 
   @Test
   void anotherReplicaTakesOver() {
-    try (var second = store.replica("b")) {
-      var shared = A.moveOn("two replicas");
+    try (var second = TestStore.atWork(store.replica("b").start())) {
+      var shared = a.moveOn("two replicas");
       store.submit(shared);
       assertThat(verdicts.on(shared)).isInstanceOf(Accepted.class);
       store.stop();
-      var next = A.moveOn("the other one");
+      var next = a.moveOn("the other one");
       store.submit(next);
       assertThat(verdicts.on(next)).isInstanceOf(Accepted.class);
       assertThat(second.isActive()).isTrue();

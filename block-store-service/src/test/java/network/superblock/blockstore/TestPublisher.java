@@ -41,12 +41,13 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.TestNetwork;
 
 /** The publisher as its log shows it: a test says what it decides. */
 final class TestPublisher {
 
   static final SlotSchedule SCHEDULE = SyntheticBlock.SCHEDULE;
-  static final Hash32 GENESIS = Vectors.hash("genesis superblock");
+  static final Hash32 GENESIS = TestNetwork.GENESIS_HASH;
   static final L1BlockRef L1_BLOCK = new L1BlockRef(12, Vectors.hash("l1 block"));
 
   private final Consumer<SlotRecord> log;

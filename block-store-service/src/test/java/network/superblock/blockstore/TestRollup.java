@@ -18,9 +18,9 @@ final class TestRollup {
   private final Address mailbox;
   private ChainHead head;
 
-  TestRollup(long chain) {
+  TestRollup(ChainId chain) {
     this(
-        new ChainId(chain),
+        chain,
         new ChainHead(
             new BlockNumber(0),
             Vectors.hash("genesis of " + chain),

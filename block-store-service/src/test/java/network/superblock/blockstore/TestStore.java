@@ -1,111 +1,160 @@
 package network.superblock.blockstore;
 
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import network.superblock.embedded.postgres.PostgresDatabase;
+import java.util.List;
+import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.testkit.SharedPostgres;
-import network.superblock.testkit.WrongClock;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.service.lifecycle.ServiceTasks;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.ServiceBuilder;
+import network.superblock.testkit.TestL1;
+import network.superblock.testkit.TestNetwork;
+import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** One block store at work for all tests of the JVM. Each test opens slots after those before. */
+/**
+ * A block store in a {@link TestNetwork}, with an L1 that registers its rollups and a publisher.
+ */
 final class TestStore {
 
-  static final TestRollup A = new TestRollup(11111);
-  static final TestRollup B = new TestRollup(22222);
+  static final ChainId A = new ChainId(11111);
+  static final ChainId B = new ChainId(22222);
 
   /** Takes part in xTs and is away: what it owes is nobody's concern here. */
-  static final TestRollup PARTNER = new TestRollup(33333);
+  static final ChainId PARTNER = new ChainId(33333);
 
-  private static final Map<String, String> SETTINGS = Map.of("block-store.retention", "1d");
+  static final Sender SUPERBLOCKS = new Sender.Publisher(Role.SUPERBLOCK_SERVICE, "a");
+  static final Duration RETENTION = Duration.ofHours(1);
 
-  private static final class Holder {
-    static final TestStore STORE = new TestStore();
-  }
+  private static final Sender SLOTS = new Sender.Publisher(Role.SLOT_SERVICE, "a");
+  private static final Term TERM = new Term(1);
+  private static @Nullable TestStore shared;
 
   final TestNetwork network;
+  final TestL1 l1;
   final TestPublisher publisher;
   final VerdictReader verdicts;
-  private final PostgresDatabase database = SharedPostgres.databaseOf(TestStore.class);
-  private final Map<ChainId, TestSender> sequencers = new HashMap<>();
-  private ConfigurableApplicationContext context;
+  private final List<TestRollup> rollups;
+  private @Nullable ConfigurableApplicationContext context;
 
-  private TestStore() {
-    this.network = new TestNetwork(A, B, PARTNER);
-    this.context = network.store("a", database, SETTINGS);
-    TestNetwork.awaitWork(context);
-    this.publisher = network.publisher(A, B, PARTNER);
-    this.verdicts = network.verdicts();
-    Runtime.getRuntime().addShutdownHook(new Thread(network::close, "test-network-close"));
+  /** Starts all but the store itself. */
+  TestStore(TestNetwork network, TestRollup... rollups) {
+    this.network = network;
+    this.rollups = List.of(rollups);
+    this.l1 =
+        network.startL1(
+            List.of(SLOTS, SUPERBLOCKS, identityOf("a"), identityOf("b")),
+            Stream.of(rollups)
+                .map(each -> TestNetwork.rollup(each.chain(), each.anchor().ref(), each.mailbox()))
+                .toList());
+    l1.mine((int) TestPublisher.L1_BLOCK.number());
+    this.publisher =
+        new TestPublisher(record -> network.send(SLOTS, Topic.SLOT, TERM, record), rollups);
+    this.verdicts = network.closing(new VerdictReader(network.bootstrapServers()));
+    publisher.lead(TERM, SLOTS.name());
   }
 
-  static TestStore shared() {
-    return Holder.STORE;
+  /**
+   * Returns one store at work for all tests of the JVM. Each test opens slots after those before.
+   */
+  static synchronized TestStore shared() {
+    if (shared == null || shared.network.isClosed()) {
+      shared =
+          new TestStore(
+              afterAllBlocks(TestNetwork.start()),
+              new TestRollup(A),
+              new TestRollup(B),
+              new TestRollup(PARTNER));
+      shared.start();
+    }
+    return shared;
   }
 
-  <T> T bean(Class<T> type) {
-    return context.getBean(type);
+  /**
+   * Gives a network the schedule of synthetic blocks, and a time at which none of them is early.
+   */
+  static TestNetwork afterAllBlocks(TestNetwork network) {
+    network.withSchedule(TestPublisher.SCHEDULE).clock().advance(Duration.ofDays(1));
+    return network;
   }
 
-  /** What Kafka clients connect to. */
-  String servers() {
-    return network.servers();
+  /** Waits until the assertion holds. */
+  static void eventually(ThrowingRunnable assertion) {
+    await()
+        .atMost(TestNetwork.PATIENCE)
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(assertion);
   }
 
-  String url() {
-    return "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
-  }
-
-  /** Another replica, on the same database. */
-  ConfigurableApplicationContext replica(String name) {
-    return replica(name, SETTINGS);
-  }
-
-  /** A replica whose clock is wrong. */
-  ConfigurableApplicationContext replica(String name, Duration ahead) {
-    return replica(name, Map.of(WrongClock.AHEAD, ahead.toString()));
-  }
-
-  ConfigurableApplicationContext replica(String name, Map<String, String> settings) {
-    var replica = network.store(name, database, settings);
-    TestNetwork.awaitWork(replica);
+  /** Waits until the replica has started its work, and returns it. */
+  static ConfigurableApplicationContext atWork(ConfigurableApplicationContext replica) {
+    var tasks = replica.getBean(ServiceTasks.class);
+    eventually(() -> assertThat(tasks.health().getStatus()).isEqualTo(Status.UP));
     return replica;
   }
 
-  void stop() {
-    context.close();
+  TestRollup rollup(ChainId chain) {
+    return rollups.stream().filter(each -> each.chain().equals(chain)).findAny().orElseThrow();
   }
 
+  /** Prepares the replica "a" or "b". Both use the same database. */
+  ServiceBuilder replica(String name) {
+    return network
+        .service(BlockStoreApplication.class, identityOf(name))
+        .withDatabase()
+        .withL1(l1)
+        .set("block-store.retention", RETENTION.toString());
+  }
+
+  /** Starts the replica "a". */
   void start() {
-    context = replica("a");
+    context = atWork(replica("a").start());
   }
 
-  void restartWithRetention(String retention) {
-    stop();
-    context = replica("a", Map.of("block-store.retention", retention));
+  void stop() {
+    requireNonNull(context).close();
   }
 
-  TestSender sequencerOf(TestRollup rollup) {
-    return sequencers.computeIfAbsent(rollup.chain(), _ -> network.sequencerOf(rollup));
+  <T> T bean(Class<T> type) {
+    return requireNonNull(context).getBean(type);
+  }
+
+  RunningService service() {
+    return RunningService.of(requireNonNull(context));
   }
 
   void submit(L2Block block) {
-    sequencerOf(rollupOf(block)).write(Topic.BLOCK, block);
+    send(block.chain(), block);
   }
 
   /** Sends the candidate block for a vote. */
   void vote(InstanceId instance, int vote, L2Block candidate) {
-    sequencerOf(rollupOf(candidate))
-        .write(Topic.BLOCK, new CandidateBlock(instance, new VoteNumber(vote), candidate));
+    send(candidate.chain(), new CandidateBlock(instance, new VoteNumber(vote), candidate));
   }
 
-  private static TestRollup rollupOf(L2Block block) {
-    return block.chain().equals(A.chain()) ? A : B;
+  /** Writes to the block topic as the rollup's sequencer. */
+  void send(ChainId chain, ProtocolMessage message) {
+    network.send(new Sender.Sequencer(chain), Topic.BLOCK, message);
+  }
+
+  private static Sender identityOf(String replica) {
+    return new Sender.Publisher(Role.BLOCK_STORE_SERVICE, replica);
   }
 }

@@ -4,10 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.EnvelopeVerifier;
@@ -16,6 +14,7 @@ import network.superblock.messages.envelope.Verification;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,14 +25,12 @@ import org.awaitility.Awaitility;
 /** Reads the verdict topic as everybody does: what is not signed by the block store is refused. */
 final class VerdictReader implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
   private final KafkaConsumer<byte[], byte[]> consumer;
   private final EnvelopeVerifier verifier;
   private final List<ProtocolMessage> read = new ArrayList<>();
 
-  VerdictReader(String servers, Set<Address> keys) {
-    this.verifier = new EnvelopeVerifier(TestNetwork.NETWORK, _ -> keys);
+  VerdictReader(String servers) {
+    this.verifier = new EnvelopeVerifier(TestNetwork.ID, TestNetwork.keyRing().since(0));
     this.consumer =
         new KafkaConsumer<>(
             Map.of(
@@ -42,7 +39,10 @@ final class VerdictReader implements AutoCloseable {
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "earliest",
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-                false),
+                false,
+                // A question for the end offsets waits behind an open fetch.
+                ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                50),
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer());
     var partitions = new ArrayList<TopicPartition>();
@@ -85,8 +85,9 @@ final class VerdictReader implements AutoCloseable {
     // A consumer belongs to one thread.
     return Awaitility.await()
         .pollInSameThread()
+        .dontCatchUncaughtExceptions()
         .pollInterval(Duration.ofMillis(5))
-        .atMost(PATIENCE)
+        .atMost(TestNetwork.PATIENCE)
         .until(found::get, all -> all.size() >= count);
   }
 

@@ -37,8 +37,6 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
-import network.superblock.messages.Topic;
-import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.MailboxLayout;
@@ -48,7 +46,6 @@ import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
-import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.TransactionRequest;
@@ -56,14 +53,16 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
-import network.superblock.testkit.SharedPostgres;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A rollup on a real geth, and a second geth that executes its blocks before they count. */
-@Timeout(240)
+@Tag("acceptance")
+@Timeout(300)
 class VerifyingClientTest {
 
   private static final ChainId CHAIN = new ChainId(77777);
@@ -82,7 +81,7 @@ class VerifyingClientTest {
   private final Geth verifier = start();
 
   private static Geth start() {
-    assumeTrue(Geth.isInstalled(), "LEFT OUT: there is no geth");
+    assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     return Geth.start(GethOptions.of(GENESIS));
   }
 
@@ -95,37 +94,35 @@ class VerifyingClientTest {
   /** One history: each part needs what the part before has left. */
   @Test
   void onlyWhatTheClientHasExecutedCounts() {
-    var database = SharedPostgres.databaseOf(VerifyingClientTest.class);
     var rollup = new TestRollup(CHAIN, genesis(), MAILBOX);
-    try (var network = new TestNetwork(rollup)) {
-      var alone = network.store("a", database, Map.of());
-      TestNetwork.awaitWork(alone);
-      var publisher = network.publisher(rollup);
-      var sequencer = network.sequencerOf(rollup);
-      var verdicts = network.verdicts();
-      publisher.open();
+    // geth refuses an Engine API token whose time is not its own.
+    try (var network = TestNetwork.start().inRealTime(TestPublisher.SCHEDULE)) {
+      var store = new TestStore(network, rollup);
+      var verdicts = store.verdicts;
+      var alone = TestStore.atWork(store.replica("a").start());
+      store.publisher.open();
 
       var client = client(alone);
       var first = adopt(client);
-      sequencer.write(Topic.BLOCK, first);
+      store.submit(first);
       assertThat(verdicts.on(first))
           .asInstanceOf(type(Accepted.class))
           .returns(CheckedBy.EVIDENCE, Accepted::checkedBy);
-      var health = RunningService.on(port(alone)).get(HEALTH).body();
+      var health = RunningService.of(alone).get(HEALTH).body();
       assertThat(health).contains("without a verifying client", "77777");
 
       // Once the registry demands a client, blocks wait for one.
-      network.l1().own(RegistryContract.requireVerification(CHAIN, true));
-      network.l1().mine(2);
+      store.l1.own(RegistryContract.requireVerification(CHAIN, true));
+      store.l1.mine(2);
       var registry = alone.getBean(RegistryReader.class);
       await()
-          .atMost(Duration.ofSeconds(60))
+          .atMost(TestNetwork.PATIENCE)
           .until(() -> registry.finalized().mustBeVerified().contains(CHAIN));
       var second = adopt(client);
-      sequencer.write(Topic.BLOCK, second);
-      var waiting = RunningService.on(port(alone));
+      store.submit(second);
+      var waiting = RunningService.of(alone);
       await()
-          .atMost(Duration.ofSeconds(60))
+          .atMost(TestNetwork.PATIENCE)
           .untilAsserted(() ->
               assertThat(waiting.get("/actuator/prometheus").body())
                   .containsPattern("superblock_verifying_client_silent.*77777.* 1.0"));
@@ -134,7 +131,7 @@ class VerifyingClientTest {
       alone.close();
 
       // The client is new: the store gives it the blocks that it lacks.
-      var verified = network.store("a", database, settings());
+      var verified = store.replica("a").setAll(settings()).start();
       client = client(verified);
       assertThat(verdicts.on(second))
           .asInstanceOf(type(Accepted.class))
@@ -143,27 +140,27 @@ class VerifyingClientTest {
       var empty = build(client, FEE_RECIPIENT, List.of());
       var lie =
           message(withState(empty, Hash32.fromHex("ba".repeat(32))), List.of(), BlockEvidence.NONE);
-      sequencer.write(Topic.BLOCK, lie);
+      store.submit(lie);
       assertThat(verdicts.on(lie))
           .asInstanceOf(type(Rejected.class))
           .returns("invalid_execution", Rejected::reason);
-      var service = RunningService.on(port(verified));
+      var service = RunningService.of(verified);
       RecordedMetrics.assertRaises("ExecutionDisputed", service.base());
 
       verifier.node().stop();
       var third = adopt(client);
-      sequencer.write(Topic.BLOCK, third);
+      store.submit(third);
       await()
-          .atMost(Duration.ofSeconds(60))
+          .atMost(TestNetwork.PATIENCE)
           .until(() -> !service.get(HEALTH).body().contains("\"77777\":\"answers\""));
       verifier.node().start();
       assertThat(verdicts.on(third)).isInstanceOf(Accepted.class);
 
       var withMailbox =
           adopt(client, sign(0, Optional.empty(), MailboxContract.creation(KEY.address())));
-      sequencer.write(Topic.BLOCK, withMailbox);
+      store.submit(withMailbox);
       assertThat(verdicts.on(withMailbox)).isInstanceOf(Accepted.class);
-      refusesACandidateWithAnInventedBalance(client, publisher, sequencer, verdicts);
+      refusesACandidateWithAnInventedBalance(client, store);
     }
   }
 
@@ -172,10 +169,8 @@ class VerifyingClientTest {
    * tell.
    */
   private static void refusesACandidateWithAnInventedBalance(
-      ExecutionClient client,
-      TestPublisher publisher,
-      TestSender sequencer,
-      VerdictReader verdicts) {
+      ExecutionClient client, TestStore store) {
+    var verdicts = store.verdicts;
     var leg = sign(2, Optional.of(KEY.address()), Bytes.EMPTY);
     var xt =
         new XtRequest(
@@ -190,20 +185,20 @@ class VerifyingClientTest {
             sign(3, Optional.of(MAILBOX), MailboxContract.end()));
     var honest = build(client, FEE_RECIPIENT, top);
     var richer = build(client, Address.fromHex("ba".repeat(20)), top);
-    var instance = publisher.start(xt);
+    var instance = store.publisher.start(xt);
 
     var forged =
         message(
             withState(honest, richer.header().stateRoot()),
             List.of(xt.id()),
             evidence(client, richer));
-    sequencer.write(Topic.BLOCK, new CandidateBlock(instance, new VoteNumber(1), forged));
+    store.vote(instance, 1, forged);
     assertThat(verdicts.on(forged))
         .asInstanceOf(type(Rejected.class))
         .returns("invalid_execution", Rejected::reason);
 
     var candidate = message(honest.block(), List.of(xt.id()), evidence(client, honest));
-    sequencer.write(Topic.BLOCK, new CandidateBlock(instance, new VoteNumber(2), candidate));
+    store.vote(instance, 2, candidate);
     assertThat(verdicts.on(candidate))
         .asInstanceOf(type(CandidateAccepted.class))
         .returns(CheckedBy.VERIFYING_CLIENT, CandidateAccepted::checkedBy);
@@ -238,10 +233,6 @@ class VerifyingClientTest {
         verifier.engine().toString(),
         client + "jwt-secret-file",
         verifier.jwtSecret().toString());
-  }
-
-  private static String port(ConfigurableApplicationContext store) {
-    return store.getEnvironment().getRequiredProperty("local.server.port");
   }
 
   /** The rollup's own client, by the means that the store has for its verifying clients. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,7 +39,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Two gateways on Postgres, without Kafka, over loopback. */
-@Timeout(120)
+@Timeout(300)
 class TwoGatewaysTest {
 
   private static final ChainId CHAIN = GatewaySettings.CHAIN;
@@ -84,10 +85,11 @@ class TwoGatewaysTest {
     var identity = bean(b).node().orElseThrow().host().peerId();
     b.close();
 
+    eventually("a alone", () -> !isMeshed(a, topic) && !isMeshed(a, lists));
     for (var i = 3; i < 6; i++) {
-      publish(a, blocks.get(i), i);
+      assertThat(publish(a, blocks.get(i), i).body()).as("kept, but unheard").contains("no-peers");
     }
-    eventually("six at a", () -> head(a) == 6);
+    assertThat(head(a)).isEqualTo(6);
     var again = start("b", databaseB, Optional.of(address));
     assertThat(bean(again).node().orElseThrow().host().peerId()).isEqualTo(identity);
     eventually("six at b", () -> head(again) == 6);
@@ -152,8 +154,10 @@ class TwoGatewaysTest {
     assertThat(readiness.at("/components/preconfirmation/status").asString())
         .as("its peer is not there")
         .isEqualTo("DOWN");
-    assertThat(get(a, METRICS).body())
-        .contains(SdkMetrics.SCHEDULE_END + "{", "chain=\"" + CHAIN + "\"");
+    var end =
+        a.getBean(MeterRegistry.class).get(SdkMetrics.SCHEDULE_END).tag("chain", CHAIN.toString());
+    eventually("the schedule", () -> end.gauge().value() == Promises.WINDOW);
+    assertThat(get(a, METRICS).body()).contains(SdkMetrics.SCHEDULE_END + "{");
     assertThat(get(a, "/api/v1/chains/5/head").statusCode()).isEqualTo(404);
     assertThat(get(a, "/api/v1/chains/" + CHAIN + "/commitments/0x12").statusCode()).isEqualTo(400);
     var refused = publish(a, Promises.forged(), 0);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ class SettlementFollowerTest {
     return P2pNode.start(
         HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0"),
         Identity.generate(),
-        InstantSource.system(),
+        InstantSource.fixed(Instant.EPOCH),
         SdkMetrics.NONE,
         Duration.ofMinutes(5));
   }
@@ -76,7 +77,7 @@ class SettlementFollowerTest {
         awayAtTheFirstRewind(new MemoryStorage(config.caches())),
         new FixedLookahead(0, 12, List.of(ANYBODY)),
         LinkRule.DEFAULT,
-        InstantSource.system(),
+        InstantSource.fixed(Instant.EPOCH),
         SdkMetrics.NONE);
   }
 

@@ -8,20 +8,15 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.superblock.contracts.PublisherKey;
-import network.superblock.contracts.PublisherRole;
-import network.superblock.contracts.RegisteredRollup;
-import network.superblock.embedded.Port;
-import network.superblock.embedded.kafka.EmbeddedKafka;
-import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -29,55 +24,42 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.libp2p.HostConfig;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.Multiaddr;
-import network.superblock.messages.Decoding;
-import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
-import network.superblock.messages.envelope.EnvelopeSigner;
-import network.superblock.messages.envelope.NetworkId;
-import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.preconfirmation.P2pNode;
 import network.superblock.preconfirmation.PreconfirmationSdk;
 import network.superblock.preconfirmation.SdkConfig;
 import network.superblock.preconfirmation.SdkMetrics;
 import network.superblock.preconfirmation.lookahead.FixedLookahead;
+import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.validation.LinkRule;
-import network.superblock.protocol.Slot;
-import network.superblock.protocol.Term;
 import network.superblock.protocol.message.PreconfirmationRecord;
-import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.service.lifecycle.ServiceApplication;
-import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.SharedPostgres;
 import network.superblock.testkit.TestL1;
-import org.apache.kafka.clients.producer.ProducerRecord;
+import network.superblock.testkit.TestNetwork;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A Kafka, an L1, gateways of two chains between them and the gossip network, and a peer. */
-final class BridgeScene implements AutoCloseable {
+/**
+ * Starts gateways of two chains between a {@link TestNetwork} and the gossip network, and peers.
+ */
+final class BridgedGateways {
 
   static final ChainId OURS = new ChainId(77777);
   static final ChainId THEIRS = new ChainId(88888);
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final NetworkId NETWORK = new NetworkId("test");
-  private static final SigningKey PUBLISHER = SigningKey.fromHex("2c".repeat(32));
-  private static final InstantSource CLOCK = InstantSource.system();
+  static final Sender SLOTS = new Sender.Publisher(Role.SLOT_SERVICE, "one");
+  static final Sender SUPERBLOCKS = new Sender.Publisher(Role.SUPERBLOCK_SERVICE, "one");
 
+  private final TestNetwork network;
   private final Path directory;
-  private final KafkaOptions options;
   private final TestL1 l1;
-  private final List<Runnable> open = new ArrayList<>();
   private final Map<String, PostgresDatabase> databases = new HashMap<>();
-  private EmbeddedKafka kafka;
-  private RawTopics raw;
 
   /** What somebody wrote, by its sender and by what it is known by. */
   record Written(String sender, Hash32 id) {}
@@ -89,55 +71,23 @@ final class BridgeScene implements AutoCloseable {
     }
   }
 
-  BridgeScene(Path directory) {
+  BridgedGateways(TestNetwork network, Path directory) {
+    this.network = network;
     this.directory = directory;
-    this.options = KafkaOptions.keptIn(directory.resolve("kafka")).on(Port.findFree());
-    this.kafka = EmbeddedKafka.start(options);
-    this.raw = new RawTopics(kafka.bootstrapServers());
+    var anchor = new BlockRef(new BlockNumber(0), Hash32.fromHex("0x" + "22".repeat(32)));
     this.l1 =
-        TestL1.start(
-            Stream.of(
-                    PublisherRole.P2P_GATEWAY,
-                    PublisherRole.SLOT_SERVICE,
-                    PublisherRole.SUPERBLOCK_SERVICE)
-                .map(role -> new PublisherKey(role, PUBLISHER.address()))
-                .toList(),
-            Stream.of(OURS, THEIRS).map(BridgeScene::registered).toList());
+        network.startL1(
+            List.of(SLOTS, SUPERBLOCKS, identityOf("first"), identityOf("second")),
+            Stream.of(OURS, THEIRS)
+                .map(chain -> TestNetwork.rollup(chain, anchor, TestL1.OWNER))
+                .toList());
   }
 
-  void stopBroker() {
-    raw.close();
-    kafka.close();
-  }
-
-  void startBroker() {
-    kafka = EmbeddedKafka.start(options);
-    raw = new RawTopics(kafka.bootstrapServers());
-  }
-
-  RawTopics raw() {
-    return raw;
-  }
-
-  /** Starts a gateway, which continues when one of that name was there before. */
-  ConfigurableApplicationContext gateway(String name, boolean publishes, String... peers) {
+  /** Starts the gateway "first" or "second", which continues if it was there before. */
+  ConfigurableApplicationContext start(String name, boolean publishes, String... peers) {
     var database =
-        databases.computeIfAbsent(name, _ -> SharedPostgres.databaseOf(BridgeScene.class));
+        databases.computeIfAbsent(name, _ -> SharedPostgres.databaseOf(BridgedGateways.class));
     var settings = new HashMap<String, Object>();
-    settings.put("server.port", 0);
-    settings.put("superblock.security.profile", "devnet");
-    settings.put("spring.kafka.bootstrap-servers", kafka.bootstrapServers());
-    settings.put("superblock.postgres.url", database.jdbcUrl().substring("jdbc:".length()));
-    settings.put("superblock.postgres.username", database.user());
-    settings.put("superblock.postgres.password", database.password());
-    settings.put("superblock.l1.poll", "1s");
-    settings.put("superblock.l1.url", l1.url());
-    settings.put("superblock.l1.registry", l1.registry());
-    settings.put("superblock.network.id", NETWORK);
-    settings.put("superblock.network.genesis", "1970-01-01T00:00:00Z");
-    settings.put("superblock.network.genesis-hash", "0x" + "11".repeat(32));
-    settings.put("superblock.identity.sender", "p2p-gateway/" + name);
-    settings.put("superblock.identity.key", PUBLISHER.exportHex());
     settings.put("gateway.listen", "/ip4/127.0.0.1/tcp/0");
     settings.put("gateway.identity-file", directory.resolve(name + ".key").toString());
     if (peers.length > 0) {
@@ -154,8 +104,12 @@ final class BridgeScene implements AutoCloseable {
       settings.put(chain + "publish", publishes);
     }
     var context =
-        ServiceApplication.start(GatewayApplication.class, GatewayApplication.NAME, settings);
-    open.add(context::close);
+        network
+            .service(GatewayApplication.class, identityOf(name))
+            .withDatabase(database)
+            .withL1(l1)
+            .setAll(settings)
+            .start();
     until(name + " at work", () -> node(context).chains().size() == chains.size());
     return context;
   }
@@ -166,10 +120,10 @@ final class BridgeScene implements AutoCloseable {
         P2pNode.start(
             HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0"),
             Identity.generate(),
-            CLOCK,
+            network.clock(),
             SdkMetrics.NONE,
             Duration.ofMinutes(5));
-    open.add(node::close);
+    network.closing(node);
     var config = SdkConfig.forChain(chain, SLASHER);
     var sdk =
         new PreconfirmationSdk(
@@ -178,9 +132,9 @@ final class BridgeScene implements AutoCloseable {
             new MemoryStorage(config.caches()),
             new FixedLookahead(0, WINDOW, List.of(KEY.address())),
             LinkRule.DEFAULT,
-            CLOCK,
+            network.clock(),
             SdkMetrics.NONE);
-    open.add(sdk::close);
+    network.closing(sdk);
     sdk.updateHead(ConfirmedTip.at(0)).join();
     node.host().dial(Multiaddr.parse(address)).toCompletableFuture().join();
     until("the peer's mesh", () -> isMeshed(node, sdk));
@@ -218,39 +172,48 @@ final class BridgeScene implements AutoCloseable {
 
   /** Has a chain's sequencer write a message. */
   void sequencerWrites(Topic topic, PreconfirmationRecord message) {
-    var signer = new EnvelopeSigner(NETWORK, new Sender.Sequencer(message.chain()), KEY);
-    write(signer.sign(topic, message));
+    network.send(new Sender.Sequencer(message.chain()), topic, message);
   }
 
-  /** Has one of the publisher's services write a message. */
-  void publisherWrites(Role role, Topic topic, Term term, ProtocolMessage message) {
-    var signer = new EnvelopeSigner(NETWORK, new Sender.Publisher(role, "one"), PUBLISHER);
-    write(signer.sign(topic, term, message));
+  /** Has a chain's sequencer write a commitment, after one of the lists of {@link Promises}. */
+  void order(ChainId chain, int list, SignedCommitment signed) {
+    var body = Bytes.of(Promises.body(list).toByteArray());
+    sequencerWrites(
+        Topic.PRECONF_TXLIST,
+        new PreconfirmationRecord.TxList(chain, Promises.list(list).hash(), body));
+    sequencerWrites(Topic.PRECONF_COMMITMENT, commitment(chain, signed));
   }
 
-  private void write(SignedRecord signed) {
-    var key = signed.key().isEmpty() ? null : signed.key().toArray();
-    var out = new ProducerRecord<>(signed.topic().topicName(), key, signed.value().toArray());
-    signed.headers().forEach(h -> out.headers().add(h.key(), h.value().toArray()));
-    raw.write(out);
+  static PreconfirmationRecord.Commitment commitment(ChainId chain, SignedCommitment signed) {
+    return new PreconfirmationRecord.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
+  }
+
+  static long headOf(PreconfirmationSdk sdk) {
+    return sdk.head().blockNumber().saturated();
   }
 
   /** What gateways wrote of a chain, in no order between the topics. */
   List<Written> writtenByGateways(ChainId chain) {
     var written = new ArrayList<Written>();
     for (var topic : List.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST)) {
-      for (var record : raw.read(topic.topicName())) {
-        if (record.value() == null
-            || !(MessageCodec.decode(Bytes.of(record.value()))
-                instanceof Decoding.Decoded(Sender.Publisher sender, ProtocolMessage message))
-            || !(message instanceof PreconfirmationRecord told)
-            || !told.chain().equals(chain)) {
-          continue;
+      for (var record : network.read(topic)) {
+        if (record.sender() instanceof Sender.Publisher gateway
+            && record.message() instanceof PreconfirmationRecord message
+            && message.chain().equals(chain)) {
+          written.add(new Written(gateway.id(), idOf(message)));
         }
-        written.add(new Written(sender.id(), idOf(told)));
       }
     }
     return written;
+  }
+
+  Set<Hash32> idsIn(ChainId chain) {
+    return writtenByGateways(chain).stream().map(Written::id).collect(Collectors.toSet());
+  }
+
+  static Set<Hash32> idsOf(SignedCommitment signed, int list) {
+    return Set.of(
+        Hash32.of(Keccak256.hash(signed.encode().toByteArray())), Promises.list(list).hash());
   }
 
   private static Hash32 idOf(PreconfirmationRecord message) {
@@ -262,14 +225,12 @@ final class BridgeScene implements AutoCloseable {
   }
 
   static void until(String what, BooleanSupplier condition) {
-    await(what).atMost(LIMIT).pollInterval(Duration.ofMillis(20)).until(condition::getAsBoolean);
-  }
-
-  @Override
-  public void close() {
-    open.reversed().forEach(Runnable::run);
-    l1.close();
-    stopBroker();
+    await(what)
+        .atMost(TestNetwork.PATIENCE)
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .pollInterval(Duration.ofMillis(50))
+        .until(condition::getAsBoolean);
   }
 
   private static boolean isMeshed(P2pNode node, PreconfirmationSdk sdk) {
@@ -279,15 +240,7 @@ final class BridgeScene implements AutoCloseable {
         .allMatch(topic -> mesh.containsKey(topic) && !mesh.get(topic).isEmpty());
   }
 
-  private static RegisteredRollup registered(ChainId chain) {
-    return new RegisteredRollup(
-        chain,
-        new BlockRef(new BlockNumber(0), Hash32.fromHex("0x" + "22".repeat(32))),
-        KEY.address(),
-        TestL1.OWNER,
-        TestL1.OWNER,
-        "http://127.0.0.1:1",
-        new Slot(1),
-        true);
+  private static Sender identityOf(String gateway) {
+    return new Sender.Publisher(Role.P2P_GATEWAY, gateway);
   }
 }

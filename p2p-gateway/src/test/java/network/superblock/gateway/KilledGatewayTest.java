@@ -1,6 +1,6 @@
 package network.superblock.gateway;
 
-import static network.superblock.gateway.BridgeScene.until;
+import static network.superblock.gateway.BridgedGateways.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -24,6 +24,7 @@ import network.superblock.preconfirmation.ssz.TxListRequest;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,11 +37,10 @@ import org.springframework.context.ConfigurableApplicationContext;
  * left -- steady gateway -- middle -- killed gateway -- right
  *                       \____________/
  * </pre>
- *
- * Left out only where there is no npm.
  */
+@Tag("acceptance")
 @Timeout(300)
-class GatewaysAndJsPeersTest {
+class KilledGatewayTest {
 
   private static final ChainProtocols PROTOCOLS =
       SdkConfig.forChain(GatewaySettings.CHAIN, Promises.SLASHER).protocols();
@@ -62,7 +62,7 @@ class GatewaysAndJsPeersTest {
     var middle = peer();
     var right = peer();
     var steady = steadyGateway(left, middle);
-    var database = SharedPostgres.databaseOf(GatewaysAndJsPeersTest.class);
+    var database = SharedPostgres.databaseOf(KilledGatewayTest.class);
     var identity = directory.resolve("killed.key");
     var id = IdentityFile.loadOrCreate(identity).peerId();
     var settings =
@@ -135,13 +135,13 @@ class GatewaysAndJsPeersTest {
   private ConfigurableApplicationContext steadyGateway(JsPeer... peers) {
     var settings =
         GatewaySettings.of(
-            SharedPostgres.databaseOf(GatewaysAndJsPeersTest.class),
+            SharedPostgres.databaseOf(KilledGatewayTest.class),
             directory.resolve("steady.key"),
-            List.of(peers).stream().map(GatewaysAndJsPeersTest::text).toList());
+            List.of(peers).stream().map(KilledGatewayTest::text).toList());
     var context =
         open(ServiceApplication.start(GatewayApplication.class, GatewayApplication.NAME, settings));
     until("the node", () -> !context.getBean(GatewayNode.class).chains().isEmpty());
-    var id = BridgeScene.node(context).node().orElseThrow().host().peerId();
+    var id = BridgedGateways.node(context).node().orElseThrow().host().peerId();
     for (var peer : peers) {
       until("a mesh", () -> hasInMeshes(peer, id));
     }
@@ -154,7 +154,7 @@ class GatewaysAndJsPeersTest {
   }
 
   private static boolean hasInMeshes(ConfigurableApplicationContext gateway, PeerId other) {
-    var host = BridgeScene.node(gateway).node().orElseThrow().host();
+    var host = BridgedGateways.node(gateway).node().orElseThrow().host();
     var mesh = host.gossip().stats().toCompletableFuture().join().mesh();
     return mesh.size() == 2 && mesh.values().stream().allMatch(all -> all.contains(other));
   }
@@ -199,7 +199,7 @@ class GatewaysAndJsPeersTest {
   }
 
   private static String address(ConfigurableApplicationContext gateway) {
-    return BridgeScene.address(gateway);
+    return BridgedGateways.address(gateway);
   }
 
   private static String text(JsPeer peer) {
