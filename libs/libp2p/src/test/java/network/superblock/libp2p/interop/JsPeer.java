@@ -6,13 +6,16 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.peer.PeerId;
 import tools.jackson.databind.JsonNode;
@@ -35,8 +38,7 @@ public final class JsPeer implements AutoCloseable {
   private JsPeer(Map<String, Object> options) throws IOException {
     this.process =
         new ProcessBuilder("node", "peer.mjs", JSON.writeValueAsString(options))
-            // A module's tests run in its folder; this one's peer lies beside it.
-            .directory(Path.of("../../libs/libp2p/interop").toFile())
+            .directory(interopFolder().toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     this.commands = process.outputWriter();
@@ -108,6 +110,15 @@ public final class JsPeer implements AutoCloseable {
   @Override
   public void close() {
     process.destroy();
+  }
+
+  /** A module's tests run in its folder, and modules lie at different depths. */
+  private static Path interopFolder() {
+    return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+        .map(folder -> folder.resolve("libs/libp2p/interop"))
+        .filter(Files::isDirectory)
+        .findFirst()
+        .orElseThrow();
   }
 
   private synchronized int send(String command, Map<String, Object> arguments) {
