@@ -18,18 +18,18 @@ import network.superblock.superblock.metrics.PublishingHealth;
 import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.postgres.SettlementStore;
 import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
-import network.superblock.superblock.publishing.L1Change;
-import network.superblock.superblock.publishing.L1Change.RolledBack;
-import network.superblock.superblock.publishing.L1View;
-import network.superblock.superblock.publishing.Nonce;
-import network.superblock.superblock.publishing.PublishingPlanner;
-import network.superblock.superblock.publishing.ReviewResult.Agreed;
-import network.superblock.superblock.publishing.ReviewResult.Ahead;
-import network.superblock.superblock.publishing.ReviewResult.Disagreed;
-import network.superblock.superblock.publishing.RollBackHold;
-import network.superblock.superblock.publishing.SettlementReview;
-import network.superblock.superblock.publishing.StoredSettlement;
-import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.publishing.L1Change;
+import network.superblock.protocol.publishing.L1Change.RolledBack;
+import network.superblock.protocol.publishing.L1View;
+import network.superblock.protocol.publishing.Nonce;
+import network.superblock.protocol.publishing.PublishingPlanner;
+import network.superblock.protocol.publishing.ReviewResult.Agreed;
+import network.superblock.protocol.publishing.ReviewResult.Ahead;
+import network.superblock.protocol.publishing.ReviewResult.Disagreed;
+import network.superblock.protocol.publishing.RollBackHold;
+import network.superblock.protocol.publishing.SettlementReview;
+import network.superblock.protocol.publishing.StoredSettlement;
+import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -111,21 +111,21 @@ final class SettlementDriver {
   }
 
   private void compare() {
-    var standing = await(store.standing());
-    var view = view(standing);
+    var settlement = await(store.load());
+    var view = view(settlement);
     if (view.latest().number() > seen) {
       metrics.balance(l1.balance(view.latest()));
       store.saw(view.latest().number()).block();
       seen = view.latest().number();
     }
-    metrics.looked(standing, view);
-    switch (SettlementReview.of(standing, view)) {
-      case Agreed(var changes) -> agree(standing, view, changes);
+    metrics.looked(settlement, view);
+    switch (SettlementReview.of(settlement, view)) {
+      case Agreed agreed -> agree(settlement, view, agreed);
       case Ahead(var changes, var unknown) -> {
         apply(changes);
         report(new Behind(unknown));
       }
-      case Disagreed(var at, var reason) -> report(halted(standing, view, at, reason));
+      case Disagreed(var at, var reason) -> report(halted(settlement, view, at, reason));
     }
   }
 
@@ -134,25 +134,25 @@ final class SettlementDriver {
   }
 
   /** Reads L1 up to three times, because the next node may have the events that one lacks. */
-  private L1View view(StoredSettlement standing) {
+  private L1View view(StoredSettlement settlement) {
     var known = seen < 0 ? await(store.seen()) : seen;
-    return Stream.generate(() -> l1.look(standing.followed(), known))
+    return Stream.generate(() -> l1.look(settlement.followed(), known))
         .limit(3)
-        .filter(view -> !view.lacksEventsAfter(standing))
+        .filter(view -> !view.lacksEventsAfter(settlement))
         .findFirst()
         .orElseThrow(() ->
             new UnavailableException(
                 "events are missing: L1's node is behind, or superblock.l1.deployed-at is too high"));
   }
 
-  private void agree(StoredSettlement standing, L1View view, List<L1Change> changes) {
-    var rollBacks =
-        changes.stream().filter(RolledBack.class::isInstance).map(RolledBack.class::cast).toList();
+  private void agree(StoredSettlement settlement, L1View view, Agreed agreed) {
+var changes = agreed.changes();
+var rollBacks = agreed.rollBacks();
     for (var rollBack : rollBacks) {
       var lastValid = new SuperblockRef(rollBack.lastValid(), rollBack.lastValidHash());
       if (!await(store.knows(lastValid))) {
         var reason = "L1 rolled back to %s, which is not stored".formatted(lastValid);
-        report(halted(standing, view, rollBack.lastValid(), reason));
+        report(halted(settlement, view, rollBack.lastValid(), reason));
         return;
       }
     }
@@ -167,7 +167,7 @@ final class SettlementDriver {
     if (fault.isPresent()) {
       report(refused(fault.get()));
     } else {
-      publish(changes.isEmpty() ? standing : await(store.standing()), view);
+      publish(changes.isEmpty() ? settlement : await(store.load()), view);
     }
   }
 
@@ -185,25 +185,25 @@ final class SettlementDriver {
     }
   }
 
-  private void publish(StoredSettlement standing, L1View view) {
+  private void publish(StoredSettlement settlement, L1View view) {
     previous.ifPresent(before -> reportSpent(before, view));
     previous = Optional.of(view);
-    isAllFinal = standing.candidates().isEmpty();
-    metrics.looked(standing, view);
+    isAllFinal = settlement.candidates().isEmpty();
+    metrics.looked(settlement, view);
     var stored = attempt(view.nonce());
     var attempt = stored.map(each -> each.seenBy(l1.knows(each.transaction().hash())));
     var outcome =
         planner
-            .next(standing, view, attempt)
+            .next(settlement, view, attempt)
             .filter(_ -> !l1.hasPublishedSince(view))
             .flatMap(action -> sender.carryOut(action, stored, view));
-    if (standing.gate() instanceof RollBackHold.Held(var rollBack)) {
+    if (settlement.hold() instanceof RollBackHold.Held(var rollBack)) {
       report(new Held(rollBack));
     } else {
       report(
           await(store.refusal())
               .<PublishingStatus>map(this::refused)
-              .orElseGet(() -> outcome.orElseGet(() -> working(standing, view))));
+              .orElseGet(() -> outcome.orElseGet(() -> working(settlement, view))));
     }
   }
 
@@ -227,8 +227,8 @@ final class SettlementDriver {
     }
   }
 
-  private static Working working(StoredSettlement standing, L1View view) {
-    var missing = standing.candidates().tailMap(view.head().number().next()).size();
+  private static Working working(StoredSettlement settlement, L1View view) {
+    var missing = settlement.candidates().tailMap(view.head().number().next()).size();
     return new Working(view.head().number(), missing);
   }
 
@@ -238,14 +238,14 @@ final class SettlementDriver {
   }
 
   private Halted halted(
-      StoredSettlement standing, L1View view, SuperblockNumber at, String reason) {
-    return new Halted(at, lastAgreed(standing, view), reason);
+      StoredSettlement settlement, L1View view, SuperblockNumber at, String reason) {
+    return new Halted(at, lastAgreed(settlement, view), reason);
   }
 
   /** Finds the highest superblock on which L1 and this service agree, by binary search. */
-  private SuperblockNumber lastAgreed(StoredSettlement standing, L1View view) {
+  private SuperblockNumber lastAgreed(StoredSettlement settlement, L1View view) {
     var low = 0L;
-    var high = Math.min(standing.highest().value(), view.head().number().value());
+    var high = Math.min(settlement.highest().value(), view.head().number().value());
     while (low < high) {
       var middle = low + (high - low + 1) / 2;
       if (isAgreed(new SuperblockNumber(middle), view)) {

@@ -11,7 +11,7 @@ import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.postgres.AuditStore;
 import network.superblock.superblock.postgres.AuditStore.Lookup;
 import network.superblock.superblock.postgres.SettlementStore;
-import network.superblock.superblock.publishing.L1View;
+import network.superblock.protocol.publishing.L1View;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;

@@ -1,5 +1,8 @@
 package network.superblock.contracts;
 
+import java.util.Optional;
+import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.publishing.SettlementLog;
 import static network.superblock.contracts.ContractArtifact.SETTLEMENT;
 
 import java.util.List;
@@ -95,5 +98,28 @@ public final class SettlementContract {
         block.number().value(),
         block.hash(),
         proof);
+  }
+
+  /**
+   * Reads a log entry; empty when it is no event of this contract. The caller compares {@link
+   * ContractLog#contract()} with the settlement contract's address.
+   */
+  public static Optional<SettlementLog> event(ContractLog log) {
+    var v = new AbiValues(log);
+    return Optional.ofNullable(
+        switch (SETTLEMENT.eventName(log)) {
+          case "SuperblockPublished" -> published(v);
+          case "RolledBack" ->
+              new SettlementLog.RolledBack(v.number(), v.superblockNumber(), v.word(), v.superblockNumber());
+          case "PublisherChanged" -> new SettlementLog.PublisherChanged(v.address(), v.address());
+          default -> null;
+        });
+  }
+
+  private static SettlementLog.Published published(AbiValues v) {
+    var number = v.superblockNumber();
+    var slot = v.slot();
+    var hash = v.word();
+    return new SettlementLog.Published(new SuperblockHeader(number, slot, v.word(), v.word(), v.word()), hash);
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.contracts;
 
+import network.superblock.protocol.publishing.SettlementLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -73,7 +74,7 @@ class SettlementTest {
     assertThat(l1.read(settlement, SettlementContract.superblock(first.number())))
         .isEqualTo(
             new SettlementContract.StoredFields(first.hash(), first.blocksRoot(), first.slot()));
-    assertThat(SettlementLog.of(logs.getFirst()))
+    assertThat(SettlementContract.event(logs.getFirst()))
         .contains(new SettlementLog.Published(first.header(), first.hash()));
   }
 
@@ -173,7 +174,7 @@ class SettlementTest {
 
     var logs = rollBack(1);
 
-    assertThat(SettlementLog.of(logs.getFirst()))
+    assertThat(SettlementContract.event(logs.getFirst()))
         .contains(new SettlementLog.RolledBack(1, number(1), first.hash(), number(2)));
     assertThat(head()).isEqualTo(head(1, first.hash(), 5));
     assertThat(l1.read(settlement, TestCalls.lastSlot())).isEqualTo(new Slot(9));
@@ -203,7 +204,7 @@ class SettlementTest {
     var second = rollBack(0);
 
     assertThat(l1.read(settlement, SettlementContract.rollBackCount())).isEqualTo(2);
-    assertThat(SettlementLog.of(second.getFirst()))
+    assertThat(SettlementContract.event(second.getFirst()))
         .contains(new SettlementLog.RolledBack(2, number(0), GENESIS, number(1)));
     assertThat(head()).isEqualTo(head(0, GENESIS, 0));
   }
@@ -225,7 +226,7 @@ class SettlementTest {
 
     var logs = l1.send(authority, settlement, TestCalls.setPublisher(next));
 
-    assertThat(SettlementLog.of(logs.getFirst()))
+    assertThat(SettlementContract.event(logs.getFirst()))
         .contains(new SettlementLog.PublisherChanged(publisher, next));
     assertThat(refusal(superblock(1, 5, GENESIS))).startsWith("NotPublisher");
     assertThat(l1.refusal(next, settlement, TestCalls.setPublisher(next)).text())

@@ -1,5 +1,6 @@
 package network.superblock.superblock.check;
 
+import network.superblock.protocol.publishing.PrePublishCheck;
 import java.util.Optional;
 import network.superblock.contracts.SettlementContract.StoredFields;
 import network.superblock.ethereum.Hash32;

@@ -1,2 +1,2 @@
-/** Recomputes and checks the superblock of a closed slot. See docs/protocol.md, "Superblocks". */
+/** Checks a published superblock again. See docs/protocol.md, "Superblocks". */
 package network.superblock.superblock.check;

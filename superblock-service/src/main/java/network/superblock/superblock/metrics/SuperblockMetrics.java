@@ -10,21 +10,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.service.metrics.AccountMeters;
 import network.superblock.superblock.PublishingStatus;
-import network.superblock.superblock.check.SlotCheckResult;
+import network.superblock.protocol.publishing.SlotCheckResult;
 import network.superblock.superblock.l1.L1Receipt;
 import network.superblock.superblock.l1.SettlementWriter;
 import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
 import network.superblock.superblock.postgres.SettlementStore.Applied;
-import network.superblock.superblock.publishing.L1Change.Finalized;
-import network.superblock.superblock.publishing.L1Change.Followed;
-import network.superblock.superblock.publishing.L1Change.Included;
-import network.superblock.superblock.publishing.L1Change.Reorged;
-import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
-import network.superblock.superblock.publishing.L1Change.RollBackSeen;
-import network.superblock.superblock.publishing.L1Change.RolledBack;
-import network.superblock.superblock.publishing.L1View;
-import network.superblock.superblock.publishing.StoredSettlement;
+import network.superblock.protocol.publishing.L1Change.Finalized;
+import network.superblock.protocol.publishing.L1Change.Followed;
+import network.superblock.protocol.publishing.L1Change.Included;
+import network.superblock.protocol.publishing.L1Change.Reorged;
+import network.superblock.protocol.publishing.L1Change.RollBackReorgedOut;
+import network.superblock.protocol.publishing.L1Change.RollBackSeen;
+import network.superblock.protocol.publishing.L1Change.RolledBack;
+import network.superblock.protocol.publishing.L1View;
+import network.superblock.protocol.publishing.StoredSettlement;
 import org.springframework.stereotype.Component;
 
 /** Superblocks, L1 transactions and their lags as meters. */
@@ -88,10 +88,10 @@ public final class SuperblockMetrics {
     }
   }
 
-  public void looked(StoredSettlement standing, L1View view) {
-    known.set(standing.highest().value());
+  public void looked(StoredSettlement settlement, L1View view) {
+    known.set(settlement.highest().value());
     published.set(view.head().number().value());
-    finalized.set(standing.base().number().value());
+    finalized.set(settlement.base().number().value());
     l1Block.set(view.latest().number());
   }
 

@@ -16,7 +16,7 @@ import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.superblock.EventType;
 import network.superblock.superblock.SuperblockState;
-import network.superblock.superblock.check.SlotCheckResult;
+import network.superblock.protocol.publishing.SlotCheckResult;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;

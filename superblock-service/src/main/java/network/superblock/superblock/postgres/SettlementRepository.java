@@ -61,14 +61,14 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
 
   @Query(
       """
-      WITH gate AS (UPDATE settlement SET held = :ordinal)
+      WITH updated AS (UPDATE settlement SET held = :ordinal)
       INSERT INTO superblock_event (type, roll_back, at) VALUES ('rollback-seen', :ordinal, :now)
       """)
   Mono<Void> hold(long ordinal, Instant now);
 
   @Query(
       """
-      WITH gate AS (UPDATE settlement SET held = nullif(held, :ordinal))
+      WITH updated AS (UPDATE settlement SET held = nullif(held, :ordinal))
       INSERT INTO superblock_event (type, roll_back, at)
       VALUES ('rollback-reorged-out', :ordinal, :now)
       """)
@@ -76,7 +76,7 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
 
   @Query(
       """
-      WITH gate AS (UPDATE settlement SET roll_backs = :ordinal, held = nullif(held, :ordinal))
+      WITH updated AS (UPDATE settlement SET roll_backs = :ordinal, held = nullif(held, :ordinal))
       INSERT INTO roll_back VALUES (:ordinal, :lastValid, :hash, :block, :blockHash, :now)
       """)
   Mono<Void> addRollBack(

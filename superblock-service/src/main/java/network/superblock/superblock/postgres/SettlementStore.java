@@ -12,15 +12,15 @@ import network.superblock.service.postgres.JsonRows;
 import network.superblock.superblock.SuperblockFault;
 import network.superblock.superblock.SuperblockState;
 import network.superblock.superblock.l1.L1Transaction;
-import network.superblock.superblock.publishing.GasFee;
-import network.superblock.superblock.publishing.L1Change;
-import network.superblock.superblock.publishing.L1Inclusion;
-import network.superblock.superblock.publishing.Nonce;
-import network.superblock.superblock.publishing.PublishAttempt;
-import network.superblock.superblock.publishing.PublishAttempt.Delivery;
-import network.superblock.superblock.publishing.RollBackHold;
-import network.superblock.superblock.publishing.StoredSettlement;
-import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.publishing.GasFee;
+import network.superblock.protocol.publishing.L1Change;
+import network.superblock.protocol.publishing.L1Inclusion;
+import network.superblock.protocol.publishing.Nonce;
+import network.superblock.protocol.publishing.PublishAttempt;
+import network.superblock.protocol.publishing.PublishAttempt.Delivery;
+import network.superblock.protocol.publishing.RollBackHold;
+import network.superblock.protocol.publishing.StoredSettlement;
+import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -48,7 +48,7 @@ public final class SettlementStore {
 
     /** Adds whether L1's node knows the transaction now. */
     public PublishAttempt seenBy(boolean pooled) {
-      var delivery = !sent ? Delivery.PREPARED : pooled ? Delivery.POOLED : Delivery.DROPPED;
+      var delivery = Delivery.of(sent, pooled);
       return new PublishAttempt(
           nonce, ordinal, superblock, transaction.hash(), fee, preparedAt, delivery);
     }
@@ -81,25 +81,25 @@ public final class SettlementStore {
     return fence.write(settlement.create(Math.max(0, deployedAt - 1)));
   }
 
-  public Mono<StoredSettlement> standing() {
+  public Mono<StoredSettlement> load() {
     return superblocks
         .lastFinal()
         .map(SuperblockRow::ref)
         .defaultIfEmpty(genesis)
-        .flatMap(this::standingOn);
+        .flatMap(this::loadAbove);
   }
 
-  private Mono<StoredSettlement> standingOn(SuperblockRef base) {
+  private Mono<StoredSettlement> loadAbove(SuperblockRef base) {
     return superblocks
         .pendingAfter(base.number())
         .collectMap(SuperblockRow::number, SuperblockRow::pending)
         .zipWith(
             settlement.get(),
             (pending, row) -> {
-              var gate =
+              var hold =
                   row.held() == null ? new RollBackHold.Open() : new RollBackHold.Held(row.held());
               return new StoredSettlement(
-                  base, new TreeMap<>(pending), row.rollBacks(), gate, row.followed());
+                  base, new TreeMap<>(pending), row.rollBacks(), hold, row.followed());
             });
   }
 

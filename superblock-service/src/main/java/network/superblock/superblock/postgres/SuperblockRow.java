@@ -16,10 +16,10 @@ import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.ProtocolConverters;
 import network.superblock.superblock.DamagedSuperblockException;
 import network.superblock.superblock.SuperblockState;
-import network.superblock.superblock.publishing.L1Inclusion;
-import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
-import network.superblock.superblock.publishing.SuperblockProgress;
-import network.superblock.superblock.publishing.UnfinalizedSuperblock;
+import network.superblock.protocol.publishing.L1Inclusion;
+import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.publishing.SuperblockProgress;
+import network.superblock.protocol.publishing.UnfinalizedSuperblock;
 import org.jspecify.annotations.Nullable;
 
 /**

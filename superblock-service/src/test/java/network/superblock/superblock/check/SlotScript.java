@@ -145,7 +145,7 @@ public final class SlotScript {
             .toList());
   }
 
-  static Hash32 hash(String what) {
+  private static Hash32 hash(String what) {
     return ManualPublisher.hash(what);
   }
 }

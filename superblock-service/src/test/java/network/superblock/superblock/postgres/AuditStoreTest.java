@@ -16,12 +16,12 @@ import network.superblock.superblock.check.PublishedCheck;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.StoredSuperblock;
 import network.superblock.superblock.postgres.AuditStore.Lookup;
-import network.superblock.superblock.publishing.L1Change;
-import network.superblock.superblock.publishing.L1Change.Finalized;
-import network.superblock.superblock.publishing.L1Change.Included;
-import network.superblock.superblock.publishing.L1Change.Reorged;
-import network.superblock.superblock.publishing.L1Change.RolledBack;
-import network.superblock.superblock.publishing.L1Inclusion;
+import network.superblock.protocol.publishing.L1Change;
+import network.superblock.protocol.publishing.L1Change.Finalized;
+import network.superblock.protocol.publishing.L1Change.Included;
+import network.superblock.protocol.publishing.L1Change.Reorged;
+import network.superblock.protocol.publishing.L1Change.RolledBack;
+import network.superblock.protocol.publishing.L1Inclusion;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

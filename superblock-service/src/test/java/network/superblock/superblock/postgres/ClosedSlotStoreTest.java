@@ -14,14 +14,14 @@ import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.service.postgres.DeposedException;
 import network.superblock.service.postgres.TestRepositories;
-import network.superblock.superblock.check.SlotCheckResult;
+import network.superblock.protocol.publishing.SlotCheckResult;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
-import network.superblock.superblock.publishing.L1Change;
-import network.superblock.superblock.publishing.L1Change.RolledBack;
-import network.superblock.superblock.publishing.StoredSettlement;
-import network.superblock.superblock.publishing.SuperblockProgress;
+import network.superblock.protocol.publishing.L1Change;
+import network.superblock.protocol.publishing.L1Change.RolledBack;
+import network.superblock.protocol.publishing.StoredSettlement;
+import network.superblock.protocol.publishing.SuperblockProgress;
 import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,7 @@ class ClosedSlotStoreTest {
   @Test
   void beginsAtTheBeginning() {
     assertThat(database.fence.claim().block()).isEqualTo(SlotLogPosition.BEGINNING);
-    assertThat(standing().candidates()).isEmpty();
+    assertThat(settlement().candidates()).isEmpty();
   }
 
   @Test
@@ -97,7 +97,7 @@ class ClosedSlotStoreTest {
             new SlotResult.Refused(
                 number(3), "its parent is not one that was found valid", number(1)));
 
-    assertThat(standing().highest()).isEqualTo(number(1));
+    assertThat(settlement().highest()).isEqualTo(number(1));
     assertThat(database.settlement.refusal().block())
         .hasValueSatisfying(refusal -> assertThat(refusal.number()).isEqualTo(number(2)));
     assertThat(database.events())
@@ -118,7 +118,7 @@ class ClosedSlotStoreTest {
 
     assertThat(database.keep(script.build())).isEqualTo(new SlotResult.Queued(number(2)));
 
-    assertThat(standing().highest()).isEqualTo(number(2));
+    assertThat(settlement().highest()).isEqualTo(number(2));
     assertThat(database.settlement.refusal().block()).isEmpty();
     assertThat(database.events())
         .containsExactly(
@@ -144,7 +144,7 @@ class ClosedSlotStoreTest {
     var third = script.build();
     assertThat(database.keep(third)).isEqualTo(new SlotResult.Outdated(number(3)));
 
-    assertThat(standing().highest()).isEqualTo(number(1));
+    assertThat(settlement().highest()).isEqualTo(number(1));
     var all = new TreeMap<>(second.built().xts());
     all.putAll(third.built().xts());
     assertThat(database.announced())
@@ -200,8 +200,8 @@ class ClosedSlotStoreTest {
         database.client.sql(query).mapValue(byte[].class).all().map(Hash32::of).collectList());
   }
 
-  private StoredSettlement standing() {
-    return TestDatabase.get(database.settlement.standing());
+  private StoredSettlement settlement() {
+    return TestDatabase.get(database.settlement.load());
   }
 
   private static SuperblockNumber number(long number) {

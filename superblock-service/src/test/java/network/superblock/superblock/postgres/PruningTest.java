@@ -13,9 +13,9 @@ import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.superblock.check.PublishedCheck;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.postgres.AuditStore.Lookup;
-import network.superblock.superblock.publishing.L1Change;
-import network.superblock.superblock.publishing.L1Inclusion;
-import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.publishing.L1Change;
+import network.superblock.protocol.publishing.L1Inclusion;
+import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 import org.junit.jupiter.api.Test;
 
 /** What is forgotten of superblocks that settlement may not take back any more. */

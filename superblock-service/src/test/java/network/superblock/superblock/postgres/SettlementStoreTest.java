@@ -18,22 +18,22 @@ import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.l1.L1Transaction;
 import network.superblock.superblock.postgres.SettlementStore.Applied;
 import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
-import network.superblock.superblock.publishing.GasFee;
-import network.superblock.superblock.publishing.L1Change;
-import network.superblock.superblock.publishing.L1Change.Finalized;
-import network.superblock.superblock.publishing.L1Change.Followed;
-import network.superblock.superblock.publishing.L1Change.Included;
-import network.superblock.superblock.publishing.L1Change.Reorged;
-import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
-import network.superblock.superblock.publishing.L1Change.RollBackSeen;
-import network.superblock.superblock.publishing.L1Change.RolledBack;
-import network.superblock.superblock.publishing.L1Inclusion;
-import network.superblock.superblock.publishing.Nonce;
-import network.superblock.superblock.publishing.PublishAttempt.Delivery;
-import network.superblock.superblock.publishing.RollBackHold;
-import network.superblock.superblock.publishing.StoredSettlement;
-import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
-import network.superblock.superblock.publishing.SuperblockProgress;
+import network.superblock.protocol.publishing.GasFee;
+import network.superblock.protocol.publishing.L1Change;
+import network.superblock.protocol.publishing.L1Change.Finalized;
+import network.superblock.protocol.publishing.L1Change.Followed;
+import network.superblock.protocol.publishing.L1Change.Included;
+import network.superblock.protocol.publishing.L1Change.Reorged;
+import network.superblock.protocol.publishing.L1Change.RollBackReorgedOut;
+import network.superblock.protocol.publishing.L1Change.RollBackSeen;
+import network.superblock.protocol.publishing.L1Change.RolledBack;
+import network.superblock.protocol.publishing.L1Inclusion;
+import network.superblock.protocol.publishing.Nonce;
+import network.superblock.protocol.publishing.PublishAttempt.Delivery;
+import network.superblock.protocol.publishing.RollBackHold;
+import network.superblock.protocol.publishing.StoredSettlement;
+import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.publishing.SuperblockProgress;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,9 +72,9 @@ class SettlementStoreTest {
   void finalizesAndStandsOnIt() {
     apply(included(first), finalized(first), new Followed(12));
 
-    assertThat(standing().base()).isEqualTo(new SuperblockRef(first.number(), first.hash()));
-    assertThat(standing().candidates()).containsOnlyKeys(second.number());
-    assertThat(standing().followed()).isEqualTo(12);
+    assertThat(settlement().base()).isEqualTo(new SuperblockRef(first.number(), first.hash()));
+    assertThat(settlement().candidates()).containsOnlyKeys(second.number());
+    assertThat(settlement().followed()).isEqualTo(12);
     assertThat(database.announced())
         .last()
         .isEqualTo(
@@ -96,13 +96,13 @@ class SettlementStoreTest {
   @Test
   void holdsAndReleases() {
     apply(new RollBackSeen(1));
-    assertThat(standing().gate()).isEqualTo(new RollBackHold.Held(1));
+    assertThat(settlement().hold()).isEqualTo(new RollBackHold.Held(1));
 
     apply(new RollBackSeen(2), new RollBackReorgedOut(1));
-    assertThat(standing().gate()).isEqualTo(new RollBackHold.Held(2));
+    assertThat(settlement().hold()).isEqualTo(new RollBackHold.Held(2));
 
     apply(new RollBackReorgedOut(2));
-    assertThat(standing().gate()).isEqualTo(new RollBackHold.Open());
+    assertThat(settlement().hold()).isEqualTo(new RollBackHold.Open());
     assertThat(database.announced())
         .containsExactly(
             new SettlementEvent.RollBackSeen(1),
@@ -116,9 +116,9 @@ class SettlementStoreTest {
     apply(new RollBackSeen(1));
     apply(rolledBack(1, first.number(), first.hash()));
 
-    assertThat(standing().gate()).isEqualTo(new RollBackHold.Open());
-    assertThat(standing().rollBacks()).isEqualTo(1);
-    assertThat(standing().highest()).isEqualTo(first.number());
+    assertThat(settlement().hold()).isEqualTo(new RollBackHold.Open());
+    assertThat(settlement().rollBacks()).isEqualTo(1);
+    assertThat(settlement().highest()).isEqualTo(first.number());
     assertThat(database.announced())
         .last()
         .isInstanceOfSatisfying(
@@ -137,9 +137,9 @@ class SettlementStoreTest {
     apply(included(first), finalized(first));
     apply(rolledBack(1, new SuperblockNumber(0), SlotScript.GENESIS));
 
-    assertThat(standing().base())
+    assertThat(settlement().base())
         .isEqualTo(new SuperblockRef(new SuperblockNumber(0), SlotScript.GENESIS));
-    assertThat(standing().candidates()).isEmpty();
+    assertThat(settlement().candidates()).isEmpty();
     assertThat(database.announced())
         .last()
         .isInstanceOfSatisfying(
@@ -156,7 +156,7 @@ class SettlementStoreTest {
 
     assertThatThrownBy(() -> apply(new Followed(99), rolledBack(1, first.number(), first.hash())))
         .isNotNull();
-    assertThat(standing().followed()).isZero();
+    assertThat(settlement().followed()).isZero();
   }
 
   @Test
@@ -227,8 +227,8 @@ class SettlementStoreTest {
     return TestDatabase.get(database.settlement.apply(Arrays.asList(changes)));
   }
 
-  private StoredSettlement standing() {
-    return TestDatabase.get(database.settlement.standing());
+  private StoredSettlement settlement() {
+    return TestDatabase.get(database.settlement.load());
   }
 
   private SuperblockProgress progress(long number) {

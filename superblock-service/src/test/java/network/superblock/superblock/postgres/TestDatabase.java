@@ -16,13 +16,13 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.service.postgres.TestRepositories;
-import network.superblock.superblock.check.PrePublishCheck;
-import network.superblock.superblock.check.SlotCheckResult;
+import network.superblock.protocol.publishing.PrePublishCheck;
+import network.superblock.protocol.publishing.SlotCheckResult;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.postgres.AnnouncementOutbox.Announcement;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
-import network.superblock.superblock.publishing.UnfinalizedSuperblock;
+import network.superblock.protocol.publishing.UnfinalizedSuperblock;
 import network.superblock.testkit.SharedPostgres;
 import org.springframework.r2dbc.core.DatabaseClient;
 import reactor.core.publisher.Mono;
@@ -131,7 +131,7 @@ public final class TestDatabase {
   }
 
   UnfinalizedSuperblock candidate(long number) {
-    var candidates = get(settlement.standing()).candidates();
+    var candidates = get(settlement.load()).candidates();
     return Objects.requireNonNull(candidates.get(new SuperblockNumber(number)));
   }
 }

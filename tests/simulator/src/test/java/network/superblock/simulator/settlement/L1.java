@@ -2,75 +2,116 @@ package network.superblock.simulator.settlement;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.protocol.publishing.GasMarket;
+import network.superblock.protocol.publishing.L1Event;
+import network.superblock.protocol.publishing.L1Inclusion;
+import network.superblock.protocol.publishing.L1View;
+import network.superblock.protocol.publishing.Nonce;
+import network.superblock.protocol.publishing.SettlementLog;
+import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 
-/** An L1 whose last blocks may be replaced, with the settlement contract on it. */
+/** An L1 whose last block may be replaced, with the settlement contract on it. */
 public final class L1 {
 
   /** How many blocks lie on top of the finalized one. */
   private static final int FINALITY_LAG = 2;
 
+  private static final GasMarket MARKET = new GasMarket(/* baseFee= */ 100, /* priorityFee= */ 10);
+
   /** A transaction to the settlement contract. */
-  public sealed interface Call {
-
-    record Publish(SuperblockNumber number, Hash32 hash, Hash32 parent) implements Call {}
-
-    record RollBack(SuperblockNumber lastValid) implements Call {}
+  sealed interface Transaction {
+    Hash32 hash();
   }
 
-  /**
-   * The contract's state.
-   *
-   * @param superblocks their hashes by number; number 0 is the genesis superblock
-   * @param rollBacks what was rolled back to so far
-   */
-  public record Contract(List<Hash32> superblocks, List<SuperblockNumber> rollBacks) {
+  record Publication(Hash32 hash, Nonce nonce, List<SuperblockHeader> headers) implements Transaction {}
 
-    public Contract {
-      superblocks = List.copyOf(superblocks);
-      rollBacks = List.copyOf(rollBacks);
+  private record RollBack(Hash32 hash, SuperblockNumber lastValid) implements Transaction {}
+
+  /** A block and the state after it. A transaction that reverts only spends its nonce. */
+  private static final class Block {
+
+    final L1BlockRef ref;
+
+    /** The hashes by number; number 0 is the genesis superblock. */
+    final List<Hash32> superblocks;
+
+    final List<Hash32> transactions = new ArrayList<>();
+    final List<L1Event> events = new ArrayList<>();
+    long rollBacks;
+    long nonce;
+
+    Block(L1BlockRef ref, List<Hash32> superblocks) {
+      this.ref = ref;
+      this.superblocks = new ArrayList<>(superblocks);
     }
 
-    public SuperblockNumber head() {
+    Block child(Hash32 hash) {
+      var child = new Block(new L1BlockRef(ref.number() + 1, hash), superblocks);
+      child.rollBacks = rollBacks;
+      child.nonce = nonce;
+      return child;
+    }
+
+    SuperblockNumber head() {
       return new SuperblockNumber(superblocks.size() - 1L);
     }
 
-    Optional<Hash32> find(SuperblockNumber number) {
-      return number.value() < superblocks.size()
-          ? Optional.of(superblocks.get((int) number.value()))
-          : Optional.empty();
+    void publish(Publication publication) {
+      // A reorg has removed the transaction before it, so the node forgets this one.
+      if (publication.nonce().value() != nonce) {
+        return;
+      }
+
+      nonce++;
+      transactions.add(publication.hash());
+      for (var header : publication.headers()) {
+        if (!header.number().equals(head().next()) || !header.parentHash().equals(superblocks.getLast())) {
+          return;
+        }
+        var hash = header.hash();
+        superblocks.add(hash);
+        emit(new SettlementLog.Published(header, hash), publication);
+      }
     }
 
-    /** The state after the call; a call that reverts changes nothing. */
-    Contract after(Call call) {
-      return switch (call) {
-        case Call.Publish(var number, var hash, var parent) ->
-            number.equals(head().next()) && superblocks.getLast().equals(parent)
-                ? new Contract(appended(superblocks, hash), rollBacks)
-                : this;
-        case Call.RollBack(var lastValid) ->
-            lastValid.compareTo(head()) < 0
-                ? new Contract(
-                    superblocks.subList(0, (int) lastValid.value() + 1),
-                    appended(rollBacks, lastValid))
-                : this;
-      };
+    void rollBack(RollBack rollBack) {
+      var previous = head();
+      var lastValid = rollBack.lastValid();
+      if (lastValid.compareTo(previous) >= 0) {
+        return;
+      }
+
+      superblocks.subList((int) lastValid.value() + 1, superblocks.size()).clear();
+      rollBacks++;
+      emit(new SettlementLog.RolledBack(rollBacks, lastValid, superblocks.getLast(), previous), rollBack);
+    }
+
+    private void emit(SettlementLog log, Transaction transaction) {
+      events.add(new L1Event(log, new L1Inclusion(transaction.hash(), ref)));
     }
   }
 
-  private final List<Contract> blocks = new ArrayList<>();
-  private final List<Call> pending = new ArrayList<>();
+  private final List<Block> blocks = new ArrayList<>();
+  private final List<Transaction> pending = new ArrayList<>();
+  private long hashes;
 
   public L1(Hash32 genesisSuperblock) {
-    blocks.add(new Contract(List.of(genesisSuperblock), List.of()));
+    blocks.add(new Block(new L1BlockRef(0, newHash()), List.of(genesisSuperblock)));
   }
 
-  public void send(Call call) {
-    if (!pending.contains(call)) {
-      pending.add(call);
-    }
+  /** Returns the number of the contract's highest superblock at the newest block. */
+  public SuperblockNumber head() {
+    return blocks.getLast().head();
+  }
+
+  /** Sends the settlement authority's transaction. */
+  public void rollBack(SuperblockNumber lastValid) {
+    pending.add(new RollBack(newHash(), lastValid));
   }
 
   /** Loses what waits for a block. */
@@ -79,11 +120,14 @@ public final class L1 {
   }
 
   public void mine() {
-    var contract = latest();
-    for (var call : pending) {
-      contract = contract.after(call);
+    var block = blocks.getLast().child(newHash());
+    for (var transaction : pending) {
+      switch (transaction) {
+        case Publication publication -> block.publish(publication);
+        case RollBack rollBack -> block.rollBack(rollBack);
+      }
     }
-    blocks.add(contract);
+    blocks.add(block);
     pending.clear();
   }
 
@@ -92,21 +136,43 @@ public final class L1 {
     if (blocks.size() <= FINALITY_LAG + 1) {
       return;
     }
+
     blocks.removeLast();
-    blocks.add(latest());
+    blocks.add(blocks.getLast().child(newHash()));
   }
 
-  public Contract latest() {
-    return blocks.getLast();
+  /** Takes the publisher's transaction, which replaces a waiting one with the same nonce. */
+  void send(Publication publication) {
+    pending.removeIf(each -> each instanceof Publication other && other.nonce().equals(publication.nonce()));
+    pending.add(publication);
   }
 
-  public Contract finalized() {
-    return blocks.get(Math.max(0, blocks.size() - 1 - FINALITY_LAG));
+  /** Says whether the transaction waits or is in a block. */
+  boolean knows(Hash32 transaction) {
+    return pending.stream().anyMatch(each -> each.hash().equals(transaction))
+        || blocks.stream().anyMatch(block -> block.transactions.contains(transaction));
   }
 
-  private static <T> List<T> appended(List<T> list, T last) {
-    var longer = new ArrayList<>(list);
-    longer.add(last);
-    return longer;
+  /** Reads the newest block, and the contract's events after the block {@code followed}. */
+  L1View view(long followed) {
+    var latest = blocks.getLast();
+    var finalized = blocks.get(Math.max(0, blocks.size() - 1 - FINALITY_LAG));
+    var events = new ArrayList<L1Event>();
+    for (var block : blocks.subList((int) followed + 1, blocks.size())) {
+      events.addAll(block.events);
+    }
+    return new L1View(
+        latest.ref,
+        finalized.ref,
+        MARKET,
+        new SuperblockRef(latest.head(), latest.superblocks.getLast()),
+        latest.rollBacks,
+        new Nonce(latest.nonce),
+        events);
+  }
+
+  /** Returns a hash that no block or transaction has yet. */
+  Hash32 newHash() {
+    return AbiWord.of(++hashes);
   }
 }

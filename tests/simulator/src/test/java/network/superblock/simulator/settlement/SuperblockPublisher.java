@@ -1,189 +1,202 @@
 package network.superblock.simulator.settlement;
 
-import java.util.HashSet;
+import static java.util.Objects.requireNonNull;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.Slot;
-import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
-import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.CommittedBundle;
-import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
-import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
-import network.superblock.protocol.message.SettlementEvent.RollBackReorgedOut;
-import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.protocol.message.SlotRecord;
-import network.superblock.protocol.message.SlotRecord.Outcome.Built;
-import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
-import network.superblock.protocol.message.SlotRecord.SlotClosed;
-import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.invariant.Violation;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Topics;
+import network.superblock.simulator.kafka.Topics.LastOpening;
+import network.superblock.protocol.publishing.ClosedSlotChecker;
+import network.superblock.protocol.publishing.FeeRules;
+import network.superblock.protocol.publishing.L1View;
+import network.superblock.protocol.publishing.Nonce;
+import network.superblock.protocol.publishing.PublishAttempt;
+import network.superblock.protocol.publishing.PublishAttempt.Delivery;
+import network.superblock.protocol.publishing.PublishingAction;
+import network.superblock.protocol.publishing.PublishingAction.Publish;
+import network.superblock.protocol.publishing.PublishingPlanner;
+import network.superblock.protocol.publishing.PublishingRules;
+import network.superblock.protocol.publishing.ReviewResult;
+import network.superblock.protocol.publishing.SettlementReview;
+import network.superblock.protocol.publishing.SlotCheckResult;
 
 /**
- * Publishes superblocks and follows them, and settlement's rollbacks, to finality. Its database
- * outlives its processes.
+ * Connects the shipped {@link ClosedSlotChecker}, {@link SettlementReview} and {@link
+ * PublishingPlanner} to the simulated Kafka, L1 and database. The database outlives the processes.
  */
 public final class SuperblockPublisher {
 
-  /** How long a transaction waits for a block before it is sent again, in L1 blocks. */
-  private static final int PATIENCE = 2;
+  private static final PublishingPlanner PLANNER =
+      new PublishingPlanner(
+          new PublishingRules(
+              /* maxBatch= */ 4,
+              /* replaceAfter= */ 2,
+              new FeeRules(/* maxFee= */ 10_000, /* maxPriorityFee= */ 1_000, /* bumpPercent= */ 20)));
 
-  /**
-   * A superblock that the publisher has built.
-   *
-   * @param after where settlement stands after it
-   */
-  private record Superblock(
-      SettledState after, Hash32 parent, SortedMap<InstanceId, CommittedBundle> xts) {}
+  /** A transaction that was signed at the L1 block {@code preparedAt}. */
+  private record StoredAttempt(Publish order, L1.Publication transaction, long preparedAt) {}
 
   private final Topics topics;
   private final L1 l1;
-  private final TreeMap<SuperblockNumber, Superblock> built = new TreeMap<>();
-  private final Set<SuperblockNumber> finalized = new HashSet<>();
-  private LeaderFilter filter = LeaderFilter.atStart();
-  private long place;
-  private int seenRollBacks;
-  private int finalRollBacks;
-  private long appliedRollBacks;
-  private int lastSent = -PATIENCE;
-  private int l1Blocks;
-  private Optional<RunningProcess> process = Optional.empty();
+  private final SettledState genesis;
+  private final SuperblockTables tables;
+  private final Map<Nonce, StoredAttempt> attempts = new HashMap<>();
+  private LastOpening storedPosition = new LastOpening(0, LeaderFilter.atStart());
+  private Optional<LeaderProcess> leader = Optional.empty();
 
-  public SuperblockPublisher(Topics topics, L1 l1, Ledger genesis) {
+  public SuperblockPublisher(Topics topics, L1 l1, Ledger ledger) {
     this.topics = topics;
     this.l1 = l1;
-    var heads = new TreeMap<ChainId, ChainHead>();
-    var before = new SettledState(genesis.number(), genesis.hash(), genesis.built(), heads);
-    built.put(genesis.number(), new Superblock(before, Hash32.ZERO, new TreeMap<>()));
+    this.genesis = new SettledState(ledger.number(), ledger.hash(), ledger.built(), new TreeMap<>());
+    this.tables = new SuperblockTables(genesis);
   }
 
-  /** Goes on in a new process. */
-  public void startIn(RunningProcess next) {
-    process = Optional.of(next);
-    topics.slot().read(next, place, this::follow);
+  /** Goes on in a new process. The database refuses the writes of the one before. */
+  public void startIn(RunningProcess process) {
+    var next = new LeaderProcess(process);
+    leader = Optional.of(next);
+    topics.slot().read(process, storedPosition.offset(), next::read);
+    next.announce();
   }
 
-  /** Looks at L1, where a block was made. */
-  public void look() {
-    l1Blocks++;
-    followRollBacks();
-    followSuperblocks();
-    if (finalRollBacks == seenRollBacks && appliedRollBacks == finalRollBacks) {
-      publishNext();
+  /** Polls L1 once. */
+  public void poll() {
+    leader.ifPresent(LeaderProcess::poll);
+  }
+
+  private void review() {
+    var settlement = tables.load();
+    var view = l1.view(settlement.followed());
+    switch (SettlementReview.of(settlement, view)) {
+      case ReviewResult.Agreed agreed -> {
+        agreed.changes().forEach(tables::apply);
+        if (agreed.rollBacks().isEmpty()) {
+          publish(view);
+        } else {
+          review();
+        }
+      }
+      // Nobody else publishes, and a superblock is stored before it is sent.
+      case ReviewResult.Ahead(_, var unknown) ->
+          throw new Violation("L1 holds the stored superblocks", unknown + " is unknown");
+      case ReviewResult.Disagreed(var at, var reason) ->
+          throw new Violation("L1 holds the stored superblocks", at + ": " + reason);
     }
   }
 
-  /** Whether L1 holds the last superblock for good. */
-  public boolean isDone() {
-    return finalized.contains(built.lastKey()) || built.size() == 1;
+  private void publish(L1View view) {
+    var before = Optional.ofNullable(attempts.get(view.nonce())).map(this::withDelivery);
+    PLANNER.next(tables.load(), view, before).ifPresent(action -> carryOut(action, view));
   }
 
-  private void follow(long offset, Published entry) {
-    place = offset + 1;
-    var reading = filter.read(entry.writer(), entry.record());
-    filter = reading.next();
-    if (reading instanceof Reading.Accepted(var _, var record)) {
-      fold(record);
+  private void carryOut(PublishingAction action, L1View view) {
+    switch (action) {
+      case Publish order -> {
+        var transaction = new L1.Publication(l1.newHash(), order.nonce(), order.headers());
+        attempts.put(order.nonce(), new StoredAttempt(order, transaction, view.latest().number()));
+        l1.send(transaction);
+        tables.sent(order.headers().getLast().number(), transaction.hash());
+      }
+      case PublishingAction.Resend(var attempt) ->
+          l1.send(requireNonNull(attempts.get(attempt.nonce())).transaction());
+      case PublishingAction.WaitForFees _ -> {}
     }
   }
 
-  private void fold(SlotRecord record) {
-    if (record instanceof RollBackAndStartSlot start) {
-      built.tailMap(start.opening().ledger().number(), false).clear();
-      appliedRollBacks = start.opening().ledger().rollBacks();
+  private PublishAttempt withDelivery(StoredAttempt attempt) {
+    var order = attempt.order();
+    var hash = attempt.transaction().hash();
+    return new PublishAttempt(
+        order.nonce(),
+        order.ordinal(),
+        order.headers().getLast().hash(),
+        hash,
+        order.fee(),
+        attempt.preparedAt(),
+        Delivery.of(/* sent= */ true, l1.knows(hash)));
+  }
+
+  /** What one process holds in memory. */
+  private final class LeaderProcess {
+
+    private final RunningProcess process;
+    private final long endAtStart = topics.slot().end();
+    private final ClosedSlotChecker checker =
+        storedPosition.offset() == 0 ? ClosedSlotChecker.atGenesis(genesis) : ClosedSlotChecker.resuming();
+    private LastOpening lastOpening = storedPosition;
+    private LeaderFilter filter = storedPosition.filter();
+    private long next = storedPosition.offset();
+    private boolean isAnnouncing;
+
+    LeaderProcess(RunningProcess process) {
+      this.process = process;
     }
-    if (record instanceof SlotClosed(var slot, Built superblock, var _)) {
-      add(slot, superblock);
-      if (appliedRollBacks < finalRollBacks) {
-        tellRollBack();
+
+    void read(long offset, Published entry) {
+      if (isDeposed()) {
+        return;
+      }
+
+      var reading = filter.read(entry.writer(), entry.record());
+      if (reading instanceof Reading.Accepted(_, var record)) {
+        if (record instanceof Opens) {
+          lastOpening = new LastOpening(offset, filter);
+        }
+        checker.read(record, topics.slot().timeOf(offset)).ifPresent(this::keep);
+      }
+      filter = reading.next();
+      next = offset + 1;
+    }
+
+    /** L1 is compared only with the whole log. */
+    void poll() {
+      if (next >= endAtStart && !process.isCutOff()) {
+        review();
+        announce();
       }
     }
-  }
 
-  private void add(Slot slot, Built superblock) {
-    var heads = new TreeMap<>(built.lastEntry().getValue().after().heads());
-    heads.putAll(superblock.heads());
-    var after = new SettledState(superblock.number(), superblock.hash(), slot, heads);
-    built.put(
-        superblock.number(), new Superblock(after, superblock.parentHash(), superblock.xts()));
-  }
-
-  private void followRollBacks() {
-    var latest = l1.latest().rollBacks().size();
-    for (; seenRollBacks < latest; seenRollBacks++) {
-      tell(new RollBackSeen(seenRollBacks + 1));
-    }
-    for (; seenRollBacks > latest; seenRollBacks--) {
-      tell(new RollBackReorgedOut(seenRollBacks));
-    }
-    var settled = l1.finalized().rollBacks().size();
-    if (finalRollBacks == settled) {
-      return;
-    }
-    finalRollBacks = settled;
-    tellRollBack();
-  }
-
-  /** Everything after the last valid superblock is void, however often L1 went back. */
-  private void tellRollBack() {
-    var lastValid = l1.finalized().rollBacks().getLast();
-    for (var earlier : l1.finalized().rollBacks().subList((int) appliedRollBacks, finalRollBacks)) {
-      if (earlier.compareTo(lastValid) < 0) {
-        lastValid = earlier;
+    void announce() {
+      var messages = tables.unannounced();
+      if (isAnnouncing || messages.isEmpty()) {
+        return;
       }
-    }
-    finalized.removeAll(built.tailMap(lastValid, false).keySet());
-    var xts = new TreeMap<InstanceId, CommittedBundle>();
-    for (var superblock : built.tailMap(lastValid, false).values()) {
-      xts.putAll(superblock.xts());
-    }
-    var state = built.get(lastValid);
-    if (state == null) {
-      throw new IllegalStateException("no superblock " + lastValid);
-    }
-    tell(new RollBackFinalized(finalRollBacks, state.after(), built.lastKey(), xts));
-  }
 
-  private void followSuperblocks() {
-    built.forEach((number, superblock) -> {
-      var hash = superblock.after().hash();
-      if (number.value() > 0
-          && l1.finalized().find(number).equals(Optional.of(hash))
-          && finalized.add(number)) {
-        tell(
-            new SuperblockStatus.Finalized(number, hash, superblock.after().slot(), hash, block()));
+      isAnnouncing = true;
+      topics.settlement().append(process, messages, isAcknowledged -> {
+        if (isDeposed()) {
+          return;
+        }
+        isAnnouncing = false;
+        if (isAcknowledged) {
+          tables.announced(messages.size());
+        }
+        announce();
+      });
+    }
+
+    private void keep(SlotCheckResult slot) {
+      switch (slot) {
+        case SlotCheckResult.Sound sound -> tables.keep(sound);
+        case SlotCheckResult.Unsound unsound ->
+            throw new Violation("every superblock passes the check before publishing", unsound.reason());
+        case SlotCheckResult.Unbuilt _ -> {}
       }
-    });
-  }
-
-  private void publishNext() {
-    var next = l1.latest().head().next();
-    var superblock = built.get(next);
-    if (superblock == null || l1Blocks - lastSent < PATIENCE) {
-      return;
+      storedPosition = lastOpening;
+      announce();
     }
-    lastSent = l1Blocks;
-    var hash = superblock.after().hash();
-    l1.send(new L1.Call.Publish(next, hash, superblock.parent()));
-    tell(new SuperblockStatus.Published(next, hash, superblock.after().slot(), hash));
-  }
 
-  private L1BlockRef block() {
-    return new L1BlockRef(l1Blocks, Hash32.ZERO);
-  }
-
-  private void tell(ProtocolMessage message) {
-    process.ifPresent(running -> topics.settlement().send(running, message));
+    private boolean isDeposed() {
+      return !leader.equals(Optional.of(this));
+    }
   }
 }

@@ -219,18 +219,18 @@ public final class World {
       }
     }
     l1.mine();
-    superblocks.run(settlement::look);
+    superblocks.run(settlement::poll);
     stage.clock().after(SECOND, this::mineL1);
   }
 
   private void rollBack() {
-    var head = l1.latest().head().value();
+    var head = l1.head().value();
     if (head == 0) {
       return;
     }
     var lastValid = new SuperblockNumber(Math.max(0, head - dice.between(1, 2)));
     tell("settlement goes back to superblock " + lastValid);
-    l1.send(new L1.Call.RollBack(lastValid));
+    l1.rollBack(lastValid);
   }
 
   /** Each second that block must be there that was due a little before. */

@@ -1,23 +1,23 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
-import static network.superblock.superblock.publishing.Scene.FINAL;
-import static network.superblock.superblock.publishing.Scene.LATEST;
-import static network.superblock.superblock.publishing.Scene.hash;
-import static network.superblock.superblock.publishing.Scene.header;
-import static network.superblock.superblock.publishing.Scene.in;
-import static network.superblock.superblock.publishing.Scene.number;
+import static network.superblock.protocol.publishing.Scene.FINAL;
+import static network.superblock.protocol.publishing.Scene.LATEST;
+import static network.superblock.protocol.publishing.Scene.hash;
+import static network.superblock.protocol.publishing.Scene.header;
+import static network.superblock.protocol.publishing.Scene.in;
+import static network.superblock.protocol.publishing.Scene.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.superblock.publishing.L1Change.Finalized;
-import network.superblock.superblock.publishing.L1Change.Followed;
-import network.superblock.superblock.publishing.L1Change.Included;
-import network.superblock.superblock.publishing.L1Change.Reorged;
-import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
-import network.superblock.superblock.publishing.L1Change.RollBackSeen;
-import network.superblock.superblock.publishing.L1Change.RolledBack;
+import network.superblock.protocol.publishing.L1Change.Finalized;
+import network.superblock.protocol.publishing.L1Change.Followed;
+import network.superblock.protocol.publishing.L1Change.Included;
+import network.superblock.protocol.publishing.L1Change.Reorged;
+import network.superblock.protocol.publishing.L1Change.RollBackReorgedOut;
+import network.superblock.protocol.publishing.L1Change.RollBackSeen;
+import network.superblock.protocol.publishing.L1Change.RolledBack;
 import org.junit.jupiter.api.Test;
 
 /** What a look at L1 means, row by row. L1's newest block is 20, 18 is final. */
@@ -235,8 +235,8 @@ class SettlementReviewTest {
   @Test
   void noticesEventsThatAreOlderThanTheContractsState() {
     var scene = new Scene().finalUpTo(3).included(4, 19).l1Head(4, Scene.hash(4));
-    assertThat(scene.view().lacksEventsAfter(scene.standing())).isTrue();
-    assertThat(scene.l1Published(4, 19).view().lacksEventsAfter(scene.standing())).isFalse();
-    assertThat(scene.l1Counts(1).view().lacksEventsAfter(scene.standing())).isTrue();
+    assertThat(scene.view().lacksEventsAfter(scene.settlement())).isTrue();
+    assertThat(scene.l1Published(4, 19).view().lacksEventsAfter(scene.settlement())).isFalse();
+    assertThat(scene.l1Counts(1).view().lacksEventsAfter(scene.settlement())).isTrue();
   }
 }

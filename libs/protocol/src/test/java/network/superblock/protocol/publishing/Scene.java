@@ -1,16 +1,15 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import network.superblock.contracts.SettlementLog;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.superblock.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 
 /** What is stored and what L1 says, in few words. The newest L1 block is 20, 18 is final. */
 final class Scene {
@@ -23,7 +22,7 @@ final class Scene {
   private SuperblockRef base = new SuperblockRef(number(0), AbiWord.of(0x9e));
   private final List<UnfinalizedSuperblock> candidates = new ArrayList<>();
   private final List<L1Event> events = new ArrayList<>();
-  private RollBackHold gate = new RollBackHold.Open();
+  private RollBackHold hold = new RollBackHold.Open();
   private long rollBacks;
   private SuperblockRef head = base;
   private long counted;
@@ -82,7 +81,7 @@ final class Scene {
   }
 
   Scene holding(long ordinal) {
-    gate = new RollBackHold.Held(ordinal);
+    hold = new RollBackHold.Held(ordinal);
     return this;
   }
 
@@ -134,10 +133,10 @@ final class Scene {
     return this;
   }
 
-  StoredSettlement standing() {
+  StoredSettlement settlement() {
     var byNumber = new TreeMap<SuperblockNumber, UnfinalizedSuperblock>();
     candidates.forEach(candidate -> byNumber.put(candidate.number(), candidate));
-    return new StoredSettlement(base, byNumber, rollBacks, gate, FOLLOWED);
+    return new StoredSettlement(base, byNumber, rollBacks, hold, FOLLOWED);
   }
 
   L1View view() {
@@ -146,6 +145,6 @@ final class Scene {
   }
 
   ReviewResult review() {
-    return SettlementReview.of(standing(), view());
+    return SettlementReview.of(settlement(), view());
   }
 }

@@ -1,4 +1,4 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 /** A place in the publisher's sequence of L1 transactions. */
 public record Nonce(long value) implements Comparable<Nonce> {

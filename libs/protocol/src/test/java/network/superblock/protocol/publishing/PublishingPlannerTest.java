@@ -1,18 +1,18 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
-import static network.superblock.superblock.publishing.Scene.LATEST;
-import static network.superblock.superblock.publishing.Scene.hash;
-import static network.superblock.superblock.publishing.Scene.header;
+import static network.superblock.protocol.publishing.Scene.LATEST;
+import static network.superblock.protocol.publishing.Scene.hash;
+import static network.superblock.protocol.publishing.Scene.header;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.ethereum.abi.AbiWord;
-import network.superblock.superblock.publishing.PublishAttempt.Delivery;
-import network.superblock.superblock.publishing.PublishingAction.Publish;
-import network.superblock.superblock.publishing.PublishingAction.Resend;
-import network.superblock.superblock.publishing.PublishingAction.WaitForFees;
+import network.superblock.protocol.publishing.PublishAttempt.Delivery;
+import network.superblock.protocol.publishing.PublishingAction.Publish;
+import network.superblock.protocol.publishing.PublishingAction.Resend;
+import network.superblock.protocol.publishing.PublishingAction.WaitForFees;
 import org.junit.jupiter.api.Test;
 
 /** What to send, row by row. The account's next nonce is 5, the newest L1 block 20. */
@@ -148,7 +148,7 @@ class PublishingPlannerTest {
   private void sends(Scene scene, PublishingAction... actions) {
     var lane = new PublishingPlanner(new PublishingRules(3, 3, new FeeRules(1_000, 20, 12)));
     var before = Optional.ofNullable(attempts.get(scene.view().nonce()));
-    assertThat(lane.next(scene.standing(), scene.view(), before).stream()).containsExactly(actions);
+    assertThat(lane.next(scene.settlement(), scene.view(), before).stream()).containsExactly(actions);
   }
 
   private PublishAttempt attempt(long nonce, long number, long preparedAt, Delivery delivery) {

@@ -1,7 +1,6 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import java.util.List;
-import network.superblock.contracts.SettlementLog;
 import network.superblock.protocol.message.L1BlockRef;
 
 /**
@@ -30,9 +29,9 @@ public record L1View(
   }
 
   /** Says whether the contract's state is ahead of its events, as a lagging node may show it. */
-  public boolean lacksEventsAfter(StoredSettlement standing) {
-    var number = standing.base().number();
-    var counted = standing.rollBacks();
+  public boolean lacksEventsAfter(StoredSettlement settlement) {
+    var number = settlement.base().number();
+    var counted = settlement.rollBacks();
     for (var event : events) {
       switch (event.log()) {
         case SettlementLog.Published log -> number = log.header().number();

@@ -1,4 +1,4 @@
-package network.superblock.superblock.check;
+package network.superblock.protocol.publishing;
 
 import java.time.Instant;
 import network.superblock.ethereum.Hash32;

@@ -1,21 +1,21 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.superblock.publishing.L1Change.Finalized;
-import network.superblock.superblock.publishing.L1Change.Followed;
-import network.superblock.superblock.publishing.L1Change.Included;
-import network.superblock.superblock.publishing.L1Change.Reorged;
-import network.superblock.superblock.publishing.L1Change.RollBackReorgedOut;
-import network.superblock.superblock.publishing.L1Change.RollBackSeen;
-import network.superblock.superblock.publishing.ReviewResult.Agreed;
-import network.superblock.superblock.publishing.ReviewResult.Ahead;
-import network.superblock.superblock.publishing.ReviewResult.Disagreed;
-import network.superblock.superblock.publishing.SuperblockProgress.Queued;
-import network.superblock.superblock.publishing.SuperblockProgress.Sent;
+import network.superblock.protocol.publishing.L1Change.Finalized;
+import network.superblock.protocol.publishing.L1Change.Followed;
+import network.superblock.protocol.publishing.L1Change.Included;
+import network.superblock.protocol.publishing.L1Change.Reorged;
+import network.superblock.protocol.publishing.L1Change.RollBackReorgedOut;
+import network.superblock.protocol.publishing.L1Change.RollBackSeen;
+import network.superblock.protocol.publishing.ReviewResult.Agreed;
+import network.superblock.protocol.publishing.ReviewResult.Ahead;
+import network.superblock.protocol.publishing.ReviewResult.Disagreed;
+import network.superblock.protocol.publishing.SuperblockProgress.Queued;
+import network.superblock.protocol.publishing.SuperblockProgress.Sent;
 
 /** Compares L1 with the stored state of the superblocks. */
 public final class SettlementReview {
@@ -23,57 +23,57 @@ public final class SettlementReview {
   private SettlementReview() {}
 
   /** Finds the changes that bring the stored state up to date with L1. */
-  public static ReviewResult of(StoredSettlement standing, L1View view) {
-    if (view.rollBacks() < standing.rollBacks()) {
+  public static ReviewResult of(StoredSettlement settlement, L1View view) {
+    if (view.rollBacks() < settlement.rollBacks()) {
       return new Disagreed(
-          standing.base().number(),
+          settlement.base().number(),
           "L1 counts %d rollbacks, of which %d were final"
-              .formatted(view.rollBacks(), standing.rollBacks()));
+              .formatted(view.rollBacks(), settlement.rollBacks()));
     }
-    var chain = NetSettlementEvents.of(view, standing.rollBacks());
+    var chain = NetSettlementEvents.of(view, settlement.rollBacks());
     // Final rollbacks change everything else, so the next review starts from their result.
     if (!chain.finalRollBacks().isEmpty()) {
       return new Agreed(List.copyOf(chain.finalRollBacks()));
     }
 
-    var disagreement = disagreement(standing, view, chain.published());
+    var disagreement = disagreement(settlement, view, chain.published());
     if (disagreement.isPresent()) {
       return disagreement.get();
     }
-    var changes = new ArrayList<>(gateChanges(standing, view.rollBacks()));
-    for (var candidate : standing.candidates().values()) {
+    var changes = new ArrayList<>(holdChanges(settlement, view.rollBacks()));
+    for (var candidate : settlement.candidates().values()) {
       changes.addAll(
           progress(
               candidate,
               Optional.ofNullable(chain.published().get(candidate.number())),
               view.finalized().number()));
     }
-    return close(standing, view, changes);
+    return close(settlement, view, changes);
   }
 
   private static ReviewResult close(
-      StoredSettlement standing, L1View view, List<L1Change> changes) {
+      StoredSettlement settlement, L1View view, List<L1Change> changes) {
     // The events of superblocks that are still unknown here must be read again.
-    if (view.head().number().compareTo(standing.highest()) > 0) {
-      return new Ahead(changes, standing.highest().next());
+    if (view.head().number().compareTo(settlement.highest()) > 0) {
+      return new Ahead(changes, settlement.highest().next());
     }
     // The view has no events after its newest block.
     var followed = Math.min(view.finalized().number(), view.latest().number());
-    if (followed > standing.followed()) {
+    if (followed > settlement.followed()) {
       changes.add(new Followed(followed));
     }
     return new Agreed(changes);
   }
 
   /** Lists the changes of rollbacks that are not final. */
-  private static List<L1Change> gateChanges(StoredSettlement standing, long counted) {
-    var unsettled = counted > standing.rollBacks();
-    return switch (standing.gate()) {
+  private static List<L1Change> holdChanges(StoredSettlement settlement, long counted) {
+    var unsettled = counted > settlement.rollBacks();
+    return switch (settlement.hold()) {
       case RollBackHold.Open _ ->
           unsettled ? List.of(new RollBackSeen(counted)) : List.<L1Change>of();
       case RollBackHold.Held(var ordinal) when !unsettled ->
           // A rollback that became final was reported already.
-          ordinal > standing.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
+          ordinal > settlement.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
       case RollBackHold.Held(var ordinal) when counted > ordinal ->
           List.of(new RollBackSeen(counted));
       // Report the remaining rollback first, so that publishing does not resume in between.
@@ -109,13 +109,13 @@ public final class SettlementReview {
   }
 
   private static Optional<Disagreed> disagreement(
-      StoredSettlement standing,
+      StoredSettlement settlement,
       L1View view,
       SortedMap<SuperblockNumber, NetSettlementEvents.PublishedEvent> published) {
     for (var entry : published.values()) {
       var header = entry.log().header();
-      var candidate = standing.candidates().get(header.number());
-      var known = standing.hashOf(header.number());
+      var candidate = settlement.candidates().get(header.number());
+      var known = settlement.hashOf(header.number());
       if (known.filter(hash -> !hash.equals(entry.log().hash())).isPresent()) {
         return Optional.of(
             new Disagreed(
@@ -128,19 +128,19 @@ public final class SettlementReview {
       }
     }
     // During an unsettled rollback the contract's head differs from ours, which is no fault.
-    return view.rollBacks() > standing.rollBacks() ? Optional.empty() : wrongHead(standing, view);
+    return view.rollBacks() > settlement.rollBacks() ? Optional.empty() : wrongHead(settlement, view);
   }
 
-  private static Optional<Disagreed> wrongHead(StoredSettlement standing, L1View view) {
+  private static Optional<Disagreed> wrongHead(StoredSettlement settlement, L1View view) {
     var head = view.head();
-    if (head.number().compareTo(standing.base().number()) < 0) {
+    if (head.number().compareTo(settlement.base().number()) < 0) {
       return Optional.of(
           new Disagreed(
               head.number().next(),
               "L1 has lost superblocks up to %s that were final"
-                  .formatted(standing.base().number())));
+                  .formatted(settlement.base().number())));
     }
-    return standing
+    return settlement
         .hashOf(head.number())
         .filter(hash -> !hash.equals(head.hash()))
         .map(hash ->

@@ -1,4 +1,4 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;

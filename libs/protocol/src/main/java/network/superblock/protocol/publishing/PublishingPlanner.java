@@ -1,12 +1,12 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import java.util.List;
 import java.util.Optional;
 import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.superblock.publishing.PublishAttempt.Delivery;
-import network.superblock.superblock.publishing.PublishingAction.Publish;
-import network.superblock.superblock.publishing.PublishingAction.Resend;
-import network.superblock.superblock.publishing.PublishingAction.WaitForFees;
+import network.superblock.protocol.publishing.PublishAttempt.Delivery;
+import network.superblock.protocol.publishing.PublishingAction.Publish;
+import network.superblock.protocol.publishing.PublishingAction.Resend;
+import network.superblock.protocol.publishing.PublishingAction.WaitForFees;
 
 /**
  * Keeps one transaction in flight, with all superblocks that were waiting when it was signed. L1
@@ -27,11 +27,11 @@ public final class PublishingPlanner {
    * @param before the last transaction with {@link L1View#nonce}
    */
   public Optional<PublishingAction> next(
-      StoredSettlement standing, L1View view, Optional<PublishAttempt> before) {
-    if (standing.isHeld() || view.rollBacks() != standing.rollBacks()) {
+      StoredSettlement settlement, L1View view, Optional<PublishAttempt> before) {
+    if (settlement.isHeld() || view.rollBacks() != settlement.rollBacks()) {
       return Optional.empty();
     }
-    var missing = standing.candidates().tailMap(view.head().number().next()).values();
+    var missing = settlement.candidates().tailMap(view.head().number().next()).values();
     if (missing.isEmpty()) {
       return Optional.empty();
     }

@@ -1,4 +1,4 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 /** Says whether a settlement rollback holds publishing up. */
 public sealed interface RollBackHold {

@@ -1,4 +1,4 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import java.util.List;
 import network.superblock.protocol.SuperblockNumber;
@@ -10,6 +10,11 @@ public sealed interface ReviewResult {
   record Agreed(List<L1Change> changes) implements ReviewResult {
     public Agreed {
       changes = List.copyOf(changes);
+    }
+
+    /** Lists the final rollbacks. If there are any, L1 must be reviewed again before publishing. */
+    public List<L1Change.RolledBack> rollBacks() {
+      return changes.stream().filter(L1Change.RolledBack.class::isInstance).map(L1Change.RolledBack.class::cast).toList();
     }
   }
 

@@ -1,4 +1,4 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import network.superblock.ethereum.Hash32;
 
@@ -25,6 +25,16 @@ public record PublishAttempt(
     /** A node has taken it, and does not know it any more. */
     DROPPED,
     /** A node has taken it, and knows it. */
-    POOLED
+    POOLED;
+
+    /**
+     * Combines the stored state with the node's answer.
+     *
+     * @param sent whether a node is known to have taken the transaction
+     * @param known whether the node knows it now
+     */
+    public static Delivery of(boolean sent, boolean known) {
+      return !sent ? PREPARED : known ? POOLED : DROPPED;
+    }
   }
 }

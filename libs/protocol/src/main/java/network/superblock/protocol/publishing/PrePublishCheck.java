@@ -1,4 +1,4 @@
-package network.superblock.superblock.check;
+package network.superblock.protocol.publishing;
 
 import java.time.Instant;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public final class PrePublishCheck {
   }
 
   /** The superblock that a slot's end describes. */
-  static Superblock superblock(Slot slot, Outcome.Built built) {
+  public static Superblock superblock(Slot slot, Outcome.Built built) {
     var blocks = new TreeMap<ChainId, BlockRef>();
     built.heads().forEach((chain, head) -> blocks.put(chain, head.ref()));
     var xts = CommittedBundle.idsOf(built.xts());

@@ -1,4 +1,4 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import java.util.Collections;
 import java.util.Optional;
@@ -13,14 +13,14 @@ import network.superblock.protocol.SuperblockNumber;
  * @param base the last final superblock, or genesis
  * @param candidates those after it that are not rolled back, without a gap
  * @param rollBacks how many settlement rollbacks are final and applied
- * @param gate whether a further rollback was seen
+ * @param hold whether a further rollback was seen
  * @param followed the L1 block up to which everything is final and applied
  */
 public record StoredSettlement(
     SuperblockRef base,
     SortedMap<SuperblockNumber, UnfinalizedSuperblock> candidates,
     long rollBacks,
-    RollBackHold gate,
+    RollBackHold hold,
     long followed) {
 
   public record SuperblockRef(SuperblockNumber number, Hash32 hash) {}
@@ -50,6 +50,6 @@ public record StoredSettlement(
   }
 
   boolean isHeld() {
-    return gate instanceof RollBackHold.Held;
+    return hold instanceof RollBackHold.Held;
   }
 }

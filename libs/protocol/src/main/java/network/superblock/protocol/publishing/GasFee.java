@@ -1,4 +1,4 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 /**
  * The gas fee of an EIP-1559 transaction, in wei.

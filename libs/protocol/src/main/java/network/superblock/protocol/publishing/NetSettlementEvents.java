@@ -1,10 +1,9 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.superblock.contracts.SettlementLog;
 import network.superblock.protocol.SuperblockNumber;
 
 /**

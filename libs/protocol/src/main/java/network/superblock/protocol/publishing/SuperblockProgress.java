@@ -1,4 +1,4 @@
-package network.superblock.superblock.publishing;
+package network.superblock.protocol.publishing;
 
 /** How far a superblock that is not final has come. */
 public sealed interface SuperblockProgress {
