@@ -1,20 +1,6 @@
--- One row: the writer that started last. Every transaction that writes locks it first, so that an
--- older process fails instead of writing, and event ids grow in the order of their commits.
-CREATE TABLE writer (
-  epoch bigint NOT NULL
-);
-INSERT INTO writer VALUES (0);
-
--- One row once a slot was kept: where to go on in the slot topic, in front of the start of a slot.
-CREATE TABLE slot_place (
-  one smallint PRIMARY KEY DEFAULT 1 CHECK (one = 1),
-  next_offset bigint NOT NULL,
-  term bigint NOT NULL,
-  leader text NOT NULL,
-  l1_block bigint NOT NULL,
-  -- The last slot whose end is kept.
-  last_slot bigint NOT NULL
-);
+-- Where the leader resumes in the slot topic, in front of the start of a slot. Every transaction that
+-- writes locks this row first, so that a deposed leader fails and event ids grow in the order of commits.
+CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL);
 
 -- Every superblock that a slot ever closed with. A slot has at most one.
 CREATE TABLE superblock (
@@ -31,7 +17,7 @@ CREATE TABLE superblock (
   refusal text,
   -- The SlotClosed record as it is on the wire; kept as long as settlement may roll back to it.
   slot_closed bytea,
-  -- Where settlement stands after it, kept as long.
+  -- The state of settlement after it, kept as long.
   settled bytea,
   -- Why it is not what it was published as: a superblock on L1 is verified again and again.
   fault text,
@@ -73,7 +59,6 @@ CREATE TABLE superblock_xt (
   xt_id bytea NOT NULL,
   PRIMARY KEY (slot, position)
 );
-CREATE INDEX superblock_xt_id ON superblock_xt (xt_id);
 
 -- Every L1 transaction, signed and stored before it is sent: the publisher's one nonce lane.
 CREATE TABLE publish_attempt (
@@ -98,6 +83,8 @@ CREATE TABLE settlement (
   roll_backs bigint NOT NULL,
   held bigint,
   followed bigint NOT NULL,
+  -- The highest L1 block that was seen. A node whose head is lower is behind, also after a restart.
+  seen bigint NOT NULL DEFAULT 0,
   announced bigint NOT NULL,
   -- Up to which event none is kept any more.
   events_gone bigint NOT NULL DEFAULT 0
@@ -127,3 +114,13 @@ CREATE TABLE superblock_event (
   reason text,
   at timestamptz NOT NULL
 );
+
+-- Wakes the leader's announcer and the event streams of every replica.
+CREATE FUNCTION notify_news() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM pg_notify(TG_TABLE_SCHEMA || '_news', '');
+  RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER notify_news AFTER INSERT ON superblock_event FOR EACH ROW EXECUTE FUNCTION notify_news();

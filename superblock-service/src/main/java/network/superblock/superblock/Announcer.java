@@ -1,5 +1,8 @@
 package network.superblock.superblock;
 
+import network.superblock.service.lifecycle.DependencyMonitor;
+import org.springframework.context.annotation.Scope;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +20,7 @@ import org.springframework.stereotype.Component;
  * readers ignore the repeats. Confined to one thread.
  */
 @Component
+@Scope("prototype")
 final class Announcer {
 
   private static final int AT_A_TIME = 256;
@@ -24,24 +28,31 @@ final class Announcer {
 
   private final AnnouncementOutbox announcements;
   private final TopicWriter topic;
+private final OutageRetry retry;
 
-  Announcer(AnnouncementOutbox announcements, TopicWriter topic) {
+  Announcer(AnnouncementOutbox announcements, TopicWriter topic, List<DependencyMonitor> monitors) {
     this.announcements = announcements;
     this.topic = topic;
+this.retry = new OutageRetry("announcer", monitors);
   }
 
-  void tell() throws InterruptedException {
-    var open = announcements.open(AT_A_TIME).collectList().blockOptional().orElseThrow();
-    while (!open.isEmpty()) {
-      append(open);
-      announcements.announced(open.getLast().id()).block();
-      open = announcements.open(AT_A_TIME).collectList().blockOptional().orElseThrow();
+  /** Returns when the topic has all stored announcements; it waits out an outage. */
+  void announce(Lease lease) throws InterruptedException {
+    retry.run(() -> drainOutbox(lease));
+  }
+
+  private void drainOutbox(Lease lease) throws InterruptedException {
+    var batch = announcements.unannounced(AT_A_TIME).collectList().blockOptional().orElseThrow();
+    while (!batch.isEmpty()) {
+      append(batch);
+      announcements.announced(lease, batch.getLast().id()).block();
+      batch = announcements.unannounced(AT_A_TIME).collectList().blockOptional().orElseThrow();
     }
   }
 
-  private void append(List<Announcement> open) throws InterruptedException {
+  private void append(List<Announcement> batch) throws InterruptedException {
     var messages =
-        open.stream().map(each -> OutgoingMessage.of(Topic.SUPERBLOCK, each.message())).toList();
+        batch.stream().map(each -> OutgoingMessage.of(Topic.SUPERBLOCK, each.message())).toList();
     try {
       var _ = topic.append(messages).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {

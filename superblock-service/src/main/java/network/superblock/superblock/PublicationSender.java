@@ -1,5 +1,6 @@
 package network.superblock.superblock;
 
+import network.superblock.service.postgres.TopicPositions.Lease;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -53,11 +54,10 @@ final class PublicationSender {
    * @param stored the last transaction with the account's next nonce
    * @return why L1 does not take it, if so
    */
-  Optional<PublishingStatus> carryOut(
-      PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
+  Optional<PublishingStatus> carryOut(Lease lease, PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
     return switch (action) {
-      case Publish publish -> publish(publish, publish.headers(), view);
-      case Resend _ -> send(stored.orElseThrow(), SendOutcome.REPEATED, view);
+      case Publish publish -> publish(lease, publish, publish.headers(), view);
+      case Resend _ -> send(lease, stored.orElseThrow(), SendOutcome.REPEATED, view);
       case WaitForFees(var next, var market) ->
           Optional.of(
               new Stuck(
@@ -81,8 +81,7 @@ final class PublicationSender {
     return l1.receipt(transaction);
   }
 
-  private Optional<PublishingStatus> publish(
-      Publish publish, List<SuperblockHeader> headers, L1View view) {
+  private Optional<PublishingStatus> publish(Lease lease, Publish publish, List<SuperblockHeader> headers, L1View view) {
     var estimate = l1.estimate(headers, view.latest());
     if (estimate instanceof GasAnswer.Estimated(var needed)
         && needed <= gas.max() * headers.size()) {
@@ -97,14 +96,13 @@ final class PublicationSender {
               gasLimit,
               view.latest().number(),
               false);
-      store.prepare(attempt).block();
+      store.prepare(lease, attempt).block();
       Failpoints.reach("superblock.publication-stored");
-      return send(
-          attempt, publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT, view);
+      return send(lease, attempt, publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT, view);
     }
     // One bad superblock must not hold up those before it. Older contracts also lack publishAll.
     if (headers.size() > 1) {
-      return publish(publish, headers.subList(0, 1), view);
+      return publish(lease, publish, headers.subList(0, 1), view);
     }
 
     metrics.sending(SendOutcome.REVERTING);
@@ -117,11 +115,11 @@ final class PublicationSender {
     return Optional.of(new Stuck(headers.getFirst().number(), reason));
   }
 
-  private Optional<PublishingStatus> send(StoredAttempt attempt, SendOutcome kind, L1View view) {
+  private Optional<PublishingStatus> send(Lease lease, StoredAttempt attempt, SendOutcome kind, L1View view) {
     return switch (l1.send(attempt.transaction())) {
       case SendAnswer.Taken _ -> {
         Failpoints.reach("superblock.publication-sent");
-        store.sent(attempt).block();
+        store.sent(lease, attempt).block();
         metrics.sending(kind);
         log.info(
             "L1: sent {} for the superblocks up to {} with nonce {}, {}",

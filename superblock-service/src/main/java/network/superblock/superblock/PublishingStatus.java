@@ -5,7 +5,7 @@ import network.superblock.protocol.SuperblockNumber;
 /** The state of publishing to L1. */
 public sealed interface PublishingStatus {
 
-  /** L1 was not looked at yet. */
+  /** This replica does not lead, or has not looked at L1 yet. */
   record Starting() implements PublishingStatus {}
 
   /**

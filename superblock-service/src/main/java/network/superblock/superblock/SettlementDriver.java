@@ -1,5 +1,9 @@
 package network.superblock.superblock;
 
+import network.superblock.service.lifecycle.DependencyMonitor;
+import network.superblock.service.lifecycle.Failures;
+import org.springframework.context.annotation.Scope;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +44,7 @@ import reactor.core.publisher.Mono;
  * is due. Confined to one thread.
  */
 @Component
+@Scope("prototype")
 final class SettlementDriver {
 
   private static final Logger log = LoggerFactory.getLogger(SettlementDriver.class);
@@ -51,10 +56,11 @@ final class SettlementDriver {
   private final SettlementReader l1;
   private final PublishingPlanner planner;
   private final PublicationSender sender;
-  private final SuperblockAuditor audit;
+  private final SuperblockAuditor auditor;
   private final SuperblockMetrics metrics;
   private final PublishingHealth health;
-  private final AtomicInteger pollsToSkip = new AtomicInteger();
+  private final OutageRetry retry;
+private int pollsToSkip;
   private boolean isAllFinal;
   private final OutageLog stuck = new OutageLog(log, "publishing works again");
   private Optional<L1View> previous = Optional.empty();
@@ -64,32 +70,49 @@ final class SettlementDriver {
       SettlementStore store,
       SettlementReader l1,
       PublicationSender sender,
-      SuperblockAuditor audit,
+      SuperblockAuditor auditor,
       SuperblockMetrics metrics,
       PublishingHealth health,
-      PublishingProperties settings) {
+      PublishingProperties settings, List<DependencyMonitor> monitors) {
     this.store = store;
     this.l1 = l1;
     this.sender = sender;
-    this.audit = audit;
+    this.auditor = auditor;
     this.metrics = metrics;
     this.health = health;
+this.retry = new OutageRetry("settlement", monitors);
     this.planner = new PublishingPlanner(settings.rules());
   }
 
-  /** Makes the next poll compare everything. Any thread may call it. */
+  /** Makes the next poll compare everything. */
   void superblockStored() {
-    pollsToSkip.set(0);
+    pollsToSkip = 0;
   }
 
-  /** Polls L1 once and acts on the result. */
-  void look() {
-    if (pollsToSkip.decrementAndGet() > 0 && isIdle()) {
+  /** Polls L1 and acts on the result; it waits out an outage. */
+  void poll(Lease lease) throws InterruptedException {
+    retry.run(() -> {
+      try {
+        look(lease);
+      } catch (RuntimeException e) {
+        report(new PublishingStatus.Away(Failures.describe(e)));
+        throw e;
+      }
+    });
+  }
+
+  /** Withdraws the status, which only the leader knows. Call it after the last poll has ended. */
+  void leadershipEnded() {
+    report(new PublishingStatus.Starting());
+  }
+
+  private void look(Lease lease) {
+    if (--pollsToSkip > 0 && isIdle()) {
       return;
     }
-    pollsToSkip.set(POLLS_PER_IDLE_LOOK);
+    pollsToSkip = POLLS_PER_IDLE_LOOK;
     try {
-      compare();
+      compare(lease);
     } catch (DamagedSuperblockException e) {
       var lastValid = new SuperblockNumber(e.number().value() - 1);
       report(new Halted(e.number(), lastValid, e.reason()));
@@ -106,31 +129,27 @@ final class SettlementDriver {
       return l1.latestBlock().equals(view.latest());
     }
     // All is final, so only a rollback can change L1. That takes minutes, so check it seldom.
-    var isHeadCheckDue = pollsToSkip.get() == POLLS_PER_IDLE_LOOK / 2;
+    var isHeadCheckDue = pollsToSkip == POLLS_PER_IDLE_LOOK / 2;
     return !isHeadCheckDue || l1.head().equals(view.head());
   }
 
-  private void compare() {
+  private void compare(Lease lease) {
     var settlement = await(store.load());
     var view = view(settlement);
     if (view.latest().number() > seen) {
       metrics.balance(l1.balance(view.latest()));
-      store.saw(view.latest().number()).block();
+      store.saw(lease, view.latest().number()).block();
       seen = view.latest().number();
     }
     metrics.looked(settlement, view);
     switch (SettlementReview.of(settlement, view)) {
-      case Agreed agreed -> agree(settlement, view, agreed);
+      case Agreed agreed -> agree(lease, settlement, view, agreed);
       case Ahead(var changes, var unknown) -> {
-        apply(changes);
+        apply(lease, changes);
         report(new Behind(unknown));
       }
       case Disagreed(var at, var reason) -> report(halted(settlement, view, at, reason));
     }
-  }
-
-  void away(String reason) {
-    report(new PublishingStatus.Away(reason));
   }
 
   /** Reads L1 up to three times, because the next node may have the events that one lacks. */
@@ -145,7 +164,7 @@ final class SettlementDriver {
                 "events are missing: L1's node is behind, or superblock.l1.deployed-at is too high"));
   }
 
-  private void agree(StoredSettlement settlement, L1View view, Agreed agreed) {
+  private void agree(Lease lease, StoredSettlement settlement, L1View view, Agreed agreed) {
 var changes = agreed.changes();
 var rollBacks = agreed.rollBacks();
     for (var rollBack : rollBacks) {
@@ -156,24 +175,24 @@ var rollBacks = agreed.rollBacks();
         return;
       }
     }
-    apply(changes);
+    apply(lease, changes);
     // A rollback changes the stored state, so L1 must be compared with it again.
     if (!rollBacks.isEmpty()) {
-      compare();
+      compare(lease);
       return;
     }
-    var fault = audit.run(view);
+    var fault = auditor.audit(lease, view);
     // A superblock on top of a faulty one would have to be rolled back.
     if (fault.isPresent()) {
       report(refused(fault.get()));
     } else {
-      publish(changes.isEmpty() ? settlement : await(store.load()), view);
+      publish(lease, changes.isEmpty() ? settlement : await(store.load()), view);
     }
   }
 
-  private void apply(List<L1Change> changes) {
+  private void apply(Lease lease, List<L1Change> changes) {
     var transactions = new HashSet<Hash32>();
-    for (var applied : await(store.apply(changes))) {
+    for (var applied : await(store.apply(lease, changes))) {
       if (!(applied.change() instanceof L1Change.Followed)) {
         log.info("L1: {}", applied.change());
       }
@@ -185,7 +204,7 @@ var rollBacks = agreed.rollBacks();
     }
   }
 
-  private void publish(StoredSettlement settlement, L1View view) {
+  private void publish(Lease lease, StoredSettlement settlement, L1View view) {
     previous.ifPresent(before -> reportSpent(before, view));
     previous = Optional.of(view);
     isAllFinal = settlement.candidates().isEmpty();
@@ -196,7 +215,7 @@ var rollBacks = agreed.rollBacks();
         planner
             .next(settlement, view, attempt)
             .filter(_ -> !l1.hasPublishedSince(view))
-            .flatMap(action -> sender.carryOut(action, stored, view));
+            .flatMap(action -> sender.carryOut(lease, action, stored, view));
     if (settlement.hold() instanceof RollBackHold.Held(var rollBack)) {
       report(new Held(rollBack));
     } else {

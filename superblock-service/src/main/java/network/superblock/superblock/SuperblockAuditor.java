@@ -1,5 +1,7 @@
 package network.superblock.superblock;
 
+import org.springframework.context.annotation.Scope;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -18,17 +20,18 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Verifies the superblocks on L1 again, a few in each run: new ones, faulty ones, and all others in
+ * Verifies the superblocks on L1 again, a few at each poll: new ones, faulty ones, and all others in
  * turn from the head downwards. A fault stays until the superblock passes or is rolled back. The
  * database records what is due, so a restart skips nothing. Confined to one thread.
  */
 @Component
+@Scope("prototype")
 final class SuperblockAuditor {
 
   private static final Logger log = LoggerFactory.getLogger(SuperblockAuditor.class);
 
   private static final SuperblockNumber GENESIS = new SuperblockNumber(0);
-  // One run verifies at most this many new superblocks, so that each poll of L1 stays short.
+  // One audit verifies at most this many new superblocks, so that each poll of L1 stays short.
   private static final int NEW_AT_ONCE = 16;
 
   private final AuditStore superblocks;
@@ -54,9 +57,9 @@ final class SuperblockAuditor {
    *
    * @return the lowest superblock at fault; empty if none is known
    */
-  Optional<SuperblockFault> run(L1View view) {
+  Optional<SuperblockFault> audit(Lease lease, L1View view) {
     for (var number : due(view.head().number())) {
-      verify(number, view);
+      verify(lease, number, view);
     }
     return superblocks.faultAbove(GENESIS).blockOptional();
   }
@@ -83,14 +86,14 @@ final class SuperblockAuditor {
     return due;
   }
 
-  private void verify(SuperblockNumber number, L1View view) {
+  private void verify(Lease lease, SuperblockNumber number, L1View view) {
     switch (await(superblocks.find(number))) {
       case Lookup.Nothing _ -> {}
-      case Lookup.Damaged(var reason) -> found(number, Optional.of(reason));
+      case Lookup.Damaged(var reason) -> found(lease, number, Optional.of(reason));
       case Lookup.Found kept -> {
         // The contract no longer holds superblocks above a rollback that is not final.
         if (!kept.onL1() || number.compareTo(view.head().number()) <= 0) {
-          found(number, faultOf(kept, view));
+          found(lease, number, faultOf(kept, view));
         }
       }
     }
@@ -106,9 +109,9 @@ final class SuperblockAuditor {
     return PublishedCheck.fault(kept.superblock(), parent, onL1);
   }
 
-  private void found(SuperblockNumber number, Optional<String> fault) {
+  private void found(Lease lease, SuperblockNumber number, Optional<String> fault) {
     metrics.verified(fault);
-    if (!await(superblocks.verified(number, fault))) {
+    if (!await(superblocks.verified(lease, number, fault))) {
       return;
     }
     if (fault.isPresent()) {

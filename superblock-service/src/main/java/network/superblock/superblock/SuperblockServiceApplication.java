@@ -1,5 +1,6 @@
 package network.superblock.superblock;
 
+import network.superblock.service.postgres.LeaderElection;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.kafka.TopicClients;
@@ -11,10 +12,10 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** Keeps superblocks and publishes them to L1. One process of it works at a time. */
+/** Keeps superblocks and publishes them to L1. One replica leads at a time. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties(PublishingProperties.class)
-@Import(NewEventSignal.class)
+@Import({LeaderElection.class, NewEventSignal.class})
 public class SuperblockServiceApplication {
 
   public static final String NAME = "superblock-service";

@@ -1,5 +1,6 @@
 package network.superblock.superblock;
 
+import network.superblock.service.postgres.LeaderElection;
 import static network.superblock.superblock.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -328,7 +329,7 @@ class SuperblockServiceTest {
     network.awaitStatus(number(first), "SENT");
     // A stop in the middle of an announcement makes the next process repeat it.
     var announcements = network.service().getBean(AnnouncementOutbox.class);
-    await().atMost(SOON).until(() -> announcements.open(1).next().blockOptional().isEmpty());
+    await().atMost(SOON).until(() -> announcements.unannounced(1).next().blockOptional().isEmpty());
     network.stopService();
     network.l1.mine(1);
     var second = network.build();
@@ -367,12 +368,29 @@ class SuperblockServiceTest {
   }
 
   @Test
-  void givesWayToAProcessThatStartsLater() {
-    var earlier = network.service();
+  void aSecondReplicaWaitsAndTakesOverWhenTheLeaderStops() {
+    network.awaitNewestBlock();
+    var first = network.service();
     network.startService();
+    var election = network.service().getBean(LeaderElection.class);
 
     network.mineUntil(number(network.build()), "FINALIZED");
-    await().atMost(SOON).until(() -> !earlier.isActive());
+    assertThat(election.isLeader()).isFalse();
+
+    first.close();
+    network.mineUntil(number(network.build()), "FINALIZED");
+    assertThat(election.isLeader()).isTrue();
+  }
+
+  @Test
+  void leadsAgainAfterItsLeaseHasEnded() {
+    network.awaitNewestBlock();
+    network.tamper("UPDATE topic_position SET epoch = epoch + 1");
+    var ended = network.texts("SELECT epoch FROM topic_position").getFirst();
+
+    network.mineUntil(number(network.build()), "FINALIZED");
+
+    assertThat(network.texts("SELECT epoch > " + ended + " FROM topic_position")).containsExactly("t");
   }
 
   private static long number(WrittenSlot slot) {

@@ -140,8 +140,8 @@ public final class SuperblockMetrics {
     if (now instanceof PublishingStatus.Halted stop) {
       lastValid.set(stop.lastValid().value());
     }
-    if (now instanceof PublishingStatus.Working going) {
-      lastValid.set(going.published().value());
+    if (now instanceof PublishingStatus.Working working) {
+      lastValid.set(working.published().value());
     }
   }
 

@@ -1,5 +1,6 @@
 package network.superblock.superblock.postgres;
 
+import network.superblock.service.postgres.TopicPositions.Lease;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
@@ -30,22 +31,22 @@ public final class AnnouncementOutbox {
 
   private final SuperblockRepository superblocks;
   private final SettlementRepository settlement;
-  private final WriterFence fence;
+  private final LeaderTransactions transactions;
   private final SettledState genesis;
 
   AnnouncementOutbox(
       SuperblockRepository superblocks,
       SettlementRepository settlement,
-      WriterFence fence,
+      LeaderTransactions transactions,
       SettledState genesis) {
     this.superblocks = superblocks;
     this.settlement = settlement;
-    this.fence = fence;
+    this.transactions = transactions;
     this.genesis = genesis;
   }
 
   /** Lists the oldest announcements that may not be in the topic yet. */
-  public Flux<Announcement> open(int limit) {
+  public Flux<Announcement> unannounced(int limit) {
     // Collecting frees the connection for the queries of a rollback.
     return settlement
         .unannounced(limit)
@@ -56,8 +57,8 @@ public final class AnnouncementOutbox {
   }
 
   /** Records that the topic has all announcements up to this one. */
-  public Mono<Void> announced(long id) {
-    return fence.write(settlement.setAnnounced(id));
+  public Mono<Void> announced(Lease lease, long id) {
+    return transactions.write(lease, settlement.setAnnounced(id));
   }
 
   private Mono<ProtocolMessage> message(SuperblockEvent event) {
@@ -71,7 +72,7 @@ public final class AnnouncementOutbox {
       case ROLL_BACK_FINALIZED ->
           superblocks.last().flatMap(last -> rollBack(event, last)).single();
       case QUEUED, REFUSED, MISMATCHED, ROLLED_BACK ->
-          throw new IllegalStateException("the network is not told of " + event);
+          throw new IllegalStateException("this event is not announced: " + event);
     };
   }
 

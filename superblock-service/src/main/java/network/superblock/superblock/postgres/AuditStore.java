@@ -1,5 +1,6 @@
 package network.superblock.superblock.postgres;
 
+import network.superblock.service.postgres.TopicPositions.Lease;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.protocol.SuperblockNumber;
@@ -31,17 +32,17 @@ public final class AuditStore {
 
   private final SuperblockRepository superblocks;
   private final SuperblockQueries queries;
-  private final WriterFence fence;
+  private final LeaderTransactions transactions;
   private final InstantSource clock;
 
   AuditStore(
       SuperblockRepository superblocks,
       SuperblockQueries queries,
-      WriterFence fence,
+      LeaderTransactions transactions,
       InstantSource clock) {
     this.superblocks = superblocks;
     this.queries = queries;
-    this.fence = fence;
+    this.transactions = transactions;
     this.clock = clock;
   }
 
@@ -67,7 +68,7 @@ public final class AuditStore {
   }
 
   /** Stores a finding, and says whether it differs from the last one. */
-  public Mono<Boolean> verified(SuperblockNumber number, Optional<String> fault) {
+  public Mono<Boolean> verified(Lease lease, SuperblockNumber number, Optional<String> fault) {
     return superblocks
         .valid(number)
         .flatMap(row -> {
@@ -75,8 +76,7 @@ public final class AuditStore {
           if (!differs && !row.unverified()) {
             return Mono.just(false);
           }
-          return fence
-              .write(superblocks.markVerified(row.slot(), fault.orElse(null), clock.instant()))
+          return transactions.write(lease, superblocks.markVerified(row.slot(), fault.orElse(null), clock.instant()))
               .thenReturn(differs);
         });
   }

@@ -1,5 +1,6 @@
 package network.superblock.superblock.postgres;
 
+import network.superblock.service.postgres.TopicPositions.Lease;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,34 +58,39 @@ public final class ClosedSlotStore {
 
   private final SuperblockRepository superblocks;
   private final SettlementRepository settlement;
-  private final WriterFence fence;
+  private final LeaderTransactions transactions;
   private final InstantSource clock;
   private final SettledState genesis;
 
   ClosedSlotStore(
       SuperblockRepository superblocks,
       SettlementRepository settlement,
-      WriterFence fence,
+      LeaderTransactions transactions,
       InstantSource clock,
       SettledState genesis) {
     this.superblocks = superblocks;
     this.settlement = settlement;
-    this.fence = fence;
+    this.transactions = transactions;
     this.clock = clock;
     this.genesis = genesis;
   }
 
+  /** Ends the lease of the previous leader. The new lease says where to resume in the slot topic. */
+  public Mono<Lease> takeOver() {
+    return transactions.takeOver();
+  }
+
   /** Stores a slot's end and the place from which to resume. Storing it again changes nothing. */
-  public Mono<SlotResult> keep(SlotCheckResult slot, SlotLogPosition resume) {
+  public Mono<SlotResult> keep(Lease lease, SlotCheckResult slot, SlotLogPosition resume) {
     if (!(slot instanceof SlotCheckResult.Built built)) {
-      return fence.savePlace(resume).thenReturn(new SlotResult.Skipped());
+      return transactions.savePosition(lease, resume).thenReturn(new SlotResult.Skipped());
     }
-    return fence.write(
+    return transactions.write(lease, 
         superblocks
             .last()
             .filter(last -> !slot.closed().slot().isAfter(last.slot()))
             .<SlotResult>map(_ -> new SlotResult.Skipped())
-            .switchIfEmpty(fence.savePlace(resume).then(store(built))));
+            .switchIfEmpty(transactions.savePosition(lease, resume).then(store(built))));
   }
 
   private Mono<SlotResult> store(SlotCheckResult.Built slot) {

@@ -1,5 +1,6 @@
 package network.superblock.superblock.postgres;
 
+import network.superblock.service.postgres.TopicPositions.Lease;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -59,26 +60,26 @@ public final class SettlementStore {
 
   private final SuperblockRepository superblocks;
   private final SettlementRepository settlement;
-  private final WriterFence fence;
+  private final LeaderTransactions transactions;
   private final InstantSource clock;
   private final SuperblockRef genesis;
 
   SettlementStore(
       SuperblockRepository superblocks,
       SettlementRepository settlement,
-      WriterFence fence,
+      LeaderTransactions transactions,
       InstantSource clock,
       SettledState genesis) {
     this.superblocks = superblocks;
     this.settlement = settlement;
-    this.fence = fence;
+    this.transactions = transactions;
     this.clock = clock;
     this.genesis = new SuperblockRef(genesis.number(), genesis.hash());
   }
 
   /** Makes a new database follow L1 from the block in which the contract was deployed. */
-  public Mono<Void> open(long deployedAt) {
-    return fence.write(settlement.create(Math.max(0, deployedAt - 1)));
+  public Mono<Void> open(Lease lease, long deployedAt) {
+    return transactions.write(lease, settlement.create(Math.max(0, deployedAt - 1)));
   }
 
   public Mono<StoredSettlement> load() {
@@ -109,8 +110,8 @@ public final class SettlementStore {
   }
 
   /** Records a higher L1 block, before anything is concluded from it. */
-  public Mono<Void> saw(long block) {
-    return fence.write(settlement.setSeen(block));
+  public Mono<Void> saw(Lease lease, long block) {
+    return transactions.write(lease, settlement.setSeen(block));
   }
 
   /** Finds the first refused superblock that no rollback has made void. */
@@ -134,9 +135,9 @@ public final class SettlementStore {
   }
 
   /** Applies the changes in order and adds their events, in one transaction. */
-  public Mono<List<Applied>> apply(List<L1Change> changes) {
+  public Mono<List<Applied>> apply(Lease lease, List<L1Change> changes) {
     var work = Flux.fromIterable(changes).concatMap(this::applyOne).collectList();
-    return changes.isEmpty() ? work : fence.write(work);
+    return changes.isEmpty() ? work : transactions.write(lease, work);
   }
 
   public Mono<StoredAttempt> lastAttempt(Nonce nonce) {
@@ -155,7 +156,7 @@ public final class SettlementStore {
   }
 
   /** Stores a signed transaction before it is sent. */
-  public Mono<Void> prepare(StoredAttempt attempt) {
+  public Mono<Void> prepare(Lease lease, StoredAttempt attempt) {
     var row =
         new SettlementRepository.AttemptRow(
             attempt.nonce().value(),
@@ -169,21 +170,21 @@ public final class SettlementStore {
             attempt.preparedAt(),
             clock.instant(),
             null);
-    return fence.write(settlement.addAttempts(new JsonRows(List.of(row))));
+    return transactions.write(lease, settlement.addAttempts(new JsonRows(List.of(row))));
   }
 
   /** Records that a node has taken the transaction. */
-  public Mono<Void> sent(StoredAttempt attempt) {
+  public Mono<Void> sent(Lease lease, StoredAttempt attempt) {
     var now = clock.instant();
-    return fence.write(
+    return transactions.write(lease, 
         settlement
             .markSent(attempt.nonce().value(), attempt.ordinal(), now)
             .flatMap(row -> superblocks.markSent(row.superblock(), row.transaction(), now)));
   }
 
   /** Deletes the rollback data of old final superblocks, and returns for how many. */
-  public Mono<Long> prune(Duration retention) {
-    return fence.write(superblocks.prune(clock.instant().minus(retention)));
+  public Mono<Long> prune(Lease lease, Duration retention) {
+    return transactions.write(lease, superblocks.prune(clock.instant().minus(retention)));
   }
 
   private Mono<Applied> applyOne(L1Change change) {

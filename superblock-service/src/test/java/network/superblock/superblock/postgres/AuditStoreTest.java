@@ -159,11 +159,11 @@ class AuditStoreTest {
   }
 
   private boolean verified(SettledState superblock, Optional<String> fault) {
-    return get(database.published.verified(superblock.number(), fault));
+    return get(database.published.verified(database.lease, superblock.number(), fault));
   }
 
   private void apply(L1Change... changes) {
-    get(database.settlement.apply(Arrays.asList(changes)));
+    get(database.settlement.apply(database.lease, Arrays.asList(changes)));
   }
 
   private void sql(String sql) {

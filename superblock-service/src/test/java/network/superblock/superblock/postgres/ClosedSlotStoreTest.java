@@ -33,7 +33,7 @@ class ClosedSlotStoreTest {
 
   @Test
   void beginsAtTheBeginning() {
-    assertThat(database.fence.claim().block()).isEqualTo(SlotLogPosition.BEGINNING);
+    assertThat(database.takeOver()).isEqualTo(SlotLogPosition.BEGINNING);
     assertThat(settlement().candidates()).isEmpty();
   }
 
@@ -44,7 +44,7 @@ class ClosedSlotStoreTest {
     assertThat(database.keepAt(TestDatabase.check(written), 17))
         .isEqualTo(new SlotResult.Queued(number(1)));
 
-    assertThat(database.fence.claim().block()).isEqualTo(TestDatabase.placeAt(17));
+    assertThat(database.takeOver()).isEqualTo(TestDatabase.placeAt(17));
     var candidate = database.candidate(1);
     assertThat(candidate.hash()).isEqualTo(written.built().hash());
     assertThat(candidate.progress()).isEqualTo(new SuperblockProgress.Queued());
@@ -55,18 +55,6 @@ class ClosedSlotStoreTest {
     assertThat(hashes("SELECT xt_id AS hash FROM superblock_xt ORDER BY position"))
         .isEqualTo(
             written.built().xts().values().stream().map(xt -> xt.ids().getFirst().hash()).toList());
-  }
-
-  @Test
-  void keepsItsPlaceInAnUpgrade() {
-    try (var old =
-        new TestRepositories(SharedPostgres.databaseOf(TestDatabase.class), "superblock-service")) {
-      old.migrateTo("2");
-      old.client().sql("INSERT INTO slot_place VALUES (1, 17, 3, 'slot-1', 42, 5)").then().block();
-      old.migrateTo("latest");
-
-      assertThat(new TestDatabase(old).fence.claim().block()).isEqualTo(TestDatabase.placeAt(17));
-    }
   }
 
   @Test
@@ -83,7 +71,7 @@ class ClosedSlotStoreTest {
     var unbuilt = new SlotCheckResult.Unbuilt(script.pass().closed(), TestDatabase.CLOSED);
 
     assertThat(database.keepAt(unbuilt, 9)).isEqualTo(new SlotResult.Skipped());
-    assertThat(database.fence.claim().block()).isEqualTo(TestDatabase.placeAt(9));
+    assertThat(database.takeOver()).isEqualTo(TestDatabase.placeAt(9));
   }
 
   @Test
@@ -173,8 +161,8 @@ class ClosedSlotStoreTest {
   }
 
   @Test
-  void refusesToWriteForAProcessThatWasReplaced() {
-    database.fence().claim().block();
+  void refusesToWriteForALeaderThatWasDeposed() {
+    database.takeOver();
 
     assertThatThrownBy(() -> database.keep(script.build())).isInstanceOf(DeposedException.class);
     assertThat(database.events()).isEmpty();
@@ -192,7 +180,7 @@ class ClosedSlotStoreTest {
   }
 
   private void apply(L1Change change) {
-    database.settlement.apply(List.of(change)).block();
+    database.settlement.apply(database.lease, List.of(change)).block();
   }
 
   private List<Hash32> hashes(String query) {

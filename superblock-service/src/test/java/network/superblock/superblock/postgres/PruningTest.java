@@ -55,8 +55,8 @@ class PruningTest {
     prunedAfter(RETENTION.plusSeconds(1));
     assertThat(database.events()).isNotEmpty();
 
-    var last = get(database.announcements.open(100).last()).id();
-    database.announcements.announced(last).block();
+    var last = get(database.announcements.unannounced(100).last()).id();
+    database.announcements.announced(database.lease, last).block();
     prunedAfter(Duration.ZERO);
     assertThat(database.events()).isEmpty();
     var gone = database.client.sql("SELECT events_gone FROM settlement").mapValue(Long.class).one();
@@ -67,7 +67,7 @@ class PruningTest {
     database.keep(script.build());
     var superblock = script.settled();
     get(
-        database.settlement.apply(
+        database.settlement.apply(database.lease, 
             List.of(
                 new L1Change.Included(superblock.number(), superblock.hash(), WHERE),
                 new L1Change.Finalized(superblock.number(), superblock.hash(), WHERE))));
@@ -76,7 +76,7 @@ class PruningTest {
 
   private long prunedAfter(Duration more) {
     database.clock.advance(more);
-    return get(database.settlement.prune(RETENTION));
+    return get(database.settlement.prune(database.lease, RETENTION));
   }
 
   private boolean canBeGoneBackTo(SettledState superblock) {

@@ -187,8 +187,8 @@ class SettlementStoreTest {
     prepare(attempt);
     assertThat(attempt.seenBy(false).delivery()).isEqualTo(Delivery.PREPARED);
 
-    database.settlement.sent(attempt).block();
-    database.settlement.sent(attempt).block();
+    database.settlement.sent(database.lease, attempt).block();
+    database.settlement.sent(database.lease, attempt).block();
 
     assertThat(progress(1)).isEqualTo(new SuperblockProgress.Sent());
     var stored = TestDatabase.get(database.settlement.lastAttempt(new Nonce(5)));
@@ -205,9 +205,9 @@ class SettlementStoreTest {
     var one = attempt(5, 1, first.hash(), 1);
     var other = attempt(5, 2, first.hash(), 2);
     prepare(one);
-    database.settlement.sent(one).block();
+    database.settlement.sent(database.lease, one).block();
     prepare(other);
-    database.settlement.sent(other).block();
+    database.settlement.sent(database.lease, other).block();
 
     assertThat(database.announced()).hasSize(2);
   }
@@ -215,8 +215,8 @@ class SettlementStoreTest {
   @Test
   void remembersWhatWasAnnounced() {
     apply(included(first));
-    var id = TestDatabase.get(database.announcements.open(1).next()).id();
-    database.announcements.announced(id).block();
+    var id = TestDatabase.get(database.announcements.unannounced(1).next()).id();
+    database.announcements.announced(database.lease, id).block();
     assertThat(database.announced()).isEmpty();
 
     apply(included(second));
@@ -224,7 +224,7 @@ class SettlementStoreTest {
   }
 
   private List<Applied> apply(L1Change... changes) {
-    return TestDatabase.get(database.settlement.apply(Arrays.asList(changes)));
+    return TestDatabase.get(database.settlement.apply(database.lease, Arrays.asList(changes)));
   }
 
   private StoredSettlement settlement() {
@@ -241,7 +241,7 @@ class SettlementStoreTest {
   }
 
   private void prepare(StoredAttempt attempt) {
-    database.settlement.prepare(attempt).block();
+    database.settlement.prepare(database.lease, attempt).block();
   }
 
   private static Included included(SettledState at) {

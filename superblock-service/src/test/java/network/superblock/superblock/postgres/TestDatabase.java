@@ -1,5 +1,6 @@
 package network.superblock.superblock.postgres;
 
+import network.superblock.service.postgres.TopicPositions.Lease;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -41,26 +42,26 @@ public final class TestDatabase {
 
   final ManualClock clock = new ManualClock(NOW);
   final DatabaseClient client;
-  final WriterFence fence;
+  final Lease lease;
   final ClosedSlotStore slots;
   final SettlementStore settlement;
   final AuditStore published;
   final AnnouncementOutbox announcements;
-  private final TestRepositories repositories;
+  
   private long offset;
 
   TestDatabase(TestRepositories repositories) {
-    this.repositories = repositories;
+    
     this.client = repositories.client();
-    this.fence = fence();
-    fence.claim().block();
+    var transactions = new LeaderTransactions(repositories.positions(), repositories.transactions());
     var rows = repositories.of(SuperblockRepository.class);
     var l1 = repositories.of(SettlementRepository.class);
-    this.slots = new ClosedSlotStore(rows, l1, fence, clock, GENESIS);
-    this.settlement = new SettlementStore(rows, l1, fence, clock, GENESIS);
-    this.published = new AuditStore(rows, repositories.of(SuperblockQueries.class), fence, clock);
-    this.announcements = new AnnouncementOutbox(rows, l1, fence, GENESIS);
-    settlement.open(0).block();
+    this.slots = new ClosedSlotStore(rows, l1, transactions, clock, GENESIS);
+    this.settlement = new SettlementStore(rows, l1, transactions, clock, GENESIS);
+    this.published = new AuditStore(rows, repositories.of(SuperblockQueries.class), transactions, clock);
+    this.announcements = new AnnouncementOutbox(rows, l1, transactions, GENESIS);
+    this.lease = get(slots.takeOver());
+settlement.open(lease, 0).block();
   }
 
   /** The test class' own schema, emptied. */
@@ -86,8 +87,9 @@ public final class TestDatabase {
     return repositories;
   }
 
-  WriterFence fence() {
-    return new WriterFence(repositories.positions(), repositories.transactions());
+  /** Takes over as another leader would, and returns where that one resumes. */
+  SlotLogPosition takeOver() {
+    return get(slots.takeOver()).position().slot();
   }
 
   SlotResult keep(WrittenSlot slot) {
@@ -105,7 +107,7 @@ public final class TestDatabase {
   }
 
   SlotResult keepAt(SlotCheckResult slot, long next) {
-    return get(slots.keep(slot, placeAt(next)));
+    return get(slots.keep(lease, slot, placeAt(next)));
   }
 
   static SlotLogPosition placeAt(long next) {
@@ -113,7 +115,7 @@ public final class TestDatabase {
   }
 
   List<ProtocolMessage> announced() {
-    return get(announcements.open(100).map(Announcement::message).collectList());
+    return get(announcements.unannounced(100).map(Announcement::message).collectList());
   }
 
   List<String> events() {

@@ -1,5 +1,6 @@
 package network.superblock.service.inbox;
 
+import network.superblock.service.lifecycle.Threads;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -123,6 +124,15 @@ public final class Inbox<E> implements AutoCloseable {
     if (!Thread.currentThread().equals(thread)) {
       ended.join();
     }
+  }
+
+  /** Closes the inbox without waiting for its work: the running batch is interrupted. */
+  public void abort() {
+    synchronized (this) {
+      refuseMore();
+      messages.clear();
+    }
+    Threads.stop(thread);
   }
 
   private synchronized void refuseMore() {

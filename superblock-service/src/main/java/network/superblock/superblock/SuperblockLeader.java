@@ -1,0 +1,158 @@
+package network.superblock.superblock;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import network.superblock.clients.l1.L1Properties;
+import network.superblock.messages.log.SlotEntry;
+import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.service.inbox.Inbox;
+import network.superblock.service.inbox.InboxOptions;
+import network.superblock.service.kafka.SlotReceiver;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.service.postgres.LeaderLoop;
+import network.superblock.service.postgres.TopicPositions.Lease;
+import network.superblock.superblock.metrics.SuperblockMetrics;
+import network.superblock.superblock.postgres.ClosedSlotStore;
+import network.superblock.superblock.postgres.SettlementStore;
+import org.springframework.context.annotation.Scope;
+import org.springframework.stereotype.Component;
+import reactor.core.Exceptions;
+
+/**
+ * Stores closed slots, settles them on L1 and announces the results, on the leading replica.
+ *
+ * <p>Calls to L1 and writes to Kafka each have an inbox of their own and wait out an outage there.
+ * So slots are stored without L1, and L1 is followed without Kafka. The three threads share their
+ * data through Postgres.
+ */
+@Component
+@Scope("prototype")
+final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
+
+  private static final Duration BETWEEN_PRUNINGS = Duration.ofMinutes(1);
+
+  sealed interface Input {}
+
+  private record SlotRead(SlotEntry entry) implements Input {}
+
+  /** All records that the slot topic held at the takeover have been read. */
+  private record CaughtUp() implements Input {}
+
+  private record PruningDue() implements Input {}
+
+  /** One of the other two inboxes has failed, which ends the leadership. */
+  private record WorkerFailed(Throwable failure) implements Input {}
+
+  private enum WorkerInput {
+    POLL_DUE,
+    SUPERBLOCK_STORED,
+    EVENT_STORED
+  }
+
+  private final SettlementStore store;
+  private final TopicClients topics;
+  private final SettlementDriver driver;
+  private final PublishingProperties settings;
+  private final InstantSource clock;
+  private final Lease lease;
+  private final SlotFollower follower;
+  private final Inbox<WorkerInput> settlementInbox;
+  private final Inbox<WorkerInput> announcerInbox;
+  private boolean isCaughtUp;
+
+  SuperblockLeader(
+      ClosedSlotStore slots,
+      SettlementStore store,
+      TopicClients topics,
+      SettlementDriver driver,
+      Announcer announcer,
+      SuperblockMetrics metrics,
+      SettledState genesis,
+      PublishingProperties settings,
+      L1Properties l1,
+      InstantSource clock) {
+    super(new InboxOptions("slots", /* capacity= */ 256, /* maxBatch= */ 16));
+    this.store = store;
+    this.topics = topics;
+    this.driver = driver;
+    this.settings = settings;
+    this.clock = clock;
+    this.lease = slots.takeOver().blockOptional().orElseThrow();
+    store.open(lease, l1.deployedAt()).block();
+    this.follower = new SlotFollower(slots, metrics, lease, genesis);
+    this.settlementInbox = startWorker("settlement", this::settle);
+    this.announcerInbox = startWorker("announcer", _ -> announcer.announce(lease));
+    onClose(driver::leadershipEnded);
+  }
+
+  private Inbox<WorkerInput> startWorker(String name, Inbox.BatchConsumer<WorkerInput> work) {
+    // All inputs are timers, which need no capacity. One batch takes all that an outage has left.
+    var options = new InboxOptions(name, /* capacity= */ 1, /* maxBatch= */ Integer.MAX_VALUE);
+    var worker = Inbox.start(options, clock, work);
+    onClose(worker::abort);
+    worker.ended().thenAccept(failure -> failure.ifPresent(cause -> inbox().at(Instant.EPOCH, new WorkerFailed(cause))));
+    return worker;
+  }
+
+  @Override
+  protected void open() {
+    // The previous leader may have left announcements.
+    storeChanged();
+    var slots =
+        new SlotReceiver() {
+          @Override
+          public void receive(List<SlotEntry> entries) throws InterruptedException {
+            for (var entry : entries) {
+              inbox().put(new SlotRead(entry));
+            }
+          }
+
+          @Override
+          public void caughtUp() throws InterruptedException {
+            inbox().put(new CaughtUp());
+          }
+        };
+    onClose(topics.readSlots("slots", lease.position().slot(), slots)::close);
+    inbox().at(clock.instant(), new PruningDue());
+  }
+
+  @Override
+  protected void storeChanged() {
+    announcerInbox.at(Instant.EPOCH, WorkerInput.EVENT_STORED);
+  }
+
+  @Override
+  protected void step(List<Input> inputs) {
+    for (var input : inputs) {
+      switch (input) {
+        case SlotRead(var entry) -> {
+          if (follower.read(entry) && isCaughtUp) {
+            settlementInbox.at(Instant.EPOCH, WorkerInput.SUPERBLOCK_STORED);
+          }
+        }
+        // L1 must be compared with the whole log, so polling starts only now.
+        case CaughtUp _ -> {
+          isCaughtUp = true;
+          settlementInbox.at(Instant.EPOCH, WorkerInput.POLL_DUE);
+        }
+        case PruningDue _ -> {
+          store.prune(lease, settings.retention()).block();
+          inbox().at(clock.instant().plus(BETWEEN_PRUNINGS), input);
+        }
+        case WorkerFailed(var failure) -> throw Exceptions.propagate(failure);
+      }
+    }
+  }
+
+  private void settle(List<WorkerInput> inputs) throws InterruptedException {
+    if (inputs.contains(WorkerInput.SUPERBLOCK_STORED)) {
+      driver.superblockStored();
+    }
+    driver.poll(lease);
+    if (inputs.contains(WorkerInput.POLL_DUE)) {
+      settlementInbox.at(clock.instant().plus(settings.poll()), WorkerInput.POLL_DUE);
+    }
+  }
+}
