@@ -1,8 +1,5 @@
 package network.superblock.superblock;
 
-import network.superblock.service.lifecycle.DependencyMonitor;
-import org.springframework.context.annotation.Scope;
-import network.superblock.service.postgres.TopicPositions.Lease;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -10,9 +7,12 @@ import java.util.concurrent.TimeoutException;
 import network.superblock.messages.Topic;
 import network.superblock.service.kafka.OutgoingMessage;
 import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.postgres.AnnouncementOutbox;
 import network.superblock.superblock.postgres.AnnouncementOutbox.Announcement;
+import org.springframework.context.annotation.Scope;
 import org.springframework.stereotype.Component;
 
 /**
@@ -28,12 +28,12 @@ final class Announcer {
 
   private final AnnouncementOutbox announcements;
   private final TopicWriter topic;
-private final OutageRetry retry;
+  private final OutageRetry retry;
 
   Announcer(AnnouncementOutbox announcements, TopicWriter topic, List<DependencyMonitor> monitors) {
     this.announcements = announcements;
     this.topic = topic;
-this.retry = new OutageRetry("announcer", monitors);
+    this.retry = new OutageRetry("announcer", monitors);
   }
 
   /** Returns when the topic has all stored announcements; it waits out an outage. */

@@ -39,10 +39,14 @@ final class OutageRetry {
 
   /** Returns when the call has succeeded, and throws any failure that is no outage. */
   void run(Call call) throws InterruptedException {
-    BackOff.DEFAULT.retry(name, Outage::is, this::report, () -> {
-      call.run();
-      return true;
-    });
+    BackOff.DEFAULT.retry(
+        name,
+        Outage::is,
+        this::report,
+        () -> {
+          call.run();
+          return true;
+        });
     failing = false;
     unexplainedFailures = 0;
     outage.worked();

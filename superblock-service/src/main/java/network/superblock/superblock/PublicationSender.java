@@ -1,13 +1,18 @@
 package network.superblock.superblock;
 
-import network.superblock.service.postgres.TopicPositions.Lease;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.publishing.L1View;
+import network.superblock.protocol.publishing.PublishingAction;
+import network.superblock.protocol.publishing.PublishingAction.Publish;
+import network.superblock.protocol.publishing.PublishingAction.Resend;
+import network.superblock.protocol.publishing.PublishingAction.WaitForFees;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.PublishingStatus.Stuck;
 import network.superblock.superblock.l1.GasAnswer;
 import network.superblock.superblock.l1.L1Receipt;
@@ -17,11 +22,6 @@ import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
 import network.superblock.superblock.postgres.SettlementStore;
 import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
-import network.superblock.protocol.publishing.L1View;
-import network.superblock.protocol.publishing.PublishingAction;
-import network.superblock.protocol.publishing.PublishingAction.Publish;
-import network.superblock.protocol.publishing.PublishingAction.Resend;
-import network.superblock.protocol.publishing.PublishingAction.WaitForFees;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -54,7 +54,8 @@ final class PublicationSender {
    * @param stored the last transaction with the account's next nonce
    * @return why L1 does not take it, if so
    */
-  Optional<PublishingStatus> carryOut(Lease lease, PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
+  Optional<PublishingStatus> carryOut(
+      Lease lease, PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
     return switch (action) {
       case Publish publish -> publish(lease, publish, publish.headers(), view);
       case Resend _ -> send(lease, stored.orElseThrow(), SendOutcome.REPEATED, view);
@@ -81,7 +82,8 @@ final class PublicationSender {
     return l1.receipt(transaction);
   }
 
-  private Optional<PublishingStatus> publish(Lease lease, Publish publish, List<SuperblockHeader> headers, L1View view) {
+  private Optional<PublishingStatus> publish(
+      Lease lease, Publish publish, List<SuperblockHeader> headers, L1View view) {
     var estimate = l1.estimate(headers, view.latest());
     if (estimate instanceof GasAnswer.Estimated(var needed)
         && needed <= gas.max() * headers.size()) {
@@ -98,7 +100,11 @@ final class PublicationSender {
               false);
       store.prepare(lease, attempt).block();
       Failpoints.reach("superblock.publication-stored");
-      return send(lease, attempt, publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT, view);
+      return send(
+          lease,
+          attempt,
+          publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT,
+          view);
     }
     // One bad superblock must not hold up those before it. Older contracts also lack publishAll.
     if (headers.size() > 1) {
@@ -115,7 +121,8 @@ final class PublicationSender {
     return Optional.of(new Stuck(headers.getFirst().number(), reason));
   }
 
-  private Optional<PublishingStatus> send(Lease lease, StoredAttempt attempt, SendOutcome kind, L1View view) {
+  private Optional<PublishingStatus> send(
+      Lease lease, StoredAttempt attempt, SendOutcome kind, L1View view) {
     return switch (l1.send(attempt.transaction())) {
       case SendAnswer.Taken _ -> {
         Failpoints.reach("superblock.publication-sent");

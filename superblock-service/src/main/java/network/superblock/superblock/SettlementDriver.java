@@ -1,29 +1,12 @@
 package network.superblock.superblock;
 
-import network.superblock.service.lifecycle.DependencyMonitor;
-import network.superblock.service.lifecycle.Failures;
-import org.springframework.context.annotation.Scope;
-import network.superblock.service.postgres.TopicPositions.Lease;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
-import network.superblock.service.lifecycle.OutageLog;
-import network.superblock.service.lifecycle.UnavailableException;
-import network.superblock.superblock.PublishingStatus.Behind;
-import network.superblock.superblock.PublishingStatus.Halted;
-import network.superblock.superblock.PublishingStatus.Held;
-import network.superblock.superblock.PublishingStatus.Working;
-import network.superblock.superblock.l1.SettlementReader;
-import network.superblock.superblock.metrics.PublishingHealth;
-import network.superblock.superblock.metrics.SuperblockMetrics;
-import network.superblock.superblock.postgres.SettlementStore;
-import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
 import network.superblock.protocol.publishing.L1Change;
-import network.superblock.protocol.publishing.L1Change.RolledBack;
 import network.superblock.protocol.publishing.L1View;
 import network.superblock.protocol.publishing.Nonce;
 import network.superblock.protocol.publishing.PublishingPlanner;
@@ -34,8 +17,23 @@ import network.superblock.protocol.publishing.RollBackHold;
 import network.superblock.protocol.publishing.SettlementReview;
 import network.superblock.protocol.publishing.StoredSettlement;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.service.lifecycle.DependencyMonitor;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.postgres.TopicPositions.Lease;
+import network.superblock.superblock.PublishingStatus.Behind;
+import network.superblock.superblock.PublishingStatus.Halted;
+import network.superblock.superblock.PublishingStatus.Held;
+import network.superblock.superblock.PublishingStatus.Working;
+import network.superblock.superblock.l1.SettlementReader;
+import network.superblock.superblock.metrics.PublishingHealth;
+import network.superblock.superblock.metrics.SuperblockMetrics;
+import network.superblock.superblock.postgres.SettlementStore;
+import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Scope;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -60,7 +58,7 @@ final class SettlementDriver {
   private final SuperblockMetrics metrics;
   private final PublishingHealth health;
   private final OutageRetry retry;
-private int pollsToSkip;
+  private int pollsToSkip;
   private boolean isAllFinal;
   private final OutageLog stuck = new OutageLog(log, "publishing works again");
   private Optional<L1View> previous = Optional.empty();
@@ -73,14 +71,15 @@ private int pollsToSkip;
       SuperblockAuditor auditor,
       SuperblockMetrics metrics,
       PublishingHealth health,
-      PublishingProperties settings, List<DependencyMonitor> monitors) {
+      PublishingProperties settings,
+      List<DependencyMonitor> monitors) {
     this.store = store;
     this.l1 = l1;
     this.sender = sender;
     this.auditor = auditor;
     this.metrics = metrics;
     this.health = health;
-this.retry = new OutageRetry("settlement", monitors);
+    this.retry = new OutageRetry("settlement", monitors);
     this.planner = new PublishingPlanner(settings.rules());
   }
 
@@ -165,8 +164,8 @@ this.retry = new OutageRetry("settlement", monitors);
   }
 
   private void agree(Lease lease, StoredSettlement settlement, L1View view, Agreed agreed) {
-var changes = agreed.changes();
-var rollBacks = agreed.rollBacks();
+    var changes = agreed.changes();
+    var rollBacks = agreed.rollBacks();
     for (var rollBack : rollBacks) {
       var lastValid = new SuperblockRef(rollBack.lastValid(), rollBack.lastValidHash());
       if (!await(store.knows(lastValid))) {

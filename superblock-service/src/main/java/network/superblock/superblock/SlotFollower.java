@@ -28,13 +28,17 @@ final class SlotFollower {
   private SlotLogPosition lastStart;
   private SlotLogPosition position;
 
-  SlotFollower(ClosedSlotStore store, SuperblockMetrics metrics, Lease lease, SettledState genesis) {
+  SlotFollower(
+      ClosedSlotStore store, SuperblockMetrics metrics, Lease lease, SettledState genesis) {
     this.store = store;
     this.metrics = metrics;
     this.lease = lease;
     this.position = lease.position().slot();
     this.lastStart = position;
-    this.checker = position.equals(SlotLogPosition.BEGINNING) ? ClosedSlotChecker.atGenesis(genesis) : ClosedSlotChecker.resuming();
+    this.checker =
+        position.equals(SlotLogPosition.BEGINNING)
+            ? ClosedSlotChecker.atGenesis(genesis)
+            : ClosedSlotChecker.resuming();
   }
 
   /** Reads the next record, and says whether it closed a slot with a superblock. */

@@ -1,27 +1,27 @@
 package network.superblock.superblock;
 
-import org.springframework.context.annotation.Scope;
-import network.superblock.service.postgres.TopicPositions.Lease;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.contracts.SettlementContract.StoredFields;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.publishing.L1View;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.check.PublishedCheck;
 import network.superblock.superblock.l1.SettlementReader;
 import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.postgres.AuditStore;
 import network.superblock.superblock.postgres.AuditStore.Lookup;
 import network.superblock.superblock.postgres.SettlementStore;
-import network.superblock.protocol.publishing.L1View;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Scope;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Verifies the superblocks on L1 again, a few at each poll: new ones, faulty ones, and all others in
- * turn from the head downwards. A fault stays until the superblock passes or is rolled back. The
+ * Verifies the superblocks on L1 again, a few at each poll: new ones, faulty ones, and all others
+ * in turn from the head downwards. A fault stays until the superblock passes or is rolled back. The
  * database records what is due, so a restart skips nothing. Confined to one thread.
  */
 @Component

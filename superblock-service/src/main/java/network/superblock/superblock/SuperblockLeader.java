@@ -92,7 +92,10 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
     var options = new InboxOptions(name, /* capacity= */ 1, /* maxBatch= */ Integer.MAX_VALUE);
     var worker = Inbox.start(options, clock, work);
     onClose(worker::abort);
-    worker.ended().thenAccept(failure -> failure.ifPresent(cause -> inbox().at(Instant.EPOCH, new WorkerFailed(cause))));
+    worker
+        .ended()
+        .thenAccept(failure ->
+            failure.ifPresent(cause -> inbox().at(Instant.EPOCH, new WorkerFailed(cause))));
     return worker;
   }
 

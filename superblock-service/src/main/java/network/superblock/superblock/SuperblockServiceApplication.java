@@ -1,11 +1,11 @@
 package network.superblock.superblock;
 
-import network.superblock.service.postgres.LeaderElection;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.service.http.NewEventSignal;
 import network.superblock.service.kafka.TopicClients;
 import network.superblock.service.kafka.TopicWriter;
 import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.service.postgres.LeaderElection;
 import network.superblock.service.settings.NetworkProperties;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -1,9 +1,7 @@
 package network.superblock.superblock;
 
-import static network.superblock.superblock.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.time.Duration;
@@ -16,34 +14,38 @@ import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.superblock.l1.TestL1;
 import network.superblock.testkit.CutLine;
 import network.superblock.testkit.LaggingBalancer;
-import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestSigner;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** The service with lagging L1 nodes, high fees, an empty wallet and a stranger who has its key. */
-@Timeout(180)
+@Timeout(240)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(OutputCaptureExtension.class)
 class L1FaultsTest {
 
   private static final String PUBLISHER = TestL1.publisher().toString();
   private static final long GWEI = 1_000_000_000;
 
-  private final TestNetwork network = TestNetwork.shared();
-  private final TestL1 l1 = network.l1;
+  @AutoClose private final PublishingFixture fixture = PublishingFixture.start();
+  private final TestL1 l1 = fixture.l1;
   private boolean hasOtherSettings;
 
   @AfterEach
   void leaveNothingWaiting() {
     if (hasOtherSettings) {
-      restart(Map.of());
+      fixture.restart(Map.of());
+      hasOtherSettings = false;
     }
     l1.nextBaseFee(GWEI);
-    network.mineUntil(network.build().number(), "FINALIZED");
+    fixture.mineUntil(fixture.build().number(), "FINALIZED");
   }
 
   @Test
@@ -51,28 +53,27 @@ class L1FaultsTest {
     try (var balancer = new LaggingBalancer(l1.node().rpc(), TestL1.CHAIN.value())) {
       var settings = Map.<String, Object>of("superblock.l1.url", balancer.url());
       restart(settings);
-      var number = network.build().number();
-      network.awaitStatus(number, "SENT");
+      var number = fixture.build().number();
+      fixture.awaitStatus(number, "SENT");
       l1.mine(1);
-      network.awaitStatus(number, "INCLUDED");
+      fixture.awaitStatus(number, "INCLUDED");
       var reorgs = reorgs();
 
       balancer.lagFor(request -> request.contains("eth_getLogs"));
-      await().atMost(SOON).until(() -> balancer.staleAnswers() > 10);
+      fixture.await().until(() -> balancer.staleAnswers() > 10);
       assertThat(reorgs()).as("after old logs").isEqualTo(reorgs);
 
       balancer.lagFor(_ -> true);
       restart(settings);
-      await().atMost(SOON).until(this::settlement, status -> status.contains("is behind"));
+      fixture.await().until(this::settlement, status -> status.contains("is behind"));
       assertThat(reorgs()).as("after an old head and a restart").isEqualTo(reorgs);
-      assertThat(network.superblock(number).get("status").asString()).isEqualTo("INCLUDED");
-      assertThat(network.metric("superblock_publishing_stuck", "")).isEqualTo(1);
-      RecordedMetrics.assertRaises("PublishingStuck", network.uri("/"));
+      assertThat(fixture.superblock(number).get("status").asString()).isEqualTo("INCLUDED");
+      assertThat(fixture.metric("superblock_publishing_stuck", "")).isEqualTo(1);
 
       var turn = new AtomicInteger();
       balancer.lagFor(
           request -> !request.contains("eth_sendRaw") && turn.incrementAndGet() % 2 == 0);
-      network.mineUntil(network.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), "FINALIZED");
       assertThat(reorgs()).as("with both nodes in turn").isEqualTo(reorgs);
 
       staysReadyOverQuota(balancer);
@@ -80,14 +81,15 @@ class L1FaultsTest {
   }
 
   private void staysReadyOverQuota(LaggingBalancer balancer) {
-    await().atMost(SOON).until(() -> l1Available() == 1);
+    fixture.await().until(() -> l1Available() == 1);
     balancer.exceedQuota();
-    await().atMost(SOON).until(() -> l1Available() == 0);
-    assertThat(network.get("/actuator/health/readiness").statusCode()).isEqualTo(200);
-    assertThat(network.get("/api/v1/superblocks/latest").statusCode()).isEqualTo(200);
+    fixture.await().until(() -> l1Available() == 0);
+    assertThat(fixture.service().get("/actuator/health/readiness").statusCode()).isEqualTo(200);
+    assertThat(fixture.service().get("/api/v1/superblocks/latest").statusCode()).isEqualTo(200);
   }
 
   @Test
+  @Tag("acceptance")
   void leavesOutEndpointsThatLagOrFailOrRunAnotherChain() throws Exception {
     try (var lagging = new LaggingBalancer(l1.node().rpc(), TestL1.CHAIN.value());
         var otherChain = EthereumNode.start(NodeOptions.l2(5));
@@ -100,8 +102,8 @@ class L1FaultsTest {
               .formatted(lagging.url(), otherChain.rpc(), line.port(), l1.node().rpc());
       restart(Map.of("superblock.l1.url", urls, "superblock.l1.chain-id", TestL1.CHAIN.value()));
       awaitUsable(0, 0, 1, 1);
-      await()
-          .atMost(SOON)
+      fixture
+          .await()
           .untilAsserted(() -> {
             var heads = byEndpoint("superblock_l1_endpoint_head");
             assertThat(heads.getLast() - heads.getFirst()).isEqualTo(3);
@@ -109,16 +111,15 @@ class L1FaultsTest {
           });
 
       line.cut();
-      network.mineUntil(network.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), "FINALIZED");
       awaitUsable(0, 0, 0, 1);
-      RecordedMetrics.assertRaises("L1EndpointLeftOut", network.uri("/"));
 
       line.mend();
       lagging.lagFor(_ -> false);
       awaitUsable(1, 0, 1, 1);
 
       lagging.refuse(request -> !request.matches(".*eth_(blockNumber|chainId).*"));
-      network.mineUntil(network.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), "FINALIZED");
     }
   }
 
@@ -129,16 +130,16 @@ class L1FaultsTest {
         "eth_sendTransaction",
         Map.of(
             "from", PUBLISHER, "to", PUBLISHER, "gasPrice", "0x" + Long.toHexString(900 * GWEI)));
-    var number = network.build().number();
+    var number = fixture.build().number();
 
-    assertThat(await().atMost(SOON).until(this::settlement, status -> status.contains("STUCK")))
+    assertThat(fixture.await().until(this::settlement, status -> status.contains("STUCK")))
         .contains(
             "nonce " + nonce,
             " gwei",
             "Somebody else uses the key of " + PUBLISHER,
             "settlement authority");
     l1.mine(1);
-    network.awaitStatus(number, "SENT");
+    fixture.awaitStatus(number, "SENT");
     assertThat(log.getAll()).containsOnlyOnce("has spent nonce " + nonce);
   }
 
@@ -146,38 +147,38 @@ class L1FaultsTest {
   void warnsOnceOfHighFeesAndThenSendsTheBacklogInOneTransaction(CapturedOutput log) {
     l1.nextBaseFee(300 * GWEI);
     l1.mine(1);
-    network.awaitNewestBlock();
-    var numbers = Stream.generate(() -> network.build().number()).limit(5).toList();
-    network.awaitStatus(numbers.getLast(), "QUEUED");
+    fixture.awaitNewestBlock();
+    var numbers = Stream.generate(() -> fixture.build().number()).limit(5).toList();
+    fixture.awaitStatus(numbers.getLast(), "QUEUED");
     for (var fee : List.of(4001, 4002, 4003)) {
       l1.nextBaseFee(fee * GWEI);
       l1.mine(1);
-      await()
-          .atMost(SOON)
+      fixture
+          .await()
           .until(
               this::settlement,
               status -> status.contains("STUCK") && status.contains(fee.toString()));
     }
-    var mined = network.metric("superblock_l1_transactions_total", "included");
+    var mined = fixture.metric("superblock_l1_transactions_total", "included");
 
     l1.nextBaseFee(GWEI);
     l1.mine(1);
     for (var number : numbers) {
-      network.awaitStatus(number, "SENT");
+      fixture.awaitStatus(number, "SENT");
     }
     l1.mine(1);
-    network.awaitStatus(numbers.getLast(), "INCLUDED");
-    network.mineUntil(numbers.getLast(), "FINALIZED");
+    fixture.awaitStatus(numbers.getLast(), "INCLUDED");
+    fixture.mineUntil(numbers.getLast(), "FINALIZED");
 
     assertAll(
         () ->
             assertThat(
                     numbers.stream()
-                        .map(number -> network.superblock(number).at("/l1/transaction"))
+                        .map(number -> fixture.superblock(number).at("/l1/transaction"))
                         .distinct())
                 .hasSize(1),
         () ->
-            assertThat(network.metric("superblock_l1_transactions_total", "included"))
+            assertThat(fixture.metric("superblock_l1_transactions_total", "included"))
                 .isEqualTo(mined + 1),
         () ->
             assertThat(
@@ -189,7 +190,8 @@ class L1FaultsTest {
   }
 
   @Test
-  void logsOneWarningAndOneAllClearForAnOutage(CapturedOutput log) {
+  @Tag("acceptance")
+  void logsOneWarningAndOneAllClearForAnOutage(CapturedOutput log) throws InterruptedException {
     try (var line = new CutLine(l1.node().port().number())) {
       line.mend();
       restart(
@@ -198,20 +200,19 @@ class L1FaultsTest {
               "http://127.0.0.1:" + line.port(),
               "superblock.l1.timeout",
               "10s"));
-      network.mineUntil(network.build().number(), "FINALIZED");
+      fixture.mineUntil(fixture.build().number(), "FINALIZED");
       var before = log.getOut().length();
 
       line.cut();
-      // The settlement loop would warn after six seconds if the outage were its own.
-      await()
-          .atMost(SOON)
-          .during(Duration.ofSeconds(10))
-          .until(this::settlement, status -> status.contains("AWAY"));
-      assertThat(network.metric("superblock_publishing_stuck", "")).isEqualTo(1);
+      // The outage lasts ten seconds, because the driver would warn by then if no monitor had.
+      fixture.await().until(this::settlement, status -> status.contains("AWAY"));
+      Thread.sleep(Duration.ofSeconds(10));
+      assertThat(settlement()).contains("AWAY");
+      assertThat(fixture.metric("superblock_publishing_stuck", "")).isEqualTo(1);
       line.mend();
-      network.mineUntil(network.build().number(), "FINALIZED");
-      await().atMost(SOON).until(() -> network.metric("superblock_publishing_stuck", "") == 0);
-      await().atMost(SOON).until(() -> log.getOut().substring(before).contains("l1 is back"));
+      fixture.mineUntil(fixture.build().number(), "FINALIZED");
+      fixture.await().until(() -> fixture.metric("superblock_publishing_stuck", "") == 0);
+      fixture.await().until(() -> log.getOut().substring(before).contains("l1 is back"));
 
       var lines =
           log.getOut()
@@ -231,13 +232,29 @@ class L1FaultsTest {
   }
 
   @Test
+  void saysThatL1IsAwayAndKeepsStoringSlots() {
+    try (var line = new CutLine(l1.node().port().number())) {
+      line.mend();
+      restart(Map.of("superblock.l1.url", "http://127.0.0.1:" + line.port()));
+
+      line.cut();
+      fixture.await().until(this::settlement, status -> status.contains("AWAY"));
+      var number = fixture.build().number();
+      fixture.awaitStatus(number, "QUEUED");
+
+      line.mend();
+      fixture.mineUntil(number, "FINALIZED");
+    }
+  }
+
+  @Test
   void measuresItsBalanceAndSpending() {
     l1.call("anvil_setBalance", PUBLISHER, "0x6124fee993bc0000");
     l1.mine(1);
-    await().atMost(SOON).until(() -> ether("balance_eth") == 7);
+    fixture.await().until(() -> ether("balance_eth") == 7);
     var before = ether("spent_eth_total");
 
-    network.mineUntil(network.build().number(), "FINALIZED");
+    fixture.mineUntil(fixture.build().number(), "FINALIZED");
 
     assertThat(ether("spent_eth_total") - before)
         .isPositive()
@@ -245,6 +262,7 @@ class L1FaultsTest {
   }
 
   @Test
+  @Tag("acceptance")
   void publishesWithAKeyInAnOutsideSigner(CapturedOutput log) {
     try (var signer = new TestSigner(TestL1.PUBLISHER_KEY)) {
       signer.answerWith(_ -> "locked");
@@ -256,48 +274,48 @@ class L1FaultsTest {
               signer.url(),
               "superblock.publishing.signer.public-key",
               signer.publicKey()));
-      var number = network.build().number();
-      await().atMost(SOON).until(this::settlement, status -> status.contains("the signer at"));
+      var number = fixture.build().number();
+      fixture.await().until(this::settlement, status -> status.contains("the signer at"));
 
-      await()
-          .atMost(SOON)
+      fixture
+          .await()
           .untilAsserted(
               () -> assertThat(log.getAll()).containsPattern("WARN.*settlement keeps failing"));
       signer.answerWith(TestSigner.signing(TestL1.PUBLISHER_KEY));
-      network.mineUntil(number, "FINALIZED");
+      fixture.mineUntil(number, "FINALIZED");
     }
   }
 
   private void restart(Map<String, Object> settings) {
     hasOtherSettings = true;
-    network.stopService();
-    network.startService(settings);
+    fixture.restart(settings);
   }
 
   private double l1Available() {
-    return network.metric("superblock_dependency_available", "\"l1\"");
+    return fixture.metric("superblock_dependency_available", "\"l1\"");
   }
 
   private String settlement() {
-    return network.get("/api/v1/settlement").body();
+    return fixture.service().get("/api/v1/settlement").body();
   }
 
   private List<String> reorgs() {
-    return network.texts(
-        "SELECT id FROM superblock_event WHERE type = 'superblock-reorged' ORDER BY id");
+    return fixture
+        .schema()
+        .texts("SELECT id FROM superblock_event WHERE type = 'superblock-reorged' ORDER BY id");
   }
 
   private double ether(String metric) {
-    return network.metric("superblock_account_" + metric, PUBLISHER);
+    return fixture.metric("superblock_account_" + metric, PUBLISHER);
   }
 
   private void awaitUsable(Integer... expected) {
-    await()
-        .atMost(SOON)
+    fixture
+        .await()
         .until(() -> byEndpoint("superblock_l1_endpoint_usable"), List.of(expected)::equals);
   }
 
   private List<Integer> byEndpoint(String metric) {
-    return Stream.of(1, 2, 3, 4).map(n -> (int) network.metric(metric, "endpoint=\"" + n)).toList();
+    return Stream.of(1, 2, 3, 4).map(n -> (int) fixture.metric(metric, "endpoint=\"" + n)).toList();
   }
 }

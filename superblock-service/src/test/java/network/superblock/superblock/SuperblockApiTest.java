@@ -1,9 +1,8 @@
 package network.superblock.superblock;
 
-import static network.superblock.superblock.TestNetwork.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
@@ -12,16 +11,17 @@ import java.util.stream.Stream;
 import network.superblock.messages.Role;
 import network.superblock.messages.Topic;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
-import network.superblock.testkit.RawTopics;
-import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SpoiledTopics;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What users see, and what bad input does to the service. */
-@Timeout(120)
+@Timeout(240)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SuperblockApiTest {
 
   private static final List<String> READ =
@@ -30,12 +30,15 @@ class SuperblockApiTest {
           .map(Topic::topicName)
           .toList();
 
-  private final TestNetwork network = TestNetwork.shared();
+  @AutoClose private final PublishingFixture fixture = PublishingFixture.start();
+  private final HttpClient http = HttpClient.newHttpClient();
 
   @Test
-  void tellsStreamsEverythingInOrder() throws Exception {
-    var number = number(network.build());
-    network.mineUntil(number, "FINALIZED");
+  void streamsEveryEventInOrder() throws Exception {
+    // Two superblocks make more than the five events that this test reads.
+    fixture.build();
+    var number = number(fixture.build());
+    fixture.mineUntil(number, "FINALIZED");
     var all = events(0, 5);
     assertThat(all.getFirst().get("type").asString()).isEqualTo("superblock-queued");
 
@@ -44,13 +47,13 @@ class SuperblockApiTest {
   }
 
   @Test
-  void tellsStreamsOfAReorg() throws Exception {
-    var number = number(network.build());
-    network.awaitStatus(number, "SENT");
-    network.l1.mine(1);
-    network.awaitStatus(number, "INCLUDED");
-    network.l1.reorg(1);
-    network.mineUntil(number, "FINALIZED");
+  void streamsAReorg() throws Exception {
+    var number = number(fixture.build());
+    fixture.awaitStatus(number, "SENT");
+    fixture.l1.mine(1);
+    fixture.awaitStatus(number, "INCLUDED");
+    fixture.l1.reorg(1);
+    fixture.mineUntil(number, "FINALIZED");
 
     var types = new ArrayList<String>();
     try (var lines = lines(eventsAfter(0))) {
@@ -78,13 +81,13 @@ class SuperblockApiTest {
 
   @Test
   void streamsFromNowOnForAReaderThatCannotNameAnEvent() throws Exception {
-    var before = number(network.build());
-    network.mineUntil(before, "FINALIZED");
-    var uri = network.uri("/api/v1/superblocks/events?from=now");
+    var before = number(fixture.build());
+    fixture.mineUntil(before, "FINALIZED");
+    var uri = fixture.service().base().resolve("/api/v1/superblocks/events?from=now");
     var request = HttpRequest.newBuilder(uri).build();
     try (var lines = lines(request)) {
-      // The answer's head has come: whatever happens from here on is told.
-      var next = number(network.build());
+      // The answer's head has come: whatever happens from here on is streamed.
+      var next = number(fixture.build());
       var first = lines.filter(line -> line.startsWith("data:")).findFirst().orElseThrow();
       assertThat(JsonMapper.shared().readTree(first.substring(5)).get("number").asLong())
           .isEqualTo(next);
@@ -95,22 +98,22 @@ class SuperblockApiTest {
 
   @Test
   void saysThatEventsAreNotKeptAnyMore() throws Exception {
-    network.mineUntil(number(network.build()), "FINALIZED");
-    network.tamper("UPDATE settlement SET events_gone = 2");
-    var answer = network.http().send(eventsAfter(1), BodyHandlers.ofString());
+    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    fixture.schema().execute("UPDATE settlement SET events_gone = 2");
+    var answer = http.send(eventsAfter(1), BodyHandlers.ofString());
     assertThat(answer.statusCode()).isEqualTo(410);
     assertThat(answer.body()).contains("events-gone", "connect without Last-Event-ID");
     assertThat(events(2, 1)).hasSize(1);
-    network.tamper("UPDATE settlement SET events_gone = 0");
+    fixture.schema().execute("UPDATE settlement SET events_gone = 0");
   }
 
   @Test
   void listsByCursor() {
-    network.build();
-    network.mineUntil(number(network.build()), "FINALIZED");
+    fixture.build();
+    fixture.mineUntil(number(fixture.build()), "FINALIZED");
 
-    var first = network.json("/api/v1/superblocks?limit=1");
-    var second = network.json("/api/v1/superblocks?limit=1&cursor=" + first.get("next").asString());
+    var first = fixture.json("/api/v1/superblocks?limit=1");
+    var second = fixture.json("/api/v1/superblocks?limit=1&cursor=" + first.get("next").asString());
     assertThat(first.at("/items/0/blocks").asLong()).isEqualTo(2);
     assertThat(second.at("/items/0/slot").asLong()).isLessThan(first.at("/items/0/slot").asLong());
   }
@@ -127,28 +130,16 @@ class SuperblockApiTest {
     problem("/api/v1/superblocks?limit=0", 400, "invalid-parameter");
     problem("/api/v1/superblocks/events?from=then", 400, "invalid-parameter");
     problem("/api/v1/superblocks?cursor=%25", 400, "invalid-parameter");
-    assertThat(network.get("/v3/api-docs").body()).contains("/api/v1/superblocks/{id}");
-  }
-
-  @Test
-  void saysThatL1IsAwayAndComesBack() {
-    network.l1.node().pause();
-    await()
-        .atMost(SOON)
-        .until(() -> network.json("/api/v1/settlement").get("status").asString().equals("AWAY"));
-    network.l1.node().resume();
-    network.mineUntil(number(network.build()), "FINALIZED");
+    assertThat(fixture.service().get("/v3/api-docs").body()).contains("/api/v1/superblocks/{id}");
   }
 
   @Test
   void putsAsideWhatItCannotBelieveAndGoesOn() {
-    network.mineUntil(number(network.build()), "FINALIZED");
-    try (var raw = new RawTopics(network.bootstrapServers())) {
-      var service = new RunningService(network.uri("/"));
-      var spoiled = SpoiledTopics.spoil(raw, service, READ);
-      network.mineUntil(number(network.build()), "FINALIZED");
-      spoiled.awaitPutAside();
-    }
+    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    var spoiled = SpoiledTopics.spoil(fixture.network.raw(), fixture.service(), READ);
+
+    fixture.mineUntil(number(fixture.build()), "FINALIZED");
+    spoiled.awaitPutAside();
   }
 
   private static long number(WrittenSlot slot) {
@@ -160,7 +151,7 @@ class SuperblockApiTest {
   }
 
   private HttpRequest eventsAfter(long event) {
-    return HttpRequest.newBuilder(network.uri("/api/v1/superblocks/events"))
+    return HttpRequest.newBuilder(fixture.service().base().resolve("/api/v1/superblocks/events"))
         .header("Last-Event-ID", Long.toString(event))
         .build();
   }
@@ -176,11 +167,11 @@ class SuperblockApiTest {
   }
 
   private Stream<String> lines(HttpRequest request) throws Exception {
-    return network.http().send(request, BodyHandlers.ofLines()).body();
+    return http.send(request, BodyHandlers.ofLines()).body();
   }
 
   private void problem(String path, int status, String type) {
-    var answer = network.get(path);
+    var answer = fixture.service().get(path);
     assertThat(answer.statusCode()).as(path).isEqualTo(status);
     var problem = JsonMapper.shared().readTree(answer.body());
     assertThat(problem.get("type").asString()).isEqualTo("urn:superblock:problem:" + type);

@@ -1,18 +1,18 @@
 package network.superblock.contracts;
 
-import java.util.Optional;
-import network.superblock.ethereum.block.ContractLog;
-import network.superblock.protocol.publishing.SettlementLog;
 import static network.superblock.contracts.ContractArtifact.SETTLEMENT;
 
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.publishing.SettlementLog;
 import network.superblock.protocol.superblock.SuperblockHeader;
 
 /**
@@ -110,7 +110,8 @@ public final class SettlementContract {
         switch (SETTLEMENT.eventName(log)) {
           case "SuperblockPublished" -> published(v);
           case "RolledBack" ->
-              new SettlementLog.RolledBack(v.number(), v.superblockNumber(), v.word(), v.superblockNumber());
+              new SettlementLog.RolledBack(
+                  v.number(), v.superblockNumber(), v.word(), v.superblockNumber());
           case "PublisherChanged" -> new SettlementLog.PublisherChanged(v.address(), v.address());
           default -> null;
         });
@@ -120,6 +121,7 @@ public final class SettlementContract {
     var number = v.superblockNumber();
     var slot = v.slot();
     var hash = v.word();
-    return new SettlementLog.Published(new SuperblockHeader(number, slot, v.word(), v.word(), v.word()), hash);
+    return new SettlementLog.Published(
+        new SuperblockHeader(number, slot, v.word(), v.word(), v.word()), hash);
   }
 }

@@ -1,6 +1,5 @@
 package network.superblock.contracts;
 
-import network.superblock.protocol.publishing.SettlementLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,6 +19,7 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.publishing.SettlementLog;
 import network.superblock.protocol.superblock.Superblock;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import org.junit.jupiter.api.AfterAll;

@@ -1,11 +1,11 @@
 package network.superblock.superblock.check;
 
-import network.superblock.protocol.publishing.PrePublishCheck;
 import java.util.Optional;
 import network.superblock.contracts.SettlementContract.StoredFields;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.publishing.PrePublishCheck;
 import network.superblock.protocol.superblock.Superblock;
 
 /**

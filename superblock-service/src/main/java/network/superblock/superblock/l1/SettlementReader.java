@@ -14,19 +14,18 @@ import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.SettlementContract;
-import network.superblock.protocol.publishing.SettlementLog;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.protocol.publishing.GasMarket;
 import network.superblock.protocol.publishing.L1Event;
 import network.superblock.protocol.publishing.L1Inclusion;
 import network.superblock.protocol.publishing.L1View;
 import network.superblock.protocol.publishing.Nonce;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.stereotype.Component;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.request.Transaction;
@@ -109,7 +108,8 @@ public final class SettlementReader {
       var to = Math.min(last, from + logRange - 1);
       for (var placed : client.logs(settlement, from, to)) {
         var where = new L1Inclusion(placed.transaction(), placed.block());
-        SettlementContract.event(placed.log()).ifPresent(log -> events.add(new L1Event(log, where)));
+        SettlementContract.event(placed.log())
+            .ifPresent(log -> events.add(new L1Event(log, where)));
       }
     }
     return events;

@@ -1,6 +1,5 @@
 package network.superblock.superblock.postgres;
 
-import network.superblock.service.postgres.TopicPositions.Lease;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
@@ -14,6 +13,7 @@ import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.EventType;
 import network.superblock.superblock.http.SuperblockEvent;
 import org.springframework.stereotype.Component;

@@ -1,9 +1,9 @@
 package network.superblock.superblock.postgres;
 
-import network.superblock.service.postgres.TopicPositions.Lease;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.DamagedSuperblockException;
 import network.superblock.superblock.SuperblockFault;
 import network.superblock.superblock.check.StoredSuperblock;
@@ -76,7 +76,9 @@ public final class AuditStore {
           if (!differs && !row.unverified()) {
             return Mono.just(false);
           }
-          return transactions.write(lease, superblocks.markVerified(row.slot(), fault.orElse(null), clock.instant()))
+          return transactions
+              .write(
+                  lease, superblocks.markVerified(row.slot(), fault.orElse(null), clock.instant()))
               .thenReturn(differs);
         });
   }

@@ -1,6 +1,5 @@
 package network.superblock.superblock.postgres;
 
-import network.superblock.service.postgres.TopicPositions.Lease;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,11 +12,12 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.publishing.SlotCheckResult;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.JsonRows;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.EventType;
 import network.superblock.superblock.SuperblockState;
-import network.superblock.protocol.publishing.SlotCheckResult;
 import network.superblock.superblock.http.SuperblockReport.RollupBlock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -75,7 +75,9 @@ public final class ClosedSlotStore {
     this.genesis = genesis;
   }
 
-  /** Ends the lease of the previous leader. The new lease says where to resume in the slot topic. */
+  /**
+   * Ends the lease of the previous leader. The new lease says where to resume in the slot topic.
+   */
   public Mono<Lease> takeOver() {
     return transactions.takeOver();
   }
@@ -85,7 +87,8 @@ public final class ClosedSlotStore {
     if (!(slot instanceof SlotCheckResult.Built built)) {
       return transactions.savePosition(lease, resume).thenReturn(new SlotResult.Skipped());
     }
-    return transactions.write(lease, 
+    return transactions.write(
+        lease,
         superblocks
             .last()
             .filter(last -> !slot.closed().slot().isAfter(last.slot()))

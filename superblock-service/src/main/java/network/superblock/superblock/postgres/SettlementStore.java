@@ -1,6 +1,5 @@
 package network.superblock.superblock.postgres;
 
-import network.superblock.service.postgres.TopicPositions.Lease;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -9,10 +8,6 @@ import java.util.TreeMap;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.service.postgres.JsonRows;
-import network.superblock.superblock.SuperblockFault;
-import network.superblock.superblock.SuperblockState;
-import network.superblock.superblock.l1.L1Transaction;
 import network.superblock.protocol.publishing.GasFee;
 import network.superblock.protocol.publishing.L1Change;
 import network.superblock.protocol.publishing.L1Inclusion;
@@ -22,6 +17,11 @@ import network.superblock.protocol.publishing.PublishAttempt.Delivery;
 import network.superblock.protocol.publishing.RollBackHold;
 import network.superblock.protocol.publishing.StoredSettlement;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.service.postgres.JsonRows;
+import network.superblock.service.postgres.TopicPositions.Lease;
+import network.superblock.superblock.SuperblockFault;
+import network.superblock.superblock.SuperblockState;
+import network.superblock.superblock.l1.L1Transaction;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -176,7 +176,8 @@ public final class SettlementStore {
   /** Records that a node has taken the transaction. */
   public Mono<Void> sent(Lease lease, StoredAttempt attempt) {
     var now = clock.instant();
-    return transactions.write(lease, 
+    return transactions.write(
+        lease,
         settlement
             .markSent(attempt.nonce().value(), attempt.ordinal(), now)
             .flatMap(row -> superblocks.markSent(row.superblock(), row.transaction(), now)));

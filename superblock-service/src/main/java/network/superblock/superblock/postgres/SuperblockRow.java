@@ -12,14 +12,14 @@ import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
-import network.superblock.protocol.superblock.SuperblockHeader;
-import network.superblock.service.postgres.ProtocolConverters;
-import network.superblock.superblock.DamagedSuperblockException;
-import network.superblock.superblock.SuperblockState;
 import network.superblock.protocol.publishing.L1Inclusion;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 import network.superblock.protocol.publishing.SuperblockProgress;
 import network.superblock.protocol.publishing.UnfinalizedSuperblock;
+import network.superblock.protocol.superblock.SuperblockHeader;
+import network.superblock.service.postgres.ProtocolConverters;
+import network.superblock.superblock.DamagedSuperblockException;
+import network.superblock.superblock.SuperblockState;
 import org.jspecify.annotations.Nullable;
 
 /**

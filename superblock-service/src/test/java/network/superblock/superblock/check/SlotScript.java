@@ -2,8 +2,6 @@ package network.superblock.superblock.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,7 +9,6 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
@@ -24,20 +21,16 @@ import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.ManualPublisher;
+import network.superblock.testkit.TestNetwork;
 
 /** What an honest leader writes to the slot topic: two rollups, and one xT a slot over both. */
 public final class SlotScript {
 
   public static final ChainId A = new ChainId(77777);
   public static final ChainId B = new ChainId(88888);
-  public static final Hash32 GENESIS = AbiWord.of(0x9e);
+  public static final Hash32 GENESIS = TestNetwork.GENESIS_HASH;
 
-  private static final SlotSchedule SCHEDULE =
-      new SlotSchedule(
-          Instant.parse("2026-01-01T00:00:00Z"),
-          Duration.ofSeconds(12),
-          Duration.ofSeconds(8),
-          Duration.ofSeconds(3));
+  private static final SlotSchedule SCHEDULE = TestNetwork.SCHEDULE;
 
   private final ManualPublisher publisher =
       new ManualPublisher(SCHEDULE, GENESIS, List.of(A, B), (_, _) -> {});
@@ -46,7 +39,7 @@ public final class SlotScript {
   /**
    * What the leader wrote since the slot before, up to the start of the next one.
    *
-   * @param before where settlement stood before the slot's end
+   * @param before the state of settlement before the slot's end
    * @param rollBacks how many settlement rollbacks had been applied
    */
   public record WrittenSlot(List<SlotRecord> records, SettledState before, long rollBacks) {
@@ -111,7 +104,7 @@ public final class SlotScript {
     publisher.read(event);
   }
 
-  /** Where settlement stands. */
+  /** Returns the state of settlement. */
   public SettledState settled() {
     return publisher.settled();
   }

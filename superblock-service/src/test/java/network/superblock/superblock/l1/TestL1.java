@@ -25,6 +25,7 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.testkit.TestNetwork;
 import okhttp3.Interceptor;
 import okio.Buffer;
 import tools.jackson.databind.JsonNode;
@@ -33,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 public final class TestL1 implements AutoCloseable {
 
   public static final ChainId CHAIN = new ChainId(31337);
-  public static final Hash32 GENESIS = AbiWord.of(0x9e);
+  public static final Hash32 GENESIS = TestNetwork.GENESIS_HASH;
 
   /** The second of the development accounts, whose keys are public knowledge. */
   public static final String PUBLISHER_KEY =

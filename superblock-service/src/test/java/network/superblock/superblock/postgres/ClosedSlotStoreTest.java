@@ -12,17 +12,15 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
-import network.superblock.service.postgres.DeposedException;
-import network.superblock.service.postgres.TestRepositories;
+import network.superblock.protocol.publishing.L1Change;
+import network.superblock.protocol.publishing.L1Change.RolledBack;
 import network.superblock.protocol.publishing.SlotCheckResult;
+import network.superblock.protocol.publishing.StoredSettlement;
+import network.superblock.protocol.publishing.SuperblockProgress;
+import network.superblock.service.postgres.DeposedException;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
-import network.superblock.protocol.publishing.L1Change;
-import network.superblock.protocol.publishing.L1Change.RolledBack;
-import network.superblock.protocol.publishing.StoredSettlement;
-import network.superblock.protocol.publishing.SuperblockProgress;
-import network.superblock.testkit.SharedPostgres;
 import org.junit.jupiter.api.Test;
 
 /** Keeping closed slots in a real Postgres. */
@@ -120,7 +118,7 @@ class ClosedSlotStoreTest {
 
   /** The publisher needs to know of each that is void, and of all that they held. */
   @Test
-  void tellsOfARollBackAgainWhenALeaderBuildsWithoutKnowingOfIt() {
+  void announcesARollBackAgainWhenALeaderBuildsWithoutKnowingOfIt() {
     database.keep(script.build());
     var first = script.settled();
     var second = script.build();
@@ -142,7 +140,7 @@ class ClosedSlotStoreTest {
 
   /** Superblocks that an earlier rollback has made void are no concern of the next one. */
   @Test
-  void tellsOfASecondRollBackOnlyWhatWasBuiltSinceTheFirst() {
+  void announcesASecondRollBackOnlyWhatWasBuiltSinceTheFirst() {
     database.keep(script.build());
     var first = script.settled();
     for (var more = 0; more < 3; more++) {

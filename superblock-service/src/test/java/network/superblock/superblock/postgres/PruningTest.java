@@ -10,12 +10,12 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.superblock.check.PublishedCheck;
-import network.superblock.superblock.check.SlotScript;
-import network.superblock.superblock.postgres.AuditStore.Lookup;
 import network.superblock.protocol.publishing.L1Change;
 import network.superblock.protocol.publishing.L1Inclusion;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.superblock.check.PublishedCheck;
+import network.superblock.superblock.check.SlotScript;
+import network.superblock.superblock.postgres.AuditStore.Lookup;
 import org.junit.jupiter.api.Test;
 
 /** What is forgotten of superblocks that settlement may not take back any more. */
@@ -50,7 +50,7 @@ class PruningTest {
   }
 
   @Test
-  void forgetsOldEventsOnceTheNetworkWasToldOfThem() {
+  void forgetsOldEventsOnceTheyAreAnnounced() {
     finalized();
     prunedAfter(RETENTION.plusSeconds(1));
     assertThat(database.events()).isNotEmpty();
@@ -67,7 +67,8 @@ class PruningTest {
     database.keep(script.build());
     var superblock = script.settled();
     get(
-        database.settlement.apply(database.lease, 
+        database.settlement.apply(
+            database.lease,
             List.of(
                 new L1Change.Included(superblock.number(), superblock.hash(), WHERE),
                 new L1Change.Finalized(superblock.number(), superblock.hash(), WHERE))));

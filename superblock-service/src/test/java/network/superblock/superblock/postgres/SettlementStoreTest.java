@@ -14,10 +14,6 @@ import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.superblock.check.SlotScript;
-import network.superblock.superblock.l1.L1Transaction;
-import network.superblock.superblock.postgres.SettlementStore.Applied;
-import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
 import network.superblock.protocol.publishing.GasFee;
 import network.superblock.protocol.publishing.L1Change;
 import network.superblock.protocol.publishing.L1Change.Finalized;
@@ -34,6 +30,10 @@ import network.superblock.protocol.publishing.RollBackHold;
 import network.superblock.protocol.publishing.StoredSettlement;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
 import network.superblock.protocol.publishing.SuperblockProgress;
+import network.superblock.superblock.check.SlotScript;
+import network.superblock.superblock.l1.L1Transaction;
+import network.superblock.superblock.postgres.SettlementStore.Applied;
+import network.superblock.superblock.postgres.SettlementStore.StoredAttempt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +57,7 @@ class SettlementStoreTest {
   }
 
   @Test
-  void includesAndTells() {
+  void includesAndAnnounces() {
     var applied = apply(included(first));
 
     assertThat(applied).containsExactly(new Applied(included(first), Duration.ofSeconds(6)));
@@ -182,7 +182,7 @@ class SettlementStoreTest {
   }
 
   @Test
-  void tellsOnceThatItWasSent() {
+  void announcesOnceThatItWasSent() {
     var attempt = attempt(5, 1, first.hash(), 1);
     prepare(attempt);
     assertThat(attempt.seenBy(false).delivery()).isEqualTo(Delivery.PREPARED);
@@ -201,7 +201,7 @@ class SettlementStoreTest {
   }
 
   @Test
-  void tellsOfEveryTransactionThatReplacesAnother() {
+  void announcesEveryTransactionThatReplacesAnother() {
     var one = attempt(5, 1, first.hash(), 1);
     var other = attempt(5, 2, first.hash(), 2);
     prepare(one);

@@ -1,6 +1,5 @@
 package network.superblock.superblock.postgres;
 
-import network.superblock.service.postgres.TopicPositions.Lease;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -15,15 +14,16 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.service.clock.ManualClock;
-import network.superblock.service.postgres.TestRepositories;
 import network.superblock.protocol.publishing.PrePublishCheck;
 import network.superblock.protocol.publishing.SlotCheckResult;
+import network.superblock.protocol.publishing.UnfinalizedSuperblock;
+import network.superblock.service.clock.ManualClock;
+import network.superblock.service.postgres.TestRepositories;
+import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.postgres.AnnouncementOutbox.Announcement;
 import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
-import network.superblock.protocol.publishing.UnfinalizedSuperblock;
 import network.superblock.testkit.SharedPostgres;
 import org.springframework.r2dbc.core.DatabaseClient;
 import reactor.core.publisher.Mono;
@@ -47,21 +47,23 @@ public final class TestDatabase {
   final SettlementStore settlement;
   final AuditStore published;
   final AnnouncementOutbox announcements;
-  
+
   private long offset;
 
   TestDatabase(TestRepositories repositories) {
-    
+
     this.client = repositories.client();
-    var transactions = new LeaderTransactions(repositories.positions(), repositories.transactions());
+    var transactions =
+        new LeaderTransactions(repositories.positions(), repositories.transactions());
     var rows = repositories.of(SuperblockRepository.class);
     var l1 = repositories.of(SettlementRepository.class);
     this.slots = new ClosedSlotStore(rows, l1, transactions, clock, GENESIS);
     this.settlement = new SettlementStore(rows, l1, transactions, clock, GENESIS);
-    this.published = new AuditStore(rows, repositories.of(SuperblockQueries.class), transactions, clock);
+    this.published =
+        new AuditStore(rows, repositories.of(SuperblockQueries.class), transactions, clock);
     this.announcements = new AnnouncementOutbox(rows, l1, transactions, GENESIS);
     this.lease = get(slots.takeOver());
-settlement.open(lease, 0).block();
+    settlement.open(lease, 0).block();
   }
 
   /** The test class' own schema, emptied. */

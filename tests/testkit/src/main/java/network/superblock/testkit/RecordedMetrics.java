@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -95,7 +96,7 @@ public final class RecordedMetrics {
     if (!HAS_PROMTOOL) {
       return;
     }
-    var rules = Path.of("../../deploy/prometheus/rules.yml").toAbsolutePath().toString();
+    var rules = rulesFile().toString();
     var test = Map.of("interval", "5s", "input_series", series(), "promql_expr_test", expectations);
     var tests =
         Map.of("rule_files", List.of(rules), "evaluation_interval", "5s", "tests", List.of(test));
@@ -161,5 +162,14 @@ public final class RecordedMetrics {
           return Map.of("series", name, "values", String.join(" ", values));
         })
         .toList();
+  }
+
+  /** Tests run in their module's folder, and modules lie at several depths. */
+  private static Path rulesFile() {
+    return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+        .map(folder -> folder.resolve("deploy/prometheus/rules.yml"))
+        .filter(Files::exists)
+        .findFirst()
+        .orElseThrow();
   }
 }

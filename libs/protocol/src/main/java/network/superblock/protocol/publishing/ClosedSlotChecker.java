@@ -59,7 +59,9 @@ public final class ClosedSlotChecker {
     }
 
     var heads = new TreeMap<ChainId, ChainHead>();
-    ledger.rollups().forEach((chain, rollup) -> {
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
           if (rollup.membership() != Membership.RETIRED) {
             heads.put(chain, rollup.settled());
           }

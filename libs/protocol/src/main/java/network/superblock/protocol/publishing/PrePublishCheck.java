@@ -24,7 +24,7 @@ public final class PrePublishCheck {
   /**
    * Checks a slot's end.
    *
-   * @param before where settlement stands before it; a retired rollup has no head there, since its
+   * @param before the state of settlement before it; a retired rollup has no head there, since its
    *     mailbox need not agree with the others any more
    * @param rollBacks how many settlement rollbacks the publisher had applied
    */

@@ -2,11 +2,11 @@ package network.superblock.protocol.publishing;
 
 import java.util.List;
 import java.util.Optional;
-import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.protocol.publishing.PublishAttempt.Delivery;
 import network.superblock.protocol.publishing.PublishingAction.Publish;
 import network.superblock.protocol.publishing.PublishingAction.Resend;
 import network.superblock.protocol.publishing.PublishingAction.WaitForFees;
+import network.superblock.protocol.superblock.SuperblockHeader;
 
 /**
  * Keeps one transaction in flight, with all superblocks that were waiting when it was signed. L1

@@ -14,7 +14,10 @@ public sealed interface ReviewResult {
 
     /** Lists the final rollbacks. If there are any, L1 must be reviewed again before publishing. */
     public List<L1Change.RolledBack> rollBacks() {
-      return changes.stream().filter(L1Change.RolledBack.class::isInstance).map(L1Change.RolledBack.class::cast).toList();
+      return changes.stream()
+          .filter(L1Change.RolledBack.class::isInstance)
+          .map(L1Change.RolledBack.class::cast)
+          .toList();
     }
   }
 

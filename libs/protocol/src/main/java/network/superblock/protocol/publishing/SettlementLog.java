@@ -1,9 +1,7 @@
 package network.superblock.protocol.publishing;
 
-import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.SuperblockHeader;
 

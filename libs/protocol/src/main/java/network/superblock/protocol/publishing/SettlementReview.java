@@ -128,7 +128,9 @@ public final class SettlementReview {
       }
     }
     // During an unsettled rollback the contract's head differs from ours, which is no fault.
-    return view.rollBacks() > settlement.rollBacks() ? Optional.empty() : wrongHead(settlement, view);
+    return view.rollBacks() > settlement.rollBacks()
+        ? Optional.empty()
+        : wrongHead(settlement, view);
   }
 
   private static Optional<Disagreed> wrongHead(StoredSettlement settlement, L1View view) {

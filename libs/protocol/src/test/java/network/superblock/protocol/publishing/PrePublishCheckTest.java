@@ -1,6 +1,7 @@
 package network.superblock.protocol.publishing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -62,7 +63,8 @@ class PrePublishCheckTest {
   void believesASlotWithoutASuperblock() {
     var closed = new SlotClosed(new Slot(1), new Outcome.NothingToSettle(), new TreeSet<>());
 
-    assertThat(PrePublishCheck.of(GENESIS, 0, closed, AT)).isEqualTo(new SlotCheckResult.Unbuilt(closed, AT));
+    assertThat(PrePublishCheck.of(GENESIS, 0, closed, AT))
+        .isEqualTo(new SlotCheckResult.Unbuilt(closed, AT));
   }
 
   @Test
@@ -80,8 +82,14 @@ class PrePublishCheckTest {
     var heads = heads(1);
     heads.remove(B);
 
-    assertRefused(GENESIS, new Built(first.number(), first.hash(), first.parentHash(), heads, first.xts()), "its hash is");
-    assertRefused(GENESIS, new Built(first.number(), first.hash(), first.parentHash(), first.heads(), new TreeMap<>()), "its hash is");
+    assertRefused(
+        GENESIS,
+        new Built(first.number(), first.hash(), first.parentHash(), heads, first.xts()),
+        "its hash is");
+    assertRefused(
+        GENESIS,
+        new Built(first.number(), first.hash(), first.parentHash(), first.heads(), new TreeMap<>()),
+        "its hash is");
   }
 
   @Test
@@ -98,7 +106,10 @@ class PrePublishCheckTest {
     var heads = heads(2);
     heads.remove(B);
 
-    assertRefused(afterFirst, superblock(2, first.hash(), heads), "the mailboxes of chains 77777 and 88888 do not agree");
+    assertRefused(
+        afterFirst,
+        superblock(2, first.hash(), heads),
+        "the mailboxes of chains 77777 and 88888 do not agree");
   }
 
   private static void assertRefused(SettledState before, Built forged, String reason) {
@@ -116,7 +127,8 @@ class PrePublishCheckTest {
   /** Builds a superblock with one xT and the right hash, in the slot of the same number. */
   private static Built superblock(long number, Hash32 parent, SortedMap<ChainId, ChainHead> heads) {
     var slot = new Slot(number);
-    var bundle = new CommittedBundle(List.of(new XtId(AbiWord.of(number))), new TreeSet<>(List.of(A, B)));
+    var bundle =
+        new CommittedBundle(List.of(new XtId(AbiWord.of(number))), new TreeSet<>(List.of(A, B)));
     var xts = new TreeMap<>(Map.of(new InstanceId(slot, new SequenceNumber(1)), bundle));
     var unhashed = new Built(new SuperblockNumber(number), Hash32.ZERO, parent, heads, xts);
     var hash = PrePublishCheck.superblock(slot, unhashed).hash();

@@ -148,7 +148,8 @@ class PublishingPlannerTest {
   private void sends(Scene scene, PublishingAction... actions) {
     var lane = new PublishingPlanner(new PublishingRules(3, 3, new FeeRules(1_000, 20, 12)));
     var before = Optional.ofNullable(attempts.get(scene.view().nonce()));
-    assertThat(lane.next(scene.settlement(), scene.view(), before).stream()).containsExactly(actions);
+    assertThat(lane.next(scene.settlement(), scene.view(), before).stream())
+        .containsExactly(actions);
   }
 
   private PublishAttempt attempt(long nonce, long number, long preparedAt, Delivery delivery) {

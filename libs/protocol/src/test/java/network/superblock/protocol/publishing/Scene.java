@@ -8,8 +8,8 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.superblock.SuperblockHeader;
 
 /** What is stored and what L1 says, in few words. The newest L1 block is 20, 18 is final. */
 final class Scene {

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.protocol.publishing.L1Change.Finalized;
 import network.superblock.protocol.publishing.L1Change.Followed;
 import network.superblock.protocol.publishing.L1Change.Included;
@@ -18,6 +17,7 @@ import network.superblock.protocol.publishing.L1Change.Reorged;
 import network.superblock.protocol.publishing.L1Change.RollBackReorgedOut;
 import network.superblock.protocol.publishing.L1Change.RollBackSeen;
 import network.superblock.protocol.publishing.L1Change.RolledBack;
+import network.superblock.protocol.superblock.SuperblockHeader;
 import org.junit.jupiter.api.Test;
 
 /** What a look at L1 means, row by row. L1's newest block is 20, 18 is final. */

@@ -1,6 +1,5 @@
 package network.superblock.service.inbox;
 
-import network.superblock.service.lifecycle.Threads;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import network.superblock.service.clock.ObservableClock;
+import network.superblock.service.lifecycle.Threads;
 
 /**
  * A bounded queue of messages and timers, with one thread that handles them in the order in which

@@ -6,7 +6,6 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.L1BlockRef;
-import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.protocol.publishing.GasMarket;
 import network.superblock.protocol.publishing.L1Event;
 import network.superblock.protocol.publishing.L1Inclusion;
@@ -14,6 +13,7 @@ import network.superblock.protocol.publishing.L1View;
 import network.superblock.protocol.publishing.Nonce;
 import network.superblock.protocol.publishing.SettlementLog;
 import network.superblock.protocol.publishing.StoredSettlement.SuperblockRef;
+import network.superblock.protocol.superblock.SuperblockHeader;
 
 /** An L1 whose last block may be replaced, with the settlement contract on it. */
 public final class L1 {
@@ -28,7 +28,8 @@ public final class L1 {
     Hash32 hash();
   }
 
-  record Publication(Hash32 hash, Nonce nonce, List<SuperblockHeader> headers) implements Transaction {}
+  record Publication(Hash32 hash, Nonce nonce, List<SuperblockHeader> headers)
+      implements Transaction {}
 
   private record RollBack(Hash32 hash, SuperblockNumber lastValid) implements Transaction {}
 
@@ -70,7 +71,8 @@ public final class L1 {
       nonce++;
       transactions.add(publication.hash());
       for (var header : publication.headers()) {
-        if (!header.number().equals(head().next()) || !header.parentHash().equals(superblocks.getLast())) {
+        if (!header.number().equals(head().next())
+            || !header.parentHash().equals(superblocks.getLast())) {
           return;
         }
         var hash = header.hash();
@@ -88,7 +90,9 @@ public final class L1 {
 
       superblocks.subList((int) lastValid.value() + 1, superblocks.size()).clear();
       rollBacks++;
-      emit(new SettlementLog.RolledBack(rollBacks, lastValid, superblocks.getLast(), previous), rollBack);
+      emit(
+          new SettlementLog.RolledBack(rollBacks, lastValid, superblocks.getLast(), previous),
+          rollBack);
     }
 
     private void emit(SettlementLog log, Transaction transaction) {
@@ -143,7 +147,8 @@ public final class L1 {
 
   /** Takes the publisher's transaction, which replaces a waiting one with the same nonce. */
   void send(Publication publication) {
-    pending.removeIf(each -> each instanceof Publication other && other.nonce().equals(publication.nonce()));
+    pending.removeIf(
+        each -> each instanceof Publication other && other.nonce().equals(publication.nonce()));
     pending.add(publication);
   }
 

@@ -1,6 +1,7 @@
 package network.superblock.simulator.settlement;
 
 import static java.util.Objects.requireNonNull;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,11 +11,6 @@ import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Opens;
-import network.superblock.simulator.clock.RunningProcess;
-import network.superblock.simulator.invariant.Violation;
-import network.superblock.simulator.kafka.Published;
-import network.superblock.simulator.kafka.Topics;
-import network.superblock.simulator.kafka.Topics.LastOpening;
 import network.superblock.protocol.publishing.ClosedSlotChecker;
 import network.superblock.protocol.publishing.FeeRules;
 import network.superblock.protocol.publishing.L1View;
@@ -28,6 +24,11 @@ import network.superblock.protocol.publishing.PublishingRules;
 import network.superblock.protocol.publishing.ReviewResult;
 import network.superblock.protocol.publishing.SettlementReview;
 import network.superblock.protocol.publishing.SlotCheckResult;
+import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.invariant.Violation;
+import network.superblock.simulator.kafka.Published;
+import network.superblock.simulator.kafka.Topics;
+import network.superblock.simulator.kafka.Topics.LastOpening;
 
 /**
  * Connects the shipped {@link ClosedSlotChecker}, {@link SettlementReview} and {@link
@@ -40,7 +41,8 @@ public final class SuperblockPublisher {
           new PublishingRules(
               /* maxBatch= */ 4,
               /* replaceAfter= */ 2,
-              new FeeRules(/* maxFee= */ 10_000, /* maxPriorityFee= */ 1_000, /* bumpPercent= */ 20)));
+              new FeeRules(
+                  /* maxFee= */ 10_000, /* maxPriorityFee= */ 1_000, /* bumpPercent= */ 20)));
 
   /** A transaction that was signed at the L1 block {@code preparedAt}. */
   private record StoredAttempt(Publish order, L1.Publication transaction, long preparedAt) {}
@@ -56,7 +58,8 @@ public final class SuperblockPublisher {
   public SuperblockPublisher(Topics topics, L1 l1, Ledger ledger) {
     this.topics = topics;
     this.l1 = l1;
-    this.genesis = new SettledState(ledger.number(), ledger.hash(), ledger.built(), new TreeMap<>());
+    this.genesis =
+        new SettledState(ledger.number(), ledger.hash(), ledger.built(), new TreeMap<>());
     this.tables = new SuperblockTables(genesis);
   }
 
@@ -131,7 +134,9 @@ public final class SuperblockPublisher {
     private final RunningProcess process;
     private final long endAtStart = topics.slot().end();
     private final ClosedSlotChecker checker =
-        storedPosition.offset() == 0 ? ClosedSlotChecker.atGenesis(genesis) : ClosedSlotChecker.resuming();
+        storedPosition.offset() == 0
+            ? ClosedSlotChecker.atGenesis(genesis)
+            : ClosedSlotChecker.resuming();
     private LastOpening lastOpening = storedPosition;
     private LeaderFilter filter = storedPosition.filter();
     private long next = storedPosition.offset();
@@ -172,23 +177,29 @@ public final class SuperblockPublisher {
       }
 
       isAnnouncing = true;
-      topics.settlement().append(process, messages, isAcknowledged -> {
-        if (isDeposed()) {
-          return;
-        }
-        isAnnouncing = false;
-        if (isAcknowledged) {
-          tables.announced(messages.size());
-        }
-        announce();
-      });
+      topics
+          .settlement()
+          .append(
+              process,
+              messages,
+              isAcknowledged -> {
+                if (isDeposed()) {
+                  return;
+                }
+                isAnnouncing = false;
+                if (isAcknowledged) {
+                  tables.announced(messages.size());
+                }
+                announce();
+              });
     }
 
     private void keep(SlotCheckResult slot) {
       switch (slot) {
         case SlotCheckResult.Sound sound -> tables.keep(sound);
         case SlotCheckResult.Unsound unsound ->
-            throw new Violation("every superblock passes the check before publishing", unsound.reason());
+            throw new Violation(
+                "every superblock passes the check before publishing", unsound.reason());
         case SlotCheckResult.Unbuilt _ -> {}
       }
       storedPosition = lastOpening;

@@ -1,6 +1,7 @@
 package network.superblock.simulator.settlement;
 
 import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -58,17 +59,21 @@ final class SuperblockTables {
 
   /** Stores a slot's superblock, unless it is stored already. */
   void keep(SlotCheckResult.Sound slot) {
-    if (!superblocks.isEmpty() && !slot.closed().slot().isAfter(superblocks.getLast().closed().slot())) {
+    if (!superblocks.isEmpty()
+        && !slot.closed().slot().isAfter(superblocks.getLast().closed().slot())) {
       return;
     }
 
     superblocks.add(slot);
     var number = slot.superblock().number();
-    if (rollBacks.stream().anyMatch(each -> each.ordinal() > slot.rollBacks() && each.lastValid().compareTo(number) < 0)) {
+    if (rollBacks.stream()
+        .anyMatch(
+            each -> each.ordinal() > slot.rollBacks() && each.lastValid().compareTo(number) < 0)) {
       announceLastRollBack();
     } else {
       var queued = new SuperblockProgress.Queued();
-      unfinalized.put(number, new UnfinalizedSuperblock(slot.superblock().header(), slot.hash(), queued));
+      unfinalized.put(
+          number, new UnfinalizedSuperblock(slot.superblock().header(), slot.hash(), queued));
     }
   }
 
@@ -77,7 +82,9 @@ final class SuperblockTables {
     for (var each : List.copyOf(unfinalized.headMap(last, true).values())) {
       if (!(each.progress() instanceof SuperblockProgress.Included)) {
         setProgress(each.number(), new SuperblockProgress.Sent());
-        outbox.add(new SuperblockStatus.Published(each.number(), each.hash(), each.header().slot(), transaction));
+        outbox.add(
+            new SuperblockStatus.Published(
+                each.number(), each.hash(), each.header().slot(), transaction));
       }
     }
   }
@@ -101,14 +108,18 @@ final class SuperblockTables {
       }
       case L1Change.Included(var number, var hash, var where) -> {
         setProgress(number, new SuperblockProgress.Included(where));
-        outbox.add(new SuperblockStatus.Included(number, hash, slotOf(number), where.transaction(), where.block()));
+        outbox.add(
+            new SuperblockStatus.Included(
+                number, hash, slotOf(number), where.transaction(), where.block()));
       }
       case L1Change.Reorged(var number, var hash) -> {
         setProgress(number, new SuperblockProgress.Sent());
         outbox.add(new SuperblockStatus.Reorged(number, hash));
       }
       case L1Change.Finalized(var number, var hash, var where) -> {
-        outbox.add(new SuperblockStatus.Finalized(number, hash, slotOf(number), where.transaction(), where.block()));
+        outbox.add(
+            new SuperblockStatus.Finalized(
+                number, hash, slotOf(number), where.transaction(), where.block()));
         unfinalized.remove(number);
         finalized.put(number, hash);
       }

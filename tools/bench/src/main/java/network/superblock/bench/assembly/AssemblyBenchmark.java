@@ -22,9 +22,9 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
-import network.superblock.protocol.superblock.BlocksTree;
 import network.superblock.protocol.publishing.PrePublishCheck;
 import network.superblock.protocol.publishing.SlotCheckResult;
+import network.superblock.protocol.superblock.BlocksTree;
 
 /**
  * Measures, on one thread and without Kafka, how fast a slot of many rollups is closed and checked.

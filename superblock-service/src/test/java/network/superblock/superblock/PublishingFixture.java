@@ -1,0 +1,191 @@
+package network.superblock.superblock;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import network.superblock.contracts.PublisherKey;
+import network.superblock.contracts.PublisherRole;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.protocol.Term;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.superblock.check.SlotScript;
+import network.superblock.superblock.check.SlotScript.WrittenSlot;
+import network.superblock.superblock.l1.TestL1;
+import network.superblock.testkit.ManualPublisher;
+import network.superblock.testkit.RunningService;
+import network.superblock.testkit.ServiceBuilder;
+import network.superblock.testkit.TestNetwork;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Adds to a {@link TestNetwork} what superblock-service needs: an L1 with the settlement contract,
+ * and the slots of a scripted publisher. The service polls L1 while a test waits with {@link
+ * #await}.
+ */
+final class PublishingFixture implements AutoCloseable {
+
+  static final Sender SLOT_SERVICE = new Sender.Publisher(Role.SLOT_SERVICE, ManualPublisher.NAME);
+  private static final Sender OWN = new Sender.Publisher(Role.SUPERBLOCK_SERVICE, "one");
+  private static final Duration POLL = Duration.ofMillis(50);
+
+  final TestNetwork network;
+  final TestL1 l1;
+  final SlotScript script = new SlotScript();
+  private @Nullable ConfigurableApplicationContext context;
+
+  /** Starts L1, but not the service. */
+  PublishingFixture(TestNetwork network) {
+    this.network = network;
+    this.l1 = network.closing(TestL1.start());
+    l1.addPublisherKey(
+        new PublisherKey(PublisherRole.SLOT_SERVICE, TestNetwork.keyOf(SLOT_SERVICE).address()));
+    l1.addPublisherKey(
+        new PublisherKey(PublisherRole.SUPERBLOCK_SERVICE, TestNetwork.keyOf(OWN).address()));
+    l1.mine(4);
+  }
+
+  /** Starts L1 and the service on the shared broker. */
+  static PublishingFixture start() {
+    var fixture = new PublishingFixture(TestNetwork.start());
+    fixture.restart(Map.of());
+    return fixture;
+  }
+
+  /** Prepares a replica with the usual settings. */
+  ServiceBuilder replica() {
+    return network
+        .service(SuperblockServiceApplication.class, OWN)
+        .withDatabase()
+        .set("superblock.l1.url", l1.node().rpc())
+        .set("superblock.l1.registry", l1.registry())
+        .set("superblock.l1.settlement", l1.settlement())
+        .set("superblock.l1.poll", "1s")
+        .set("superblock.publishing.key", TestL1.PUBLISHER_KEY)
+        .set("superblock.publishing.poll", POLL.toString())
+        .set("superblock.publishing.replace-after", 2);
+  }
+
+  /** Starts a replica, which all later requests go to. It may not be ready yet. */
+  RunningService startService(ServiceBuilder replica) {
+    context = replica.start();
+    return service();
+  }
+
+  void stopService() {
+    if (context != null) {
+      context.close();
+    }
+  }
+
+  /** Replaces the service by one with these other settings, and waits until it is ready. */
+  void restart(Map<String, ?> settings) {
+    stopService();
+    startService(replica().setAll(settings)).awaitReady();
+  }
+
+  ConfigurableApplicationContext context() {
+    return requireNonNull(context);
+  }
+
+  RunningService service() {
+    return RunningService.of(context());
+  }
+
+  /** Writes a slot that builds a superblock. */
+  WrittenSlot build() {
+    return write(script.build());
+  }
+
+  WrittenSlot write(WrittenSlot slot) {
+    for (var record : slot.records()) {
+      network.send(SLOT_SERVICE, Topic.SLOT, new Term(1), record);
+    }
+    return slot;
+  }
+
+  /** The publisher hears of a final rollback, and applies it at the start of its next slot. */
+  void rollBack(RollBackFinalized event) {
+    script.read(event);
+    write(script.pass());
+  }
+
+  /** Returns everything that the service has announced. */
+  List<ProtocolMessage> announced() {
+    return network.read(Topic.SUPERBLOCK).stream().map(record -> record.message()).toList();
+  }
+
+  /** Waits for a condition, and moves the clock to the next poll of L1 after each evaluation. */
+  ConditionFactory await() {
+    return Awaitility.await()
+        .atMost(TestNetwork.PATIENCE)
+        .pollInterval(POLL)
+        .conditionEvaluationListener(_ -> network.clock().advance(POLL));
+  }
+
+  void awaitStatus(long number, String status) {
+    await().until(() -> statusOf(number), status::equals);
+  }
+
+  /**
+   * Waits until the service has seen L1's newest block. A transaction that it signs at an older one
+   * may be overdue at once, and is then replaced.
+   */
+  void awaitNewestBlock() {
+    long newest = Long.decode(l1.call("eth_blockNumber").asString());
+    await().until(() -> (long) metric("superblock_l1_block_number", "") == newest);
+  }
+
+  /** Mines until the superblock has this status. */
+  void mineUntil(long number, String status) {
+    await()
+        .until(
+            () -> {
+              l1.mine(1);
+              return statusOf(number);
+            },
+            status::equals);
+  }
+
+  JsonNode superblock(Object id) {
+    return json("/api/v1/superblocks/" + id);
+  }
+
+  JsonNode json(String path) {
+    return JsonMapper.shared().readTree(service().get(path).body());
+  }
+
+  /** Returns a metric's value, or 0 for a counter that has not counted yet. */
+  double metric(String name, String tag) {
+    return service()
+        .get("/actuator/prometheus")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith(name + "{") && line.contains(tag))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .findFirst()
+        .orElse(0);
+  }
+
+  ServiceSchema schema() {
+    return new ServiceSchema(network.database());
+  }
+
+  @Override
+  public void close() {
+    network.close();
+  }
+
+  private String statusOf(long number) {
+    return superblock(number).path("status").asString("none");
+  }
+}
