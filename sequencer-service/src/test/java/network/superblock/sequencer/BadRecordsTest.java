@@ -1,9 +1,10 @@
 package network.superblock.sequencer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
@@ -14,11 +15,14 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.kafka.Impostor;
 import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SpoiledTopics;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,24 +30,24 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class BadRecordsTest {
 
-  private static final Duration LONG = Duration.ofSeconds(90);
   private static final Sender OTHER = new Sender.Sequencer(new ChainId(70_099));
   private static final List<String> READ =
       Stream.of(Topic.SLOT, Topic.VOTE, Topic.BLOCK, Topic.MAILBOX, Topic.BLOCK_VERDICT)
           .map(Topic::topicName)
           .toList();
 
-  private final TestNetwork network = TestNetwork.shared();
-  private final ScriptedPublisher publisher = network.publisher();
+  @AutoClose private final TestNetwork network = TestNetwork.start();
+  private final ScriptedPublisher publisher = ScriptedPublisher.start(network);
 
   @Test
   void arePutAsideAndTheNextXtIsBuilt() {
-    try (var raw = new RawTopics(network.bootstrapServers());
-        var rollup = TestRollup.onAnvil(71_051);
-        var sequencer = network.sequencer(rollup)) {
+    var raw = network.raw();
+    try (var rollup = TestRollup.onAnvil(71_051, network.clock());
+        var sequencer = RunningSequencer.start(network, rollup)) {
       publisher.open(rollup);
       sequencer.awaitInStep();
-      build(rollup, PingPongXts.next(rollup));
+      var first = PingPongXts.next(rollup);
+      build(first, publisher.startAndAwaitVote(first, rollup), rollup, sequencer);
       var spoiled = SpoiledTopics.spoil(raw, new RunningService(sequencer.base()), READ);
 
       // Signed well, by a sequencer of the network, but it says to come from another chain.
@@ -52,21 +56,24 @@ class BadRecordsTest {
       var header = PingPongXts.pongTo(xt, rollup).header();
       var lie = new MailboxMessage(header, Bytes.of("lie".getBytes(UTF_8)));
       var circ = new CircBatch(instance, List.of(new CircMessage(xt.id(), lie)));
-      raw.write(new Impostor("test", OTHER, TestNetwork.keyOf(OTHER)).sign(Topic.MAILBOX, circ));
+      raw.write(
+          new Impostor(TestNetwork.ID.value(), OTHER, TestNetwork.keyOf(OTHER))
+              .sign(Topic.MAILBOX, circ));
       var reason = "IMPERSONATION: " + OTHER + " speaks for chain " + header.source();
-      await().atMost(LONG).until(() -> refusals(raw).contains(reason));
+      await().atMost(PATIENCE).until(() -> refusals(raw).contains(reason));
 
       publisher.deliver(instance, xt, PingPongXts.pongTo(xt, rollup));
-      publisher.commit(xt, publisher.vote(instance, VoteNumber.NONE));
-      publisher.blockWith(rollup, instance);
+      build(xt, publisher.vote(instance, VoteNumber.NONE.next()), rollup, sequencer);
       spoiled.awaitPutAside();
     }
   }
 
-  private void build(TestRollup rollup, XtRequest xt) {
-    var vote = publisher.run(xt, rollup);
+  private void build(XtRequest xt, Vote vote, TestRollup rollup, RunningSequencer sequencer) {
     publisher.commit(xt, vote);
-    publisher.blockWith(rollup, vote.instance());
+    sequencer.awaitInStep();
+    sequencer.makeBlocks(network.clock(), 1);
+    assertThat(publisher.blockWith(rollup, vote.instance()).hash())
+        .isEqualTo(ScriptedPublisher.candidateOf(vote));
   }
 
   private static List<String> refusals(RawTopics raw) {

@@ -1,7 +1,9 @@
 package network.superblock.sequencer;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -19,29 +21,34 @@ import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
-import network.superblock.testkit.RunningService;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A fault of the rollup's own geth gives a clear message, and the rollup goes on afterwards. */
+/** A fault of the rollup's own client gives a clear message, and the rollup goes on afterwards. */
 @Timeout(300)
 class ClientFaultsTest {
 
-  private static final Duration LONG = Duration.ofSeconds(90);
+  @AutoClose private final TestNetwork network = TestNetwork.start();
 
-  private final TestNetwork network = TestNetwork.shared();
-  private final ScriptedPublisher publisher = network.publisher();
+  private ScriptedPublisher inRealTime() {
+    return ScriptedPublisher.start(network.inRealTime(ScriptedPublisher.longSlots()));
+  }
 
   @Test
+  @Tag("acceptance")
   void raisesAnAlarmWhenTheCoordinatorHasNoFunds() {
+    var publisher = inRealTime();
     var unfunded = Map.of("superblock.sequencer.coordinator-key", "11".repeat(32));
     try (var rollup = TestRollup.onGeth(71_061);
-        var sequencer = network.sequencer(rollup, unfunded)) {
+        var sequencer = RunningSequencer.start(network, rollup, unfunded)) {
       publisher.open(rollup);
       sequencer.awaitInStep();
       var xt = PingPongXts.next(rollup);
-      var vote = publisher.vote(publisher.start(xt), VoteNumber.NONE);
+      var vote = publisher.vote(publisher.start(xt), VoteNumber.NONE.next());
       publisher.abort(xt, vote.instance());
 
       assertThat(vote.ballot())
@@ -56,27 +63,31 @@ class ClientFaultsTest {
   }
 
   @Test
+  @Tag("acceptance")
   void raisesAnAlarmWhenTheClientStandsStill() {
+    var publisher = inRealTime();
     try (var rollup = TestRollup.onGeth(71_062);
         var sequencer =
-            network.sequencer(rollup, Map.of("superblock.sequencer.node-timeout", "2s"))) {
+            RunningSequencer.start(
+                network, rollup, Map.of("superblock.sequencer.node-timeout", "2s"))) {
       publisher.open(rollup);
       sequencer.awaitInStep();
       rollup.process().pause();
       awaitAlarm(sequencer, "does not answer");
       rollup.process().resume();
 
-      var height = rollup.height();
-      await().atMost(LONG).until(() -> rollup.height() > height + 1);
+      rollup.awaitBlocks(2);
       publisher.assertLogAndChainAgree(rollup);
     }
   }
 
   @Test
+  @Tag("acceptance")
   void raisesAnAlarmWhenTheClientRefusesItsSecret(@TempDir Path folder) throws IOException {
+    network.inRealTime(ScriptedPublisher.longSlots());
     var secret = Map.of("superblock.sequencer.jwt-secret-file", otherSecret(folder));
     try (var rollup = TestRollup.onGeth(71_064);
-        var sequencer = network.sequencer(rollup, secret)) {
+        var sequencer = RunningSequencer.start(network, rollup, secret)) {
       awaitAlarm(sequencer, "refuses our token", "--authrpc.jwtsecret");
     }
   }
@@ -90,8 +101,8 @@ class ClientFaultsTest {
             other.id(),
             "superblock.identity.key",
             TestNetwork.keyOf(other).exportHex());
-    try (var rollup = TestRollup.onAnvil(71_065);
-        var sequencer = network.sequencer(rollup, identity)) {
+    try (var rollup = TestRollup.onAnvil(71_065, network.clock());
+        var sequencer = RunningSequencer.start(network, rollup, identity)) {
       awaitAlarm(sequencer, "runs chain 71065, not 71066", "check its address");
     }
   }
@@ -99,14 +110,16 @@ class ClientFaultsTest {
   /** An anvil stands in for a geth without {@code testing_buildBlockV1}. */
   @Test
   void raisesAnAlarmWhenTheClientCannotBuildBlocks(@TempDir Path folder) throws IOException {
-    try (var rollup = TestRollup.onAnvil(71_067)) {
+    try (var rollup = TestRollup.onAnvil(71_067, network.clock())) {
       var asGeth =
           Map.of(
               "superblock.sequencer.engine",
               rollup.process().rpc(),
               "superblock.sequencer.jwt-secret-file",
               otherSecret(folder));
-      try (var sequencer = network.sequencer(rollup, asGeth)) {
+      try (var sequencer = RunningSequencer.start(network, rollup, asGeth)) {
+        sequencer.awaitHead(network.clock());
+        network.clock().advance(Duration.ofSeconds(1));
         awaitAlarm(sequencer, "lacks a method", "--http.api eth,debug,txpool,testing");
       }
     }
@@ -119,7 +132,7 @@ class ClientFaultsTest {
   /** A real geth cannot be made to answer SYNCING to a block that it has just built. */
   @Test
   void buildsNoBlockOnAClientThatIsSyncing() {
-    try (var rollup = TestRollup.onAnvil(71_063)) {
+    try (var rollup = TestRollup.onAnvil(71_063, network.clock())) {
       InvocationHandler syncing =
           (_, method, arguments) ->
               method.getName().equals("execute")
@@ -139,10 +152,9 @@ class ClientFaultsTest {
 
   private static void awaitAlarm(RunningSequencer sequencer, String... words) {
     await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .untilAsserted(
             () -> assertThat(sequencer.report().path("alarms").toString()).contains(words));
-    assertThat(new RunningService(sequencer.base()).get("/actuator/prometheus").body())
-        .containsPattern("superblock_sequencer_alarms_total.*ClientFailed.* [1-9]");
+    sequencer.awaitMetric("superblock_sequencer_alarms_total.*ClientFailed.* [1-9]");
   }
 }

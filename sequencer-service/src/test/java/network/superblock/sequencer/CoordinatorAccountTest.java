@@ -1,26 +1,27 @@
 package network.superblock.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.Map;
-import network.superblock.testkit.RunningService;
+import network.superblock.testkit.TestNetwork;
 import network.superblock.testkit.TestSigner;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
 class CoordinatorAccountTest {
-  private final TestNetwork network = TestNetwork.shared();
-  private final ScriptedPublisher publisher = network.publisher();
+
+  @AutoClose private final TestNetwork network = TestNetwork.start();
+  private final ScriptedPublisher publisher = ScriptedPublisher.start(network);
 
   @Test
   void signsOutsideAndMeasuresItsSpending() {
     try (var signer = new TestSigner(TestRollup.COORDINATOR.exportHex());
-        var rollup = TestRollup.onAnvil(71_191);
+        var rollup = TestRollup.onAnvil(71_191, network.clock());
         var sequencer =
-            network.sequencer(
+            RunningSequencer.start(
+                network,
                 rollup,
                 Map.of(
                     "superblock.sequencer.coordinator-key", "",
@@ -32,8 +33,10 @@ class CoordinatorAccountTest {
       awaitPositive(sequencer, "superblock_account_balance_eth");
 
       var xt = PingPongXts.next(rollup);
-      var vote = publisher.run(xt, rollup);
+      var vote = publisher.startAndAwaitVote(xt, rollup);
       publisher.commit(xt, vote);
+      sequencer.awaitInStep();
+      sequencer.makeBlocks(network.clock(), 1);
 
       assertThat(publisher.blockWith(rollup, vote.instance()).hash())
           .isEqualTo(ScriptedPublisher.candidateOf(vote));
@@ -42,10 +45,6 @@ class CoordinatorAccountTest {
   }
 
   private static void awaitPositive(RunningSequencer sequencer, String metric) {
-    await()
-        .atMost(Duration.ofSeconds(90))
-        .untilAsserted(() ->
-            assertThat(new RunningService(sequencer.base()).get("/actuator/prometheus").body())
-                .containsPattern(metric + ".*coordinator.*} [0.]*[1-9]"));
+    sequencer.awaitMetric(metric + ".*coordinator.*} [0.]*[1-9]");
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.sequencer;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,7 +16,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,21 +34,15 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(180)
 class JsonRpcTest {
 
+  @AutoClose private static TestNetwork network;
   private static TestRollup rollup;
-  private static ScriptedPublisher publisher;
   private static RunningSequencer sequencer;
 
   @BeforeAll
   static void start() {
-    rollup = TestRollup.onAnvil(71_041);
-    publisher = TestNetwork.shared().publisher();
-    sequencer = TestNetwork.shared().sequencer(rollup).awaitReady();
-  }
-
-  @AfterAll
-  static void stop() {
-    sequencer.close();
-    rollup.close();
+    network = TestNetwork.start();
+    rollup = network.closing(TestRollup.onAnvil(71_041, network.clock()));
+    sequencer = RunningSequencer.start(network, rollup).awaitReady();
   }
 
   @Test
@@ -163,6 +159,7 @@ class JsonRpcTest {
         }
         assertThat(subscribe(http, sockets)).doesNotContain("result");
         sockets.getFirst().abort();
+        // The place must be free before the ping after 30 s would find that the peer is gone.
         await()
             .atMost(Duration.ofSeconds(25))
             .until(() -> subscribe(http, sockets).contains("result"));
@@ -211,8 +208,8 @@ class JsonRpcTest {
     var limit =
         Map.of(
             "superblock.security.limit.per-address", 12, "superblock.security.limit.period", "1d");
-    try (var other = TestRollup.onAnvil(71_049);
-        var limited = TestNetwork.shared().sequencer(other, limit).awaitReady()) {
+    try (var other = TestRollup.onAnvil(71_049, network.clock());
+        var limited = RunningSequencer.start(network, other, limit).awaitReady()) {
       var answers =
           limited.post(
               Stream.of("newBlockFilter", "chainId", "chainId", "chainId")
@@ -242,11 +239,12 @@ class JsonRpcTest {
 
   @Test
   void showsWhereItStandsAndWhatHappened() {
-    publisher.open(rollup);
+    ScriptedPublisher.start(network).open(rollup);
     sequencer.awaitInStep();
+    sequencer.makeBlocks(network.clock(), 3);
     var report = sequencer.report();
     assertThat(report.path("chainId").asLong()).isEqualTo(71_041);
-    assertThat(rollup.height()).isGreaterThanOrEqualTo(report.at("/head/number").asLong());
+    assertThat(report.at("/head/number").asLong()).isEqualTo(rollup.height()).isEqualTo(4);
 
     var all = events("0", 3);
     assertThat(all).extracting(ServerSentEvent::event).containsOnly("block");
@@ -268,7 +266,7 @@ class JsonRpcTest {
         .filter(event -> event.id() != null)
         .take(count)
         .collectList()
-        .blockOptional(Duration.ofSeconds(60))
+        .blockOptional(PATIENCE)
         .orElseThrow();
   }
 

@@ -1,9 +1,9 @@
 package network.superblock.sequencer;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -20,8 +20,6 @@ import network.superblock.service.kafka.TopicReader;
 
 /** Reads what sequencers promise. */
 final class PreconfirmationReader implements AutoCloseable {
-
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final List<PreconfirmationRecord> read = new CopyOnWriteArrayList<>();
   private final TopicReader reader;

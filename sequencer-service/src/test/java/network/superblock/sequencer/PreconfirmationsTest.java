@@ -12,6 +12,9 @@ import network.superblock.preconfirmation.signature.SignerRecovery;
 import network.superblock.preconfirmation.signature.SigningDomain;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,45 +22,51 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class PreconfirmationsTest {
 
-  private final TestNetwork network = TestNetwork.shared();
-  private final ScriptedPublisher publisher = network.publisher();
+  @AutoClose private final TestNetwork network = TestNetwork.start();
+  private final ScriptedPublisher publisher = ScriptedPublisher.start(network);
 
   @Test
   void promisesEachAcceptedBlockOnceAlsoAfterARestart() {
     var gateway = new Sender.Publisher(Role.P2P_GATEWAY, "test");
-    try (var rollup = TestRollup.onAnvil(71_031);
-        var reader = new PreconfirmationReader(network.topicsOf(gateway))) {
-      try (var _ = network.sequencer(rollup)) {
+    try (var rollup = TestRollup.onAnvil(71_031, network.clock());
+        var reader = new PreconfirmationReader(network.beanOf(gateway, TopicClients.class))) {
+      try (var sequencer = RunningSequencer.start(network, rollup)) {
         publisher.open(rollup);
+        sequencer.awaitInStep();
+        sequencer.makeBlocks(network.clock(), 3);
         var made = reader.commitments(rollup.chain(), 3);
         assertOneForEachBlock(made, rollup, reader);
-        assertThat(made)
-            .extracting(each -> each.commitment().slasherAddress())
-            .containsOnly(TestNetwork.SLASHER);
 
         // This verdict shows that readers have dropped records of the rollup.
         publisher.tell(
             List.of(
                 new BlockVerdict.Rejected(
                     rollup.chain(), rollup.client().head().ref(), "wrong_parent", "")));
+        sequencer.makeBlocks(network.clock(), 1);
         reader.awaitAgain(made.getLast());
+        assertThat(reader.commitments(rollup.chain(), 4)).hasSize(4);
       }
 
       // With another slasher, a second promise for a number would differ from the first.
       var slasher = Address.fromHex("5b".repeat(20));
-      var blocksBefore = (int) (rollup.height() - rollup.anchor().number().value());
-      try (var _ =
-          network.sequencer(
-              rollup, Map.of("superblock.sequencer.preconfirmation.slasher", slasher))) {
-        var made = reader.commitments(rollup.chain(), blocksBefore + 2);
+      try (var sequencer =
+          RunningSequencer.start(
+              network, rollup, Map.of("superblock.sequencer.preconfirmation.slasher", slasher))) {
+        sequencer.awaitInStep();
+        sequencer.makeBlocks(network.clock(), 2);
+        var made = reader.commitments(rollup.chain(), 6);
         assertOneForEachBlock(made, rollup, reader);
-        assertThat(made.getLast().commitment().slasherAddress()).isEqualTo(slasher);
+        var first = RunningSequencer.SLASHER;
+        assertThat(made)
+            .extracting(each -> each.commitment().slasherAddress())
+            .containsExactly(first, first, first, first, slasher, slasher);
       }
     }
   }
 
   private void assertOneForEachBlock(
       List<SignedCommitment> made, TestRollup rollup, PreconfirmationReader reader) {
+    var sequencer = TestNetwork.keyOf(new Sender.Sequencer(rollup.chain())).address();
     var parent = rollup.anchor().hash();
     for (var i = 0; i < made.size(); i++) {
       var promised = made.get(i).preconfirmation();
@@ -68,8 +77,7 @@ class PreconfirmationsTest {
       assertThat(new CommitmentSignatures(SigningDomain.DEFAULT).recover(made.get(i)))
           .isInstanceOfSatisfying(
               SignerRecovery.Signed.class,
-              signed ->
-                  assertThat(signed.signer()).isEqualTo(TestNetwork.signerOf(rollup.chain())));
+              signed -> assertThat(signed.signer()).isEqualTo(sequencer));
       reader.awaitList(promised.rawTxListHash());
       parent = promised.hash();
     }

@@ -1,13 +1,16 @@
 package network.superblock.sequencer;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import network.superblock.protocol.message.Vote;
-import org.junit.jupiter.api.AfterAll;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,40 +18,31 @@ import org.junit.jupiter.api.Timeout;
  * A sequencer that is killed and started again finds in the topics and in its execution client all
  * that it has promised. Each test kills the process that the one before has left.
  */
+@Tag("acceptance")
 @Timeout(400)
 class RestartTest {
 
-  private static final Duration LONG = Duration.ofSeconds(90);
-  private static final TestNetwork NETWORK = TestNetwork.shared();
-  private static final ScriptedPublisher PUBLISHER = NETWORK.publisher();
-
+  @AutoClose private static TestNetwork network;
+  private static ScriptedPublisher publisher;
   private static TestRollup rollup;
   private static RunningSequencer sequencer;
 
   @BeforeAll
   static void start() {
-    rollup = TestRollup.onGeth(71_021);
-    sequencer = NETWORK.sequencerToKill(rollup).awaitReady();
-  }
-
-  @AfterAll
-  static void stop() {
-    if (sequencer != null) {
-      sequencer.close();
-    }
-    if (rollup != null) {
-      rollup.close();
-    }
+    network = TestNetwork.start().inRealTime(ScriptedPublisher.longSlots());
+    publisher = ScriptedPublisher.start(network);
+    rollup = network.closing(TestRollup.onGeth(71_021));
+    startAgain();
   }
 
   @BeforeEach
   void openASlot() {
-    PUBLISHER.open(rollup);
+    publisher.open(rollup);
     sequencer.awaitInStep();
   }
 
   private static void startAgain() {
-    sequencer = NETWORK.sequencerToKill(rollup).awaitReady();
+    sequencer = SequencerProcess.start(network, rollup).awaitReady();
   }
 
   @Test
@@ -57,7 +51,7 @@ class RestartTest {
     startAgain();
 
     sequencer.awaitInStep();
-    PUBLISHER.assertLogAndChainAgree(rollup);
+    publisher.assertLogAndChainAgree(rollup);
   }
 
   /**
@@ -67,11 +61,11 @@ class RestartTest {
   @Test
   void givesItsClientBackWhatItHasLost() {
     var kept = rollup.height();
-    await().atMost(LONG).until(() -> rollup.height() > kept);
+    rollup.awaitBlocks(1);
     var payment = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.BOB.address()));
-    await().atMost(LONG).until(() -> SequencerServiceTest.isMined(sequencer, payment));
-    PUBLISHER.assertLogAndChainAgree(rollup);
-    var lost = PUBLISHER.acceptedOf(rollup).getLast().head().ref();
+    await().atMost(PATIENCE).until(() -> sequencer.isMined(payment));
+    publisher.assertLogAndChainAgree(rollup);
+    var lost = publisher.acceptedOf(rollup).getLast().head().ref();
 
     rollup.process().kill();
     sequencer.close();
@@ -81,41 +75,43 @@ class RestartTest {
     }
     assertThat(rollup.holds(lost)).as("the client still has %s", lost).isFalse();
     startAgain();
-    await().atMost(LONG).until(() -> rollup.holds(lost));
+    await().atMost(PATIENCE).until(() -> rollup.holds(lost));
 
     sequencer.awaitInStep();
-    PUBLISHER.assertLogAndChainAgree(rollup);
+    publisher.assertLogAndChainAgree(rollup);
   }
 
   /** It does not know what its vote stood for, so it takes it back and votes against the xT. */
   @Test
   void withdrawsAVoteThatNobodyHasAnswered() {
     var xt = PingPongXts.next(rollup);
-    var vote = PUBLISHER.run(xt, rollup);
+    var vote = publisher.startAndAwaitVote(xt, rollup);
     sequencer.close();
     startAgain();
 
-    var withdrawal = PUBLISHER.withdrawal(vote.instance());
-    assertThat(withdrawal.number()).isGreaterThan(vote.number());
-    PUBLISHER.release(withdrawal);
-    var last = PUBLISHER.vote(vote.instance(), withdrawal.number());
-    assertThat(last.ballot()).isInstanceOf(Vote.Ballot.Abort.class);
-    PUBLISHER.abort(xt, vote.instance());
+    // The first process may have withdrawn the vote too, under the vote's own number.
+    var withdrawal = publisher.withdrawal(vote.instance(), vote.number().next());
+    publisher.release(withdrawal);
+    assertThat(publisher.vote(vote.instance(), withdrawal.number().next()).ballot())
+        .isInstanceOfSatisfying(
+            Vote.Ballot.Abort.class,
+            abort -> assertThat(abort.refusal().cause()).isEqualTo(VoteRefusal.Cause.RECOVERING));
+    publisher.abort(xt, vote.instance());
 
     sequencer.awaitInStep();
-    PUBLISHER.assertLogAndChainAgree(rollup);
+    publisher.assertLogAndChainAgree(rollup);
   }
 
   @Test
   void adoptsTheCandidateBlockOfAnXtThatWasDecidedMeanwhile() {
     var xt = PingPongXts.next(rollup);
-    var vote = PUBLISHER.run(xt, rollup);
+    var vote = publisher.startAndAwaitVote(xt, rollup);
     sequencer.close();
-    PUBLISHER.commit(xt, vote);
+    publisher.commit(xt, vote);
     startAgain();
 
-    assertThat(PUBLISHER.blockWith(rollup, vote.instance()).hash())
+    assertThat(publisher.blockWith(rollup, vote.instance()).hash())
         .isEqualTo(ScriptedPublisher.candidateOf(vote));
-    PUBLISHER.assertLogAndChainAgree(rollup);
+    publisher.assertLogAndChainAgree(rollup);
   }
 }

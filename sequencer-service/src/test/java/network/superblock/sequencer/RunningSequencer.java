@@ -1,5 +1,7 @@
 package network.superblock.sequencer;
 
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,8 +9,14 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.messages.Sender;
+import network.superblock.service.clock.ManualClock;
 import network.superblock.testkit.RunningService;
+import network.superblock.testkit.ServiceBuilder;
+import network.superblock.testkit.TestNetwork;
+import org.awaitility.core.ConditionFactory;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -23,27 +31,84 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
 
-  private static final Duration LONG = Duration.ofSeconds(90);
+  static final Address SLASHER = Address.fromHex("5a".repeat(20));
+
+  /** Starts the rollup's sequencer in this JVM, on the network's clock. */
+  static RunningSequencer start(TestNetwork network, TestRollup rollup) {
+    return start(network, rollup, Map.of());
+  }
+
+  static RunningSequencer start(TestNetwork network, TestRollup rollup, Map<String, ?> different) {
+    var context = prepare(network, rollup).setAll(different).start();
+    return new RunningSequencer(RunningService.of(context).base(), context::close);
+  }
+
+  static ServiceBuilder prepare(TestNetwork network, TestRollup rollup) {
+    return network
+        .service(SequencerServiceApplication.class, new Sender.Sequencer(rollup.chain()))
+        .setAll(rollup.settings())
+        // This limit runs in real time, and a busy machine must not look like a failed client.
+        .set("superblock.sequencer.node-timeout", PATIENCE)
+        // No service listens there. The tests of whole networks cover calls to the publisher.
+        .set("superblock.sequencer.publisher", "http://127.0.0.1:1")
+        .set("superblock.sequencer.preconfirmation.slasher", SLASHER);
+  }
 
   RunningSequencer awaitReady() {
     new RunningService(base).awaitReady();
     return this;
   }
 
-  /** Waits until it can take an xT. It may call the scripted publisher silent. */
-  RunningSequencer awaitInStep() {
-    await()
-        .atMost(LONG)
-        .until(() -> {
+  /** Waits until it can take an xT. */
+  void awaitInStep() {
+    eventually()
+        .untilAsserted(() -> {
           var report = report();
-          return report.path("state").asString().equals("BUILDING_FREE")
-              && report.path("blocksKeptBack").asLong() <= 1;
+          assertThat(report.path("state").asString()).as("%s", report).isEqualTo("BUILDING_FREE");
+          assertThat(report.has("outOfStep")).as("%s", report).isFalse();
+          assertThat(report.required("blocksKeptBack").asLong()).isZero();
         });
-    return this;
   }
 
   void awaitState(String state) {
-    await().atMost(LONG).until(() -> report().path("state").asString(), state::equals);
+    eventually().until(() -> report().path("state").asString(), state::equals);
+  }
+
+  /**
+   * Moves the clock from block to block. It stands still until each block is the head, so this
+   * fails if a block waits for any timer.
+   */
+  void makeBlocks(ManualClock clock, int count) {
+    awaitHead(clock);
+    for (var i = 0; i < count; i++) {
+      clock.set(clock.instant().truncatedTo(SECONDS).plusSeconds(1));
+      awaitHead(clock);
+    }
+  }
+
+  /** Waits until the head is the last block that is due. */
+  void awaitHead(ManualClock clock) {
+    var due = clock.instant().truncatedTo(SECONDS).toString();
+    eventually().until(() -> report().path("headAt").asString(""), due::equals);
+  }
+
+  /** Waits until a line of its metrics matches the regular expression. */
+  void awaitMetric(String pattern) {
+    eventually()
+        .untilAsserted(() ->
+            assertThat(new RunningService(base).get("/actuator/prometheus").body())
+                .containsPattern(pattern));
+  }
+
+  /** The kinds of its alarms, newest first. */
+  List<String> alarms() {
+    return report().required("alarms").valueStream().map(a -> a.path("kind").asString()).toList();
+  }
+
+  boolean isMined(SignedTransaction transaction) {
+    return call("eth_getTransactionReceipt", transaction.hash().toString())
+        .path("result")
+        .has("blockHash");
   }
 
   JsonNode report() {
@@ -94,6 +159,10 @@ record RunningSequencer(URI base, Runnable end) implements AutoCloseable {
         .baseUrl(base.toString())
         .codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(32 << 20))
         .build();
+  }
+
+  private static ConditionFactory eventually() {
+    return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50));
   }
 
   @Override

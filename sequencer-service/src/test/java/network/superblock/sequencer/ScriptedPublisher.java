@@ -1,5 +1,6 @@
 package network.superblock.sequencer;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
@@ -53,10 +55,11 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.service.kafka.OutgoingMessage;
+import network.superblock.service.clock.WallClock;
 import network.superblock.service.kafka.ReadFrom;
+import network.superblock.service.kafka.TopicClients;
 import network.superblock.service.kafka.TopicReader;
-import network.superblock.service.kafka.TopicWriter;
+import network.superblock.testkit.TestNetwork;
 import org.awaitility.Awaitility;
 
 /**
@@ -65,32 +68,40 @@ import org.awaitility.Awaitility;
  */
 final class ScriptedPublisher implements AutoCloseable {
 
-  private static final Duration LONG = Duration.ofSeconds(90);
+  private static final Sender LEADER = new Sender.Publisher(Role.SLOT_SERVICE, "one");
+  private static final Sender STORE = new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "store");
   private static final Term TERM = new Term(1);
   private static final L1BlockRef L1 = new L1BlockRef(1, Hash32.ZERO);
 
   private final TestNetwork network;
-  private final TopicWriter slots;
-  private final TopicWriter verdicts;
-  private final TopicReader answers;
-  private final TopicReader blocks;
+  private final List<TopicReader> readers;
   private final List<ProtocolMessage> votes = new CopyOnWriteArrayList<>();
 
   private final Map<ChainId, JudgedRollup> rollups = new HashMap<>();
   private long slot = 100;
   private long sequence;
 
-  ScriptedPublisher(TestNetwork network) {
+  private ScriptedPublisher(TestNetwork network) {
     this.network = network;
-    var publisher = network.topicsOf(TestNetwork.PUBLISHER);
-    this.slots = publisher.writer("slots");
-    var store = network.topicsOf(TestNetwork.STORE);
-    this.verdicts = store.writer("verdicts");
-    this.answers =
-        publisher.read("answers", EnumSet.of(Topic.VOTE), ReadFrom.beginning(), this::receive);
-    this.blocks =
-        store.read("blocks", EnumSet.of(Topic.BLOCK), ReadFrom.beginning(), this::receive);
-    say(new SlotRecord.LeaderClaim(TERM, TestNetwork.PUBLISHER.name()));
+    this.readers = List.of(follow(LEADER, Topic.VOTE), follow(STORE, Topic.BLOCK));
+    say(new SlotRecord.LeaderClaim(TERM, LEADER.name()));
+  }
+
+  /** Starts the network's publisher, which ends with the network. */
+  static ScriptedPublisher start(TestNetwork network) {
+    return network.closing(new ScriptedPublisher(network));
+  }
+
+  /**
+   * A schedule for tests in real time. This publisher writes only when a test tells it to, so a
+   * slot must outlast the test, or the sequencer would call the publisher silent.
+   */
+  static SlotSchedule longSlots() {
+    return new SlotSchedule(
+        new WallClock().instant().minusSeconds(60),
+        Duration.ofMinutes(10),
+        Duration.ofMinutes(8),
+        TestNetwork.SCHEDULE.scpTimer());
   }
 
   /** What was judged of a rollup. */
@@ -173,13 +184,28 @@ final class ScriptedPublisher implements AutoCloseable {
     return instance;
   }
 
-  /** Starts an xT and waits until the rollup has voted for it. */
-  Vote run(XtRequest xt, TestRollup rollup) {
+  /** Starts an xT and waits until the rollup has voted for it and its candidate is accepted. */
+  Vote startAndAwaitVote(XtRequest xt, TestRollup rollup) {
     var instance = start(xt);
     deliver(instance, xt, PingPongXts.pongTo(xt, rollup));
-    var vote = vote(instance, VoteNumber.NONE);
-    assertThat(vote.ballot()).isInstanceOf(Vote.Ballot.Commit.class);
+    var vote = vote(instance, VoteNumber.NONE.next());
+    awaitCandidateAccepted(vote);
     return vote;
+  }
+
+  /** The real publisher waits for this verdict too (P3). */
+  private void awaitCandidateAccepted(Vote vote) {
+    assertThat(vote.ballot()).isInstanceOf(Vote.Ballot.Commit.class);
+    var verdict =
+        Awaitility.await()
+            .atMost(PATIENCE)
+            .until(
+                () ->
+                    judgedOf(vote.from()).orElseThrow().verdicts.stream()
+                        .filter(each -> each.hash().equals(candidateOf(vote)))
+                        .findFirst(),
+                Optional::isPresent);
+    assertThat(verdict).containsInstanceOf(BlockVerdict.CandidateAccepted.class);
   }
 
   static Hash32 candidateOf(Vote vote) {
@@ -193,11 +219,7 @@ final class ScriptedPublisher implements AutoCloseable {
 
   /** Decides for the xT, and judges no block until {@code meanwhile} has returned. */
   void commit(XtRequest xt, Vote vote, Runnable meanwhile) {
-    // The real publisher waits for this verdict too (P3). The judge may still lack earlier blocks.
-    var told = judgedOf(vote.from()).orElseThrow().verdicts;
-    Awaitility.await()
-        .atMost(LONG)
-        .until(() -> told.stream().anyMatch(verdict -> verdict.hash().equals(candidateOf(vote))));
+    awaitCandidateAccepted(vote);
     var ballot = (Vote.Ballot.Commit) vote.ballot();
     var counted =
         new TreeMap<>(
@@ -224,30 +246,26 @@ final class ScriptedPublisher implements AutoCloseable {
 
   /** Says what the sequencer of the peer would say. */
   void deliver(InstanceId instance, XtRequest xt, MailboxMessage message) {
-    try (var writer = network.topicsOf(new Sender.Sequencer(PingPongXts.PEER)).writer("messages")) {
-      writer
-          .append(
-              OutgoingMessage.of(
-                  Topic.MAILBOX,
-                  new CircBatch(instance, List.of(new CircMessage(xt.id(), message)))))
-          .join();
-    }
+    var batch = new CircBatch(instance, List.of(new CircMessage(xt.id(), message)));
+    network.send(new Sender.Sequencer(PingPongXts.PEER), Topic.MAILBOX, batch);
   }
 
-  /** Waits for the rollup's vote of at least this number. */
+  /** Waits for the rollup's vote of this number. */
   Vote vote(InstanceId instance, VoteNumber number) {
     return await(
-        Vote.class,
-        vote -> vote.instance().equals(instance) && vote.number().compareTo(number) >= 0);
+        Vote.class, vote -> vote.instance().equals(instance) && vote.number().equals(number));
   }
 
-  VoteWithdrawn withdrawal(InstanceId instance) {
-    return await(VoteWithdrawn.class, withdrawn -> withdrawn.instance().equals(instance));
+  /** Waits for the rollup's withdrawal of this number. */
+  VoteWithdrawn withdrawal(InstanceId instance, VoteNumber number) {
+    return await(
+        VoteWithdrawn.class,
+        withdrawn -> withdrawn.instance().equals(instance) && withdrawn.number().equals(number));
   }
 
   private <T extends ProtocolMessage> T await(Class<T> type, Predicate<T> wanted) {
     return Awaitility.await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(
             () ->
                 votes.stream().filter(type::isInstance).map(type::cast).filter(wanted).findFirst(),
@@ -271,7 +289,7 @@ final class ScriptedPublisher implements AutoCloseable {
   /** Waits for the accepted block that holds the instance's xT. */
   BlockVerdict.Accepted blockWith(TestRollup rollup, InstanceId instance) {
     return Awaitility.await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(
             () ->
                 acceptedOf(rollup).stream()
@@ -288,7 +306,7 @@ final class ScriptedPublisher implements AutoCloseable {
   void assertLogAndChainAgree(TestRollup rollup) {
     var head = rollup.client().head().number();
     Awaitility.await()
-        .atMost(LONG)
+        .atMost(PATIENCE)
         .until(() -> last(rollup).filter(b -> b.number().compareTo(head) >= 0).isPresent());
     var parent = rollup.anchor().hash();
     for (var block : acceptedOf(rollup)) {
@@ -309,14 +327,17 @@ final class ScriptedPublisher implements AutoCloseable {
 
   @Override
   public void close() {
-    answers.close();
-    blocks.close();
-    slots.close();
-    verdicts.close();
+    readers.forEach(TopicReader::close);
+  }
+
+  private TopicReader follow(Sender reader, Topic topic) {
+    return network
+        .beanOf(reader, TopicClients.class)
+        .read("scripted", EnumSet.of(topic), ReadFrom.beginning(), this::receive);
   }
 
   private synchronized void say(SlotRecord record) {
-    slots.append(new OutgoingMessage(Topic.SLOT, TERM, record)).join();
+    network.send(LEADER, Topic.SLOT, TERM, record);
     for (var judged : rollups.values()) {
       tell(judged.judge(new ChainInput.LogRead(record)));
     }
@@ -324,7 +345,7 @@ final class ScriptedPublisher implements AutoCloseable {
 
   void tell(List<BlockVerdict> told) {
     for (var verdict : told) {
-      verdicts.append(OutgoingMessage.of(Topic.BLOCK_VERDICT, verdict)).join();
+      network.send(STORE, Topic.BLOCK_VERDICT, verdict);
     }
   }
 

@@ -1,12 +1,15 @@
 package network.superblock.sequencer;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,17 +81,19 @@ public final class TestRollup implements AutoCloseable {
     this.anchor = deploy();
   }
 
-  public static TestRollup onAnvil(long number) {
+  /** Starts a rollup whose head is the last block that is due by {@code clock}. */
+  public static TestRollup onAnvil(long number, InstantSource clock) {
     var chain = new ChainId(number);
-    var node = EthereumNode.start(NodeOptions.l2(number).from(genesis(number)));
+    var node = EthereumNode.start(NodeOptions.l2(number).from(genesis(number, clock)));
     var client = new AnvilClient(TestNodes.client(node.rpc()), chain);
     return new TestRollup(chain, node, client, Map.of());
   }
 
+  /** Starts a rollup in real time: geth compares the time in our tokens with its own clock. */
   static TestRollup onGeth(long number) {
-    assumeTrue(Geth.isInstalled(), "LEFT OUT: there is no geth");
+    assumeTrue(Geth.isInstalled(), "there is no geth: CONTRIBUTING.md says how to install it");
     var chain = new ChainId(number);
-    var geth = Geth.start(GethOptions.of(genesis(number)));
+    var geth = Geth.start(GethOptions.of(genesis(number, new WallClock())));
     var token = EngineToken.of(geth.jwtSecret(), new WallClock());
     var engine = TestNodes.client(geth.engine(), token, Duration.ofSeconds(30));
     var client = new GethClient(engine, TestNodes.client(geth.node().rpc()), chain);
@@ -99,8 +104,8 @@ public final class TestRollup implements AutoCloseable {
     return new TestRollup(chain, geth.node(), client, settings);
   }
 
-  private static Genesis genesis(long chain) {
-    return Genesis.of(chain).at(new WallClock().instant().truncatedTo(SECONDS).minusSeconds(5));
+  private static Genesis genesis(long chain, InstantSource clock) {
+    return Genesis.of(chain).at(clock.instant().truncatedTo(SECONDS).minusSeconds(1));
   }
 
   public ChainId chain() {
@@ -146,6 +151,12 @@ public final class TestRollup implements AutoCloseable {
 
   long height() {
     return client.head().number().value();
+  }
+
+  /** Waits for more blocks of a rollup that runs in real time. */
+  void awaitBlocks(int count) {
+    var height = height();
+    await().atMost(PATIENCE).until(() -> height() >= height + count);
   }
 
   /** Whether the client's chain holds the block. */
