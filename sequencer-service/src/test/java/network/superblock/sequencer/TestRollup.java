@@ -91,7 +91,7 @@ public final class TestRollup implements AutoCloseable {
 
   /** Starts a rollup in real time: geth compares the time in our tokens with its own clock. */
   static TestRollup onGeth(long number) {
-    assumeTrue(Geth.isInstalled(), "there is no geth: CONTRIBUTING.md says how to install it");
+    assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     var chain = new ChainId(number);
     var geth = Geth.start(GethOptions.of(genesis(number, new WallClock())));
     var token = EngineToken.of(geth.jwtSecret(), new WallClock());
