@@ -32,7 +32,7 @@ class RestartTest {
     network = TestNetwork.start().inRealTime(ScriptedPublisher.longSlots());
     publisher = ScriptedPublisher.start(network);
     rollup = network.closing(TestRollup.onGeth(71_021));
-    startAgain();
+    sequencer = SequencerProcess.start(network, rollup).awaitReady();
   }
 
   @BeforeEach
