@@ -3,6 +3,7 @@ package network.superblock.superblock;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.Map;
+import network.superblock.superblock.l1.TestL1;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
@@ -30,7 +31,8 @@ class PublishingAlertsTest {
     first.mend();
     second.mend();
     var urls = "http://127.0.0.1:%d,http://127.0.0.1:%d".formatted(first.port(), second.port());
-    fixture.restart(Map.of("superblock.l1.url", urls));
+    fixture.restart(
+        Map.of("superblock.l1.url", urls, "superblock.l1.chain-id", TestL1.CHAIN.value()));
     var forged = fixture.build();
     fixture.mineUntil(fixture.build().number(), "FINALIZED");
 
