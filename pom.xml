@@ -587,6 +587,23 @@
         <module.test.seconds>0</module.test.seconds>
       </properties>
     </profile>
+    <!-- The tests' shared Kafka and Postgres run in containers. This needs a Docker engine. -->
+    <profile>
+      <id>containers</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <superblock.test.containers>true</superblock.test.containers>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>coverage</id>
       <modules>

@@ -12,14 +12,11 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.awaitility.Awaitility;
 
-/** Runs one Kafka broker for all tests of this JVM. */
+/** Runs one Kafka broker for all tests of this JVM: embedded, or in a container. */
 public final class SharedKafka {
-  private static final EmbeddedKafka BROKER = EmbeddedKafka.start(KafkaOptions.temporary());
+  private static final String SERVERS =
+      Containers.ENABLED ? Containers.startKafka() : startEmbedded();
   private static final AtomicInteger USERS = new AtomicInteger();
-
-  static {
-    Runtime.getRuntime().addShutdownHook(new Thread(BROKER::close));
-  }
 
   private final String prefix;
 
@@ -33,7 +30,7 @@ public final class SharedKafka {
   }
 
   static String servers() {
-    return BROKER.bootstrapServers();
+    return SERVERS;
   }
 
   /** Deletes all topics, and with them the offsets that services have committed. */
@@ -63,12 +60,21 @@ public final class SharedKafka {
   }
 
   public String bootstrapServers() {
-    return BROKER.bootstrapServers();
+    return SERVERS;
   }
 
   /** Creates a topic and returns its full name. */
   public String create(String name, int partitions) {
-    BROKER.createTopics(List.of(new NewTopic(prefix + name, partitions, (short) 1)));
+    try (var admin = Admin.create(Map.of("bootstrap.servers", SERVERS))) {
+      var created = admin.createTopics(List.of(new NewTopic(prefix + name, partitions, (short) 1)));
+      created.all().toCompletionStage().toCompletableFuture().join();
+    }
     return prefix + name;
+  }
+
+  private static String startEmbedded() {
+    var broker = EmbeddedKafka.start(KafkaOptions.temporary());
+    Runtime.getRuntime().addShutdownHook(new Thread(broker::close));
+    return broker.bootstrapServers();
   }
 }

@@ -1,0 +1,80 @@
+package network.superblock.testkit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Pattern;
+import network.superblock.embedded.Port;
+import org.testcontainers.kafka.KafkaContainer;
+import org.testcontainers.postgresql.PostgreSQLContainer;
+
+/**
+ * Starts the JVM's Kafka and Postgres with Testcontainers, from the images that docker-compose.yml
+ * names. Testcontainers removes them when the JVM ends.
+ */
+final class Containers {
+
+  /** The Maven profile {@code containers} sets this. Otherwise the servers are embedded. */
+  static final boolean ENABLED = Boolean.getBoolean("superblock.test.containers");
+
+  private static final String COMPOSE_FILE = "docker-compose.yml";
+
+  private Containers() {}
+
+  /** Starts a broker and returns its bootstrap servers. */
+  static String startKafka() {
+    var kafka =
+        new KafkaContainer(image("apache/kafka"))
+            // Otherwise a client of the previous test could bring a deleted topic back.
+            .withEnv("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false")
+            // Records carry the test clock's old time.
+            .withEnv("KAFKA_LOG_RETENTION_MS", "-1")
+            .withStartupTimeout(TestNetwork.PATIENCE);
+    kafka.start();
+    return kafka.getBootstrapServers();
+  }
+
+  /** Starts a server that trusts everyone, as the embedded one does, and returns its port. */
+  static Port startPostgres() {
+    var postgres =
+        new PostgreSQLContainer(image("postgres"))
+            .withUsername("postgres")
+            .withPassword("postgres")
+            .withDatabaseName("postgres")
+            .withEnv("POSTGRES_HOST_AUTH_METHOD", "trust")
+            .withStartupTimeout(TestNetwork.PATIENCE);
+    postgres.start();
+    if (!Set.of("localhost", "127.0.0.1").contains(postgres.getHost())) {
+      throw new IllegalStateException(
+          "the tests need a Docker engine that publishes its ports on this machine, not on "
+              + postgres.getHost());
+    }
+    return new Port(postgres.getMappedPort(PostgreSQLContainer.POSTGRESQL_PORT));
+  }
+
+  /** Returns the image of this repository with the tag that the compose file gives it. */
+  private static String image(String repository) {
+    var line = Pattern.compile("image: \"?(" + Pattern.quote(repository) + ":[^\\s\",]+)");
+    try {
+      var found = line.matcher(Files.readString(composeFile()));
+      if (!found.find()) {
+        throw new IllegalStateException(COMPOSE_FILE + " names no image " + repository);
+      }
+      return found.group(1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Tests run in their module's folder, somewhere below the file. */
+  private static Path composeFile() {
+    for (var folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
+      if (Files.exists(folder.resolve(COMPOSE_FILE))) {
+        return folder.resolve(COMPOSE_FILE);
+      }
+    }
+    throw new IllegalStateException("no " + COMPOSE_FILE + " above the working directory");
+  }
+}
