@@ -3,22 +3,21 @@ package network.superblock.slot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.messages.Role;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.message.SettlementEvent.RollBackReorgedOut;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
-import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.SpoiledTopics;
+import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What bad input does to a publisher at work: nothing that lasts. */
-@Timeout(240)
+@Timeout(300)
 class BadInputTest {
 
   private static final List<String> READ =
@@ -31,19 +30,19 @@ class BadInputTest {
 
   @Test
   void putsAsideWhatItCannotBelieveAndSaysWhatIsWrongWithARequest() {
-    try (var network = new TestNetwork(Instant.now());
-        var participants = new Participants(network);
-        var raw = new RawTopics(network.bootstrapServers())) {
-      var context = network.publisher("one");
-      var service =
-          RunningService.on(context.getEnvironment().getRequiredProperty("local.server.port"));
-      participants.tell(new RollBackSeen(1), new RollBackReorgedOut(1));
-      participants.awaitBuilt(1);
+    try (var network = TestNetwork.start()) {
+      var participants = new Participants(network);
+      var leader = new Replica(network, "one").elect();
+      var service = leader.http;
+      var raw = network.raw();
+      participants.tell(leader, new RollBackSeen(1), new RollBackReorgedOut(1));
+      participants.buildSuperblock(leader);
       var spoiled = SpoiledTopics.spoil(raw, service, READ);
       assertThatThrownBy(() -> raw.write(oversize(Topic.VOTE)))
           .hasMessageContaining("RecordTooLarge");
 
-      participants.awaitBuilt(2);
+      participants.buildSuperblock(leader);
+      participants.buildSuperblock(leader);
       spoiled.awaitPutAside();
       participants.assertThatNothingContradicts();
       refusesRequests(service);

@@ -1,24 +1,24 @@
 package network.superblock.slot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.slot.TestNetwork.A;
-import static network.superblock.slot.TestNetwork.B;
+import static network.superblock.slot.Replica.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.messages.log.SlotEntry;
@@ -26,14 +26,13 @@ import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
-import network.superblock.protocol.message.Decision;
-import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
@@ -47,202 +46,191 @@ import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.service.kafka.OutgoingMessage;
-import network.superblock.service.kafka.TopicReader;
-import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.kafka.TopicClients;
+import network.superblock.testkit.TestNetwork;
 
 /**
- * Rollups, queue and block store that do their part at once, as the slot topic tells them: there is
- * an xT in each slot, everyone votes for it, and after each record of the topic every rollup has a
- * new block that was accepted.
+ * Plays two rollups, the queue, the block store and the superblock service, one step at a time. A
+ * slot ends only when the test says so.
  */
-final class Participants implements AutoCloseable {
+final class Participants {
 
-  static final Duration LONG = Duration.ofSeconds(60);
+  static final ChainId A = new ChainId(77777);
+  static final ChainId B = new ChainId(88888);
+  static final List<ChainId> CHAINS = List.of(A, B);
 
-  final List<Throwable> failures = new CopyOnWriteArrayList<>();
-  final List<SlotEntry> log = new CopyOnWriteArrayList<>();
+  static final Sender QUEUE = new Sender.Publisher(Role.XT_QUEUE_SERVICE, "queue");
+  static final Sender STORE = new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "store");
+  static final Sender SUPERBLOCKS = new Sender.Publisher(Role.SUPERBLOCK_SERVICE, "superblocks");
 
-  /** Whether there is an xT in the slots that start from now on. */
-  volatile boolean haveXts = true;
+  private static final VoteNumber FIRST_VOTE = VoteNumber.NONE.next();
 
-  /** Whether the first rollup takes its vote for an xT back and votes against it then. */
-  volatile boolean changeTheirMind;
+  private final TestNetwork network;
+  private final List<SlotEntry> log = new CopyOnWriteArrayList<>();
+  private final Map<ChainId, BlockRef> heads = new HashMap<>();
+  private byte offers;
 
-  private static final VoteRefusal REVERTED =
-      new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "reverted");
-
-  private final List<Rollup> rollups;
-  private final TopicWriter queue;
-  private final TopicWriter store;
-  private final TopicWriter superblocks;
-  private final TopicReader reader;
-
+  /** Sets the clock so that the first leader is elected at the genesis. */
   Participants(TestNetwork network) {
-    this.rollups = Stream.of(A, B).map(chain -> new Rollup(chain, network)).toList();
-    this.queue = network.topicsOf(TestNetwork.QUEUE).writer("offers");
-    this.store = network.topicsOf(TestNetwork.STORE).writer("verdicts");
-    this.superblocks = network.topicsOf(TestNetwork.SUPERBLOCKS).writer("superblocks");
-    this.reader =
-        network
-            .topicsOf(TestNetwork.QUEUE)
-            .readSlots("participants", SlotLogPosition.BEGINNING, this::receive);
+    this.network = network;
+    network.clock().set(network.schedule().genesis().minus(Replica.SILENCE));
+    var topics = network.beanOf(QUEUE, TopicClients.class);
+    network.closing(topics.readSlots("participants", SlotLogPosition.BEGINNING, log::addAll));
   }
 
-  private void receive(List<SlotEntry> entries) {
-    for (var entry : entries) {
-      log.add(entry);
-      switch (entry.record()) {
-        case SlotRecord.Opens opens when haveXts ->
-            write(queue, Topic.XT, offer(opens.slot(), xt(opens.slot().value())));
-        case SlotRecord.StartSc start -> rollups.forEach(rollup -> rollup.vote(start));
-        case SlotRecord.Decided(var instance, _, Decision.Commit _) ->
-            rollups.forEach(rollup -> rollup.draft.add(instance));
-        default -> {}
-      }
-      rollups.forEach(rollup -> rollup.makeBlock(entry.timestamp()));
-    }
+  /** The block from which the network follows the rollup. */
+  static BlockRef anchorOf(ChainId chain) {
+    return new BlockRef(new BlockNumber(0), hash(chain.toString()));
   }
 
-  /** A rollup, and what the block store says of its blocks. Confined to the reader's thread. */
-  private final class Rollup {
-
-    private final ChainId chain;
-    private final TopicWriter votes;
-    private final List<InstanceId> draft = new ArrayList<>();
-    private BlockRef head;
-
-    Rollup(ChainId chain, TestNetwork network) {
-      this.chain = chain;
-      this.votes = network.topicsOf(new Sender.Sequencer(chain)).writer("votes");
-      this.head = TestNetwork.anchorOf(chain);
-    }
-
-    void vote(SlotRecord.StartSc start) {
-      var next = after(head, "candidate of " + start.instance());
-      var number = VoteNumber.NONE.next();
-      write(
-          store,
-          Topic.BLOCK_VERDICT,
-          new BlockVerdict.CandidateAccepted(
-              chain, start.instance(), number, next.hash(), Digests.NONE, CheckedBy.EVIDENCE));
-      var candidate = new CandidateRef(next.number(), next.hash(), head.hash());
-      var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
-      write(
-          votes,
-          Topic.VOTE,
-          new Vote(start.instance(), start.bundle().firstId(), chain, number, ballot));
-      if (!changeTheirMind || !chain.equals(A)) {
-        return;
-      }
-      write(votes, Topic.VOTE, new VoteWithdrawn(start.instance(), chain, number));
-      var against = new Vote.Ballot.Abort(REVERTED);
-      write(
-          votes,
-          Topic.VOTE,
-          new Vote(start.instance(), start.bundle().firstId(), chain, number.next(), against));
-    }
-
-    void makeBlock(Instant at) {
-      var next = after(head, "");
-      write(
-          store,
-          Topic.BLOCK_VERDICT,
-          new BlockVerdict.Accepted(
-              chain,
-              new ChainHead(next.number(), next.hash(), at, MailboxRoots.EMPTY),
-              head.hash(),
-              draft,
-              CheckedBy.EVIDENCE));
-      draft.clear();
-      head = next;
-    }
-
-    private static BlockRef after(BlockRef parent, String salt) {
-      var hash = Keccak256.hash((parent + salt).getBytes(UTF_8));
-      return new BlockRef(parent.number().next(), Hash32.of(hash));
-    }
+  /** Commits an xT in the open slot, ends the slot, and returns its superblock. */
+  Outcome.Built buildSuperblock(Replica leader) {
+    var start = startXt();
+    voteFor(start);
+    assertThat(awaitDecision(start).decision().isCommit()).as("%s commits", start).isTrue();
+    deliver(start, leader);
+    var closed = endSlot();
+    assertThat(closed.leftOut()).isEmpty();
+    var built = (Outcome.Built) closed.outcome();
+    assertThat(built.xts()).containsKey(start.instance());
+    assertThat(built.heads()).containsOnlyKeys(CHAINS);
+    return built;
   }
 
-  /** Says what L1 did to superblocks. */
-  void tell(SettlementEvent... events) {
+  /** Offers an xT, and waits until it starts. */
+  StartSc startXt() {
+    var xt = offerXt();
+    return awaitRecord(StartSc.class, start -> start.bundle().firstId().equals(xt.id()));
+  }
+
+  /** Offers an xT in the open slot. Each rollup makes a block first, to show that it keeps up. */
+  XtRequest offerXt() {
+    var slot = openSlot();
+    CHAINS.forEach(chain -> network.send(STORE, Topic.BLOCK_VERDICT, nextBlock(chain, List.of())));
+    offers++;
+    var xt =
+        new XtRequest(
+            List.of(
+                new TransactionRequest(A, List.of(Bytes.of(offers, (byte) 1))),
+                new TransactionRequest(B, List.of(Bytes.of(offers, (byte) 2)))));
+    var expiry = Instant.parse("2100-01-01T00:00:00Z");
+    network.send(
+        QUEUE, Topic.XT, new XtOffer(slot, 0, xt, xt.id(), 0, Instant.EPOCH, expiry, List.of()));
+    return xt;
+  }
+
+  /** Both rollups vote to commit, and the block store accepts their candidate blocks. */
+  void voteFor(StartSc start) {
+    CHAINS.forEach(chain -> voteFor(start.instance(), start.bundle().firstId(), chain));
+  }
+
+  /** The first rollup votes to commit, takes that back, and votes against. */
+  void changeVote(InstanceId instance, XtId xt) {
+    var sequencer = new Sender.Sequencer(A);
+    voteFor(instance, xt, A);
+    network.send(sequencer, Topic.VOTE, new VoteWithdrawn(instance, A, FIRST_VOTE));
+    var against =
+        new Vote.Ballot.Abort(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "reverted"));
+    network.send(sequencer, Topic.VOTE, new Vote(instance, xt, A, FIRST_VOTE.next(), against));
+  }
+
+  private void voteFor(InstanceId instance, XtId xt, ChainId chain) {
+    var head = headOf(chain);
+    var candidate =
+        new CandidateRef(head.number().next(), hash(chain + " " + instance), head.hash());
+    network.send(
+        STORE,
+        Topic.BLOCK_VERDICT,
+        new BlockVerdict.CandidateAccepted(
+            chain, instance, FIRST_VOTE, candidate.hash(), Digests.NONE, CheckedBy.EVIDENCE));
+    var ballot = new Vote.Ballot.Commit(candidate, Digests.NONE);
+    network.send(
+        new Sender.Sequencer(chain), Topic.VOTE, new Vote(instance, xt, chain, FIRST_VOTE, ballot));
+  }
+
+  Decided awaitDecision(StartSc start) {
+    return awaitRecord(Decided.class, decided -> decided.instance().equals(start.instance()));
+  }
+
+  /** The block store accepts a block with the xT from each rollup. */
+  List<BlockVerdict> deliver(StartSc start) {
+    var verdicts =
+        CHAINS.stream().map(chain -> nextBlock(chain, List.of(start.instance()))).toList();
+    verdicts.forEach(verdict -> network.send(STORE, Topic.BLOCK_VERDICT, verdict));
+    return verdicts;
+  }
+
+  private void deliver(StartSc start, Replica leader) {
+    deliver(start).forEach(verdict -> leader.awaitReceived(verdict, 1));
+  }
+
+  private BlockVerdict nextBlock(ChainId chain, List<InstanceId> xts) {
+    var parent = headOf(chain);
+    var block = new BlockRef(parent.number().next(), hash(parent.toString()));
+    heads.put(chain, block);
+    var now = network.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    var head = new ChainHead(block.number(), block.hash(), now, MailboxRoots.EMPTY);
+    return new BlockVerdict.Accepted(chain, head, parent.hash(), xts, CheckedBy.EVIDENCE);
+  }
+
+  private BlockRef headOf(ChainId chain) {
+    return heads.getOrDefault(chain, anchorOf(chain));
+  }
+
+  /** Says what L1 did to superblocks, and waits until the leader knows. */
+  void tell(Replica leader, SettlementEvent... events) {
     for (var event : events) {
-      write(superblocks, Topic.SUPERBLOCK, event);
+      var before = leader.timesReceived(event);
+      network.send(SUPERBLOCKS, Topic.SUPERBLOCK, event);
+      leader.awaitReceived(event, before + 1);
     }
   }
 
-  private void write(TopicWriter writer, Topic topic, ProtocolMessage message) {
-    var _ =
-        writer
-            .append(OutgoingMessage.of(topic, message))
-            .whenComplete((_, failure) -> {
-              if (failure != null) {
-                failures.add(failure);
-              }
-            });
+  /** Moves the clock to the end of the open slot, and waits until the next one is open. */
+  SlotClosed endSlot() {
+    var slot = openSlot();
+    network.clock().set(network.schedule().endOf(slot));
+    assertThat(openSlot()).isEqualTo(slot.next());
+    return awaitClosed(slot);
   }
 
-  static XtRequest xt(long salt) {
-    return new XtRequest(
-        List.of(
-            new TransactionRequest(A, List.of(Bytes.of((byte) salt, (byte) 1))),
-            new TransactionRequest(B, List.of(Bytes.of((byte) salt, (byte) 2)))));
+  SlotClosed awaitClosed(Slot slot) {
+    return awaitRecord(SlotClosed.class, closed -> closed.slot().equals(slot));
   }
 
-  static XtOffer offer(Slot slot, XtRequest xt) {
-    return new XtOffer(
-        slot, 0, xt, xt.id(), 0, Instant.EPOCH, Instant.parse("2100-01-01T00:00:00Z"), List.of());
+  /** Waits until the log has opened the slot that the clock shows. */
+  Slot openSlot() {
+    var due = network.schedule().openAt(network.clock().instant());
+    return awaitRecord(SlotRecord.Opens.class, opens -> !due.isAfter(opens.slot())).slot();
+  }
+
+  /** How the last slot started. */
+  SlotOpening opening() {
+    return all(SlotRecord.Opens.class).getLast().opening();
+  }
+
+  <R extends SlotRecord> R awaitRecord(Class<R> type, Predicate<R> wanted) {
+    eventually(type.getSimpleName() + " in the log", () -> all(type).stream().anyMatch(wanted));
+    return all(type).stream().filter(wanted).findFirst().orElseThrow();
   }
 
   <R extends SlotRecord> List<R> all(Class<R> type) {
     return log.stream().map(SlotEntry::record).filter(type::isInstance).map(type::cast).toList();
   }
 
-  /** The superblocks, oldest first, each with the slot whose end made it. */
+  /** The records that closed a slot with a superblock, oldest first. */
   List<SlotClosed> built() {
     return all(SlotClosed.class).stream()
         .filter(closed -> closed.outcome() instanceof Outcome.Built)
         .toList();
   }
 
-  /** Waits for that many more superblocks than there are. */
-  void awaitBuilt(int more) {
-    var wanted = built().size() + more;
-    await().atMost(LONG).until(() -> built().size() >= wanted);
-  }
-
-  /** Waits until every xT that there was is settled, and there is no other. */
-  void awaitRest() {
-    haveXts = false;
-    var slot = opening().slot();
-    await()
-        .atMost(LONG)
-        .until(() ->
-            opening().slot().isAfter(slot)
-                && opening().ledger().unsettled().isEmpty()
-                && all(StartSc.class).size() == all(Decided.class).size());
-  }
-
-  /** Where the last slot started. */
-  SlotOpening opening() {
-    return all(SlotRecord.Opens.class).getLast().opening();
-  }
-
-  /** The records that were appended together with {@code record}, it included. */
-  List<SlotRecord> batchOf(SlotRecord record) {
-    var at = log.stream().filter(entry -> entry.record().equals(record)).findFirst().orElseThrow();
-    return log.stream()
-        .filter(entry -> entry.timestamp().equals(at.timestamp()))
-        .map(SlotEntry::record)
-        .toList();
-  }
-
-  /** Whatever went away in between. */
+  /** Checks what must hold whatever went away in between. */
   void assertThatNothingContradicts() {
-    var decided = new HashSet<InstanceId>();
     assertThat(all(Decided.class))
         .as("agreement: one decision per instance")
-        .allMatch(d -> decided.add(d.instance()));
+        .extracting(Decided::instance)
+        .doesNotHaveDuplicates();
     assertThat(all(SlotClosed.class))
         .as("each slot ends once, in order")
         .extracting(closed -> closed.slot().value())
@@ -253,15 +241,9 @@ final class Participants implements AutoCloseable {
         .as("superblock numbers without a gap")
         .extracting(closed -> ((Outcome.Built) closed.outcome()).number().value())
         .containsExactlyElementsOf(LongStream.rangeClosed(1, built.size()).boxed().toList());
-    assertThat(failures).isEmpty();
   }
 
-  @Override
-  public void close() {
-    reader.close();
-    queue.close();
-    store.close();
-    superblocks.close();
-    rollups.forEach(rollup -> rollup.votes.close());
+  private static Hash32 hash(String text) {
+    return Hash32.of(Keccak256.hash(text.getBytes(UTF_8)));
   }
 }

@@ -1,10 +1,9 @@
 package network.superblock.slot;
 
-import static network.superblock.slot.Participants.LONG;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -31,11 +30,12 @@ import network.superblock.service.kafka.TopicClients;
 import network.superblock.slot.SlotInput.EntryRead;
 import network.superblock.slot.SlotInput.OtherInput;
 import network.superblock.slot.kafka.SlotLogReader;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a replica reads of the slot topic when it starts. */
-@Timeout(120)
+@Timeout(300)
 class RestartTest {
 
   private static final Term ONE = new Term(1);
@@ -44,9 +44,9 @@ class RestartTest {
   /** One history: each part needs what the part before has left. */
   @Test
   void readsTheLastSlotsAloneAsLongAsTheyAreThere() throws Exception {
-    try (var network = new TestNetwork(Instant.now())) {
-      var first = network.topicsOf(TestNetwork.slots("one"));
-      var second = network.topicsOf(TestNetwork.slots("two"));
+    try (var network = TestNetwork.start()) {
+      var first = network.beanOf(Replica.sender("one"), TopicClients.class);
+      var second = network.beanOf(Replica.sender("two"), TopicClients.class);
 
       assertThat(readAtStart(first))
           .containsExactly(
@@ -56,7 +56,7 @@ class RestartTest {
       try (var running = new Feed(first)) {
         running.awaitCaughtUp();
         write(second, TWO, new LeaderClaim(TWO, "two"), opening(2), seal(2));
-        await().atMost(LONG).until(() -> first.sharedSlotPlace("slots").read().isPresent());
+        await().atMost(PATIENCE).until(() -> first.sharedSlotPlace("slots").read().isPresent());
       }
       // A deposed leader wakes up: its claim counts for nobody, also not for who begins after it.
       write(first, ONE, new LeaderClaim(ONE, "one"), opening(3));
@@ -64,7 +64,7 @@ class RestartTest {
       assertThat(records(read)).containsExactly(opening(2), seal(2));
       assertThat(read).last().isEqualTo(new OtherInput(new LogCaughtUp(TWO)));
 
-      network.forgetSlots();
+      network.raw().truncate(Topic.SLOT.topicName());
       write(second, TWO, new LeaderClaim(TWO, "two"), opening(3), seal(3));
       assertThat(records(readAtStart(first)))
           .as("the place is gone")
@@ -86,7 +86,7 @@ class RestartTest {
     }
 
     void awaitCaughtUp() {
-      await().atMost(LONG).until(() -> read.stream().anyMatch(Feed::isCaughtUp));
+      await().atMost(PATIENCE).until(() -> read.stream().anyMatch(Feed::isCaughtUp));
     }
 
     private static boolean isCaughtUp(SlotInput input) {
@@ -134,7 +134,7 @@ class RestartTest {
             Collections.emptySortedMap(),
             new L1BlockRef(slot, Hash32.ZERO),
             InputOffsets.NONE,
-            Ledger.genesis(TestNetwork.GENESIS)));
+            Ledger.genesis(TestNetwork.GENESIS_HASH)));
   }
 
   private static SlotRecord seal(long slot) {

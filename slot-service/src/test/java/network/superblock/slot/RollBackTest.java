@@ -1,14 +1,12 @@
 package network.superblock.slot;
 
-import static network.superblock.slot.Participants.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
@@ -19,34 +17,36 @@ import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the publisher does about settlement rollbacks. See docs/protocol.md, P10. */
-@Timeout(240)
+@Timeout(300)
 class RollBackTest {
 
   private static final SettledState GENESIS =
       new SettledState(
-          new SuperblockNumber(0), TestNetwork.GENESIS, new Slot(0), Collections.emptySortedMap());
+          new SuperblockNumber(0),
+          TestNetwork.GENESIS_HASH,
+          new Slot(0),
+          Collections.emptySortedMap());
 
   @Test
   void settlesAgainWhatVoidSuperblocksHeldAndTakesNoBlockBack() {
-    try (var network = new TestNetwork(Instant.now());
-        var participants = new Participants(network)) {
-      network.publisher("one");
-      participants.awaitBuilt(3);
-      participants.awaitRest();
-
-      var built = participants.built().stream().map(RollBackTest::outcome).toList();
+    try (var network = TestNetwork.start()) {
+      var participants = new Participants(network);
+      var leader = new Replica(network, "one").elect();
+      var built = buildSuperblocks(3, participants, leader);
       participants.assertThatNothingContradicts();
       var before = participants.opening();
       // The second one is final too before any slot could start from the first.
       participants.tell(
+          leader,
           new RollBackSeen(1),
           finalized(1, settledBy(participants.built().getFirst()), built.subList(1, built.size())),
           finalized(2, GENESIS, built));
-      await().atMost(LONG).until(() -> !rolledBack(participants).isEmpty());
+      assertThat(participants.endSlot().outcome()).isEqualTo(new Outcome.NothingToSettle());
 
       var start = rolledBack(participants).getFirst();
       var ledger = start.opening().ledger();
@@ -62,38 +62,39 @@ class RollBackTest {
                   .as("no chain goes back")
                   .isGreaterThanOrEqualTo(head.number()));
 
-      // Only one more superblock comes, and it may be there already.
-      await().atMost(LONG).until(() -> participants.built().size() > built.size());
-      var again = outcome(participants.built().getLast());
+      var again = outcome(participants.endSlot());
       assertThat(again.number()).isEqualTo(GENESIS.number().next());
       assertThat(again.parentHash()).isEqualTo(GENESIS.hash());
       assertThat(again.xts()).isEqualTo(xtsOf(built));
 
       // Read once more, as after a failover, it changes nothing.
-      participants.tell(finalized(2, GENESIS, built));
-      participants.haveXts = true;
-      participants.awaitBuilt(2);
+      participants.tell(leader, finalized(2, GENESIS, built));
+      var next = buildSuperblocks(2, participants, leader);
+      assertThat(next.getFirst().parentHash()).isEqualTo(again.hash());
       assertThat(rolledBack(participants)).hasSize(1);
-      assertThat(participants.failures).isEmpty();
     }
   }
 
   /** Told before the last superblock was built, it says too little. */
   @Test
   void waitsForTheWordOnEverySuperblockThatIsVoid() {
-    try (var network = new TestNetwork(Instant.now());
-        var participants = new Participants(network)) {
-      network.publisher("one");
-      participants.awaitBuilt(2);
-      participants.awaitRest();
-      var built = participants.built().stream().map(RollBackTest::outcome).toList();
-      participants.tell(finalized(1, GENESIS, built.subList(0, built.size() - 1)));
-      var slot = participants.opening().slot();
-      await().atMost(LONG).until(() -> participants.opening().slot().isAfter(slot.next()));
+    try (var network = TestNetwork.start()) {
+      var participants = new Participants(network);
+      var leader = new Replica(network, "one").elect();
+      var built = buildSuperblocks(2, participants, leader);
+      participants.tell(leader, finalized(1, GENESIS, built.subList(0, built.size() - 1)));
+      participants.endSlot();
+      participants.endSlot();
       assertThat(rolledBack(participants)).isEmpty();
-      participants.tell(finalized(1, GENESIS, built));
-      await().atMost(LONG).until(() -> !rolledBack(participants).isEmpty());
+      participants.tell(leader, finalized(1, GENESIS, built));
+      participants.endSlot();
+      assertThat(rolledBack(participants)).hasSize(1);
     }
+  }
+
+  private static List<Outcome.Built> buildSuperblocks(
+      int count, Participants participants, Replica leader) {
+    return Stream.generate(() -> participants.buildSuperblock(leader)).limit(count).toList();
   }
 
   private static RollBackFinalized finalized(

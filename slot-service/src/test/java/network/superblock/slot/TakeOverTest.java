@@ -1,64 +1,43 @@
 package network.superblock.slot;
 
-import static network.superblock.slot.Participants.LONG;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.time.Instant;
-import java.util.Optional;
-import network.superblock.messages.log.SlotEntry;
-import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.Outcome;
-import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.service.failpoint.HeldPoint;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The leader falls silent right after a decision. */
-@Timeout(240)
+@Timeout(300)
 class TakeOverTest {
 
   /** The verdicts on the blocks with the xT were its predecessor's to read. */
   @Test
   void theSuccessorSettlesWhatWasDecidedBeforeIt() throws Exception {
-    try (var network = new TestNetwork(Instant.now());
-        var participants = new Participants(network)) {
-      network.publisher("one");
-      participants.awaitBuilt(1);
-      network.publisher("two");
+    try (var network = TestNetwork.start()) {
+      var participants = new Participants(network);
+      participants.buildSuperblock(new Replica(network, "one").elect());
+      var two = new Replica(network, "two");
+      var start = participants.startXt();
 
       try (var held = HeldPoint.at("slot.acknowledged.Decided")) {
-        assertThat(held.isReachedWithin(LONG)).isTrue();
-        await()
-            .atMost(LONG)
-            .until(() -> participants.all(LeaderClaim.class).getLast().leader().equals("two"));
-        var last = lastDecisionOf("one", participants);
-        await().atMost(LONG).until(() -> closingOf(last, participants).isPresent());
-        var closed = closingOf(last, participants).orElseThrow();
+        participants.voteFor(start);
+        assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+        assertThat(participants.awaitDecision(start).decision().isCommit()).isTrue();
+        participants.deliver(start);
+        two.elect();
+
+        var closed = participants.awaitClosed(start.instance().slot());
+        assertThat(two.batchOf(closed)).as("the successor closes the slot").contains(closed);
         assertThat(closed.leftOut()).isEmpty();
-        if (last.decision().isCommit()) {
-          assertThat(((Outcome.Built) closed.outcome()).xts()).containsKey(last.instance());
-        }
+        assertThat(((Outcome.Built) closed.outcome()).xts()).containsOnlyKeys(start.instance());
       }
-      participants.awaitBuilt(1);
+      participants.buildSuperblock(two);
+      assertThat(participants.all(LeaderClaim.class).getLast().leader()).isEqualTo("two");
       participants.assertThatNothingContradicts();
     }
-  }
-
-  private static Decided lastDecisionOf(String leader, Participants participants) {
-    return participants.log.stream()
-        .filter(entry -> entry.leader().replica().equals(leader))
-        .map(SlotEntry::record)
-        .filter(Decided.class::isInstance)
-        .map(Decided.class::cast)
-        .toList()
-        .getLast();
-  }
-
-  private static Optional<SlotClosed> closingOf(Decided decided, Participants participants) {
-    return participants.all(SlotClosed.class).stream()
-        .filter(closed -> closed.slot().equals(decided.slot()))
-        .findFirst();
   }
 }

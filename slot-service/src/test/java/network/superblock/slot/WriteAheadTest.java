@@ -1,142 +1,108 @@
 package network.superblock.slot;
 
-import static network.superblock.slot.Participants.LONG;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import network.superblock.embedded.Polling;
-import network.superblock.messages.log.SlotEntry;
-import network.superblock.messages.log.SlotLogPosition;
+import network.superblock.messages.Topic;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason.VotedDown;
-import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.service.failpoint.HeldPoint;
-import network.superblock.testkit.RunningService;
+import network.superblock.testkit.TestNetwork;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.context.ConfigurableApplicationContext;
 
 /** The slot topic's acknowledgement comes before everything that follows from a record. */
-@Timeout(240)
+@Timeout(300)
 class WriteAheadTest {
-
-  private static final Duration GATHERING = Duration.ofSeconds(15);
 
   /** One history: each part needs what the part before has left. */
   @Test
   void nothingFollowsFromARecordBeforeTheLogHasAcknowledgedIt() throws Exception {
-    try (var network = new TestNetwork(Instant.now());
-        var participants = new Participants(network)) {
-      var leader = network.publisher("one");
-      participants.awaitBuilt(1);
+    try (var network = TestNetwork.start()) {
+      var participants = new Participants(network);
+      var leader = new Replica(network, "one").elect();
+      participants.buildSuperblock(leader);
 
-      StartSc undecided;
+      var start = participants.startXt();
+      leader.awaitRead(network.read(Topic.SLOT).getLast().offset());
       try (var held = HeldPoint.at("slot.decided.Decided")) {
-        assertThat(held.isReachedWithin(LONG)).isTrue();
-        var log = log(network);
-        undecided = last(log, StartSc.class);
-        assertThat(decisionsOn(undecided, log)).isEmpty();
-        assertThat(current(leader)).contains("\"VOTING\"");
+        participants.voteFor(start);
+        assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+        assertThat(lastRecord(network)).isEqualTo(start);
+        assertThat(leader.currentSlot()).contains("\"VOTING\"");
       }
+      assertThat(participants.awaitDecision(start).decision().isCommit()).isTrue();
+      participants.deliver(start);
+      participants.endSlot();
+
       try (var held = HeldPoint.at("slot.acknowledged.StartSc")) {
-        assertThat(held.isReachedWithin(LONG)).isTrue();
-        // Whoever takes over finds it; here it was not told yet.
-        var log = log(network);
-        var started = last(log, StartSc.class);
-        assertThat(started.slot()).isGreaterThan(undecided.slot());
-        assertThat(decisionsOn(started, log)).isEmpty();
-        assertThat(decisionsOn(undecided, log)).hasSizeLessThanOrEqualTo(1);
+        start = participants.startXt();
+        assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+        participants.voteFor(start);
+        awaitQueued(network);
+        // Whoever takes over finds the start, although this leader was not told of it yet.
+        assertThat(lastRecord(network)).isEqualTo(start);
       }
-      // Now and then the log answers before the leader can go on without the answer.
-      var hasGathered = false;
-      while (!hasGathered) {
-        hasGathered = gathersWhileRecordsAreOnTheirWay(leader, participants);
-      }
-      participants.awaitBuilt(2);
+      assertThat(participants.awaitDecision(start).decision().isCommit()).isTrue();
+      participants.deliver(start);
+      participants.endSlot();
+
+      gathersWhileRecordsAreOnTheirWay(network, participants, leader);
+      participants.endSlot();
+      participants.buildSuperblock(leader);
       participants.assertThatNothingContradicts();
     }
   }
 
   /** A released vote and then the decision: two steps, one batch. */
-  private static boolean gathersWhileRecordsAreOnTheirWay(
-      ConfigurableApplicationContext leader, Participants participants) throws Exception {
-    participants.awaitRest();
-    var against = votesAgainst(leader);
-    participants.changeTheirMind = true;
-    StartSc start;
-    try (var held = HeldPoint.at("slot.acknowledged.StartSc")) {
-      participants.haveXts = true;
-      assertThat(held.isReachedWithin(LONG)).isTrue();
-      if (!Polling.until(GATHERING, () -> votesAgainst(leader) > against)) {
-        return false;
-      }
-      start = participants.all(StartSc.class).getLast();
-    } finally {
-      participants.changeTheirMind = false;
+  private static void gathersWhileRecordsAreOnTheirWay(
+      TestNetwork network, Participants participants, Replica leader) throws Exception {
+    var first = participants.all(StartSc.class).getFirst().instance().sequence();
+    var instance = new InstanceId(participants.openSlot(), first);
+    // The votes get into the inbox before the acknowledgement of the instance's start.
+    try (var held = HeldPoint.at("slot.decided.StartSc")) {
+      var xt = participants.offerXt();
+      assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+      participants.changeVote(instance, xt.id());
+      awaitQueued(network);
     }
-    await()
-        .atMost(LONG)
-        .until(() -> !decisionsOn(start, participants.all(Decided.class)).isEmpty());
-    var decided = (Decided) decisionsOn(start, participants.all(Decided.class)).getFirst();
-    // The timer or the other votes may have decided before the withdrawal came.
-    if (!(decided.decision() instanceof Decision.Abort(VotedDown _, _))) {
-      return false;
+    var decided = participants.awaitRecord(Decided.class, each -> each.instance().equals(instance));
+    assertThat(decided.decision() instanceof Decision.Abort(VotedDown _, _))
+        .as("%s", decided)
+        .isTrue();
+    assertThat(leader.batchOf(decided))
+        .containsExactly(
+            new VoteReleased(instance, Participants.A, VoteNumber.NONE.next()), decided);
+  }
+
+  /**
+   * Waits until all votes are in the leader's inbox. Its reader hands over one poll before it takes
+   * the next, so a dead letter from a later poll proves that.
+   */
+  private static void awaitQueued(TestNetwork network) {
+    var raw = network.raw();
+    var votes = Topic.VOTE.topicName();
+    var partitions =
+        network.read(Topic.VOTE).stream().map(ReceivedRecord::partition).distinct().toList();
+    for (var poll = 0; poll < 2; poll++) {
+      var letters = raw.read(Topic.VOTE.deadLetterTopicName()).size() + partitions.size();
+      partitions.forEach(each -> raw.write(new ProducerRecord<>(votes, each, null, new byte[1])));
+      await()
+          .atMost(PATIENCE)
+          .until(() -> raw.read(Topic.VOTE.deadLetterTopicName()).size() == letters);
     }
-    assertThat(participants.batchOf(decided))
-        .anyMatch(record ->
-            record instanceof VoteReleased released
-                && released.instance().equals(start.instance()));
-    return true;
   }
 
-  private static double votesAgainst(ConfigurableApplicationContext leader) {
-    var counter =
-        leader
-            .getBean(MeterRegistry.class)
-            .find("superblock.scp.votes")
-            .tag("ballot", "execution_failed")
-            .counter();
-    return counter == null ? 0 : counter.count();
-  }
-
-  /** All that the topic holds now. */
-  private static List<SlotRecord> log(TestNetwork network) throws Exception {
-    var read = new CopyOnWriteArrayList<SlotRecord>();
-    try (var reader =
-        network
-            .topicsOf(TestNetwork.STORE)
-            .readSlots(
-                "look",
-                SlotLogPosition.BEGINNING,
-                entries -> entries.stream().map(SlotEntry::record).forEach(read::add))) {
-      reader.caughtUp().toCompletableFuture().get(LONG.toSeconds(), TimeUnit.SECONDS);
-    }
-    return read;
-  }
-
-  private static <R extends SlotRecord> R last(List<SlotRecord> log, Class<R> type) {
-    return log.stream().filter(type::isInstance).map(type::cast).toList().getLast();
-  }
-
-  private static List<SlotRecord> decisionsOn(StartSc start, List<? extends SlotRecord> log) {
-    return log.stream()
-        .filter(record ->
-            record instanceof Decided decided && decided.instance().equals(start.instance()))
-        .map(SlotRecord.class::cast)
-        .toList();
-  }
-
-  private static String current(ConfigurableApplicationContext service) {
-    var port = service.getEnvironment().getRequiredProperty("local.server.port");
-    return RunningService.on(port).get("/api/v1/slots/current").body();
+  private static ProtocolMessage lastRecord(TestNetwork network) {
+    return network.read(Topic.SLOT).getLast().message();
   }
 }

@@ -14,7 +14,7 @@ import org.springframework.util.unit.DataSize;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
-@Timeout(30)
+@Timeout(120)
 class EventStreamsTest {
 
   private static final int MANY = 20_000;

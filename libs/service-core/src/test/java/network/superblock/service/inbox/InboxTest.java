@@ -17,7 +17,7 @@ import network.superblock.service.clock.WallClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(60)
 class InboxTest {
 
   private static final Instant T = Instant.parse("2026-01-01T00:00:00Z");

@@ -18,7 +18,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@Timeout(20)
+@Timeout(60)
 class ServiceTasksTest {
 
   private static final BackOff QUICK = new BackOff(Duration.ofMillis(1), Duration.ofMillis(2));

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import network.superblock.clients.l1.L1Properties;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.Sender;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.BeansException;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -42,9 +40,6 @@ class SettingsTest {
               "superblock.identity.key=" + KEY);
 
   @TempDir Path directory;
-
-  @EnableConfigurationProperties(L1Properties.class)
-  static final class MoreSettings {}
 
   @Test
   void giveTheScheduleAndTheIdentity() {
@@ -94,10 +89,6 @@ class SettingsTest {
     "superblock.network.genesis-hash=, superblock.network.genesis-hash must be 32, SUPERBLOCK_NET",
     "superblock.network.genesis-hash=0x" + ZERO + ", superblock.network.genesis-hash must, SUPER",
     "superblock.identity.sender=, superblock.identity.sender is missing, SUPERBLOCK_IDENTITY_SEN",
-    "superblock.l1.url=a b, superblock.l1.url cannot be read as an address, SUPERBLOCK_L1_URL",
-    "superblock.l1.url=, superblock.l1.url is missing, SUPERBLOCK_L1_URL",
-    "superblock.l1.registry=0x12, superblock.l1.registry cannot be read as 20 bytes, SUPERBLOCK_L1",
-    "superblock.l1.deployed-at=-1, superblock.l1.deployed-at must not be negative, SUPERBLOCK_L1",
     "superblock.network.scp-timer=9s, superblock.network: SCP timer must be, SUPERBLOCK_NETWORK",
     "superblock.network.slot-duration=abc,"
         + " superblock.network.slot-duration cannot be read as a duration such as 500ms,"
@@ -108,9 +99,6 @@ class SettingsTest {
   })
   void aServiceThatCannotStartSaysWhatToDo(String setting, String description, String action) {
     runner
-        .withUserConfiguration(MoreSettings.class)
-        .withPropertyValues(
-            "superblock.l1.url=http://l1", "superblock.l1.registry=0x" + "33".repeat(20))
         .withPropertyValues(setting)
         .run(context -> {
           var failure = Objects.requireNonNull(context.getStartupFailure());

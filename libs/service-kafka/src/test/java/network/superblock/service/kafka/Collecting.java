@@ -1,5 +1,6 @@
 package network.superblock.service.kafka;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
@@ -17,7 +18,7 @@ final class Collecting implements Receiver {
   }
 
   List<ReceivedRecord> awaitSize(int size) {
-    await().until(() -> all.size() >= size);
+    await().atMost(PATIENCE).until(() -> all.size() >= size);
     return all;
   }
 }

@@ -14,13 +14,15 @@ import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Sender;
 import network.superblock.service.lifecycle.Failures;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
 /** Brokers and services that show each other certificates, as the chart sets them up. */
-@Timeout(120)
+@Tag("acceptance")
+@Timeout(180)
 class MutualTlsTest {
 
   private static final String NOW = "-1H";
@@ -80,7 +82,7 @@ class MutualTlsTest {
     var sender = new Sender.Sequencer(new ChainId(77777));
     var settings =
         new ClientSettings(properties, () -> List.of("127.0.0.1:" + port.number()), sender);
-    try (var broker = new KafkaBroker(settings, TestNetwork.properties(Map.of()))) {
+    try (var broker = new KafkaBroker(settings, ClientFactory.TOPICS)) {
       broker.open();
       broker.probe();
       return "none";

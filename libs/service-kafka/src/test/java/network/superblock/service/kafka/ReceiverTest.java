@@ -1,8 +1,8 @@
 package network.superblock.service.kafka;
 
-import static network.superblock.service.kafka.TestNetwork.outgoing;
+import static network.superblock.service.kafka.Messages.outgoing;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What becomes of a reader whose receiver fails, for a while or for good. */
-@Timeout(60)
+@Timeout(180)
 class ReceiverTest extends TopicReading {
 
   @Test
@@ -23,14 +23,14 @@ class ReceiverTest extends TopicReading {
     var calls = new AtomicInteger();
     read(
         Set.of(Topic.XT),
-        here,
+        ReadFrom.beginning(),
         _ -> {
           if (calls.incrementAndGet() < 3) {
             throw new UnavailableException("Postgres is away", new IllegalStateException());
           }
         });
     await().until(() -> calls.get() == 3);
-    assertThat(network.stopped).isNotDone();
+    assertThat(factory.stopped).isNotDone();
   }
 
   @Test
@@ -39,11 +39,11 @@ class ReceiverTest extends TopicReading {
     var failure = new IllegalStateException("cannot know");
     read(
         Set.of(Topic.XT),
-        here,
+        ReadFrom.beginning(),
         _ -> {
           throw failure;
         });
-    assertThat(network.stopped.get(20, TimeUnit.SECONDS)).isSameAs(failure);
+    assertThat(factory.stopped.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isSameAs(failure);
   }
 
   @Test
@@ -54,13 +54,13 @@ class ReceiverTest extends TopicReading {
         slots.read(
             "test",
             Set.of(Topic.XT),
-            here,
+            ReadFrom.beginning(),
             _ -> {
               entered.countDown();
               new CountDownLatch(1).await();
             });
     entered.await();
     reader.close();
-    assertThat(network.stopped).isNotDone();
+    assertThat(factory.stopped).isNotDone();
   }
 }

@@ -1,5 +1,6 @@
 package network.superblock.service.kafka;
 
+import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,11 +27,14 @@ import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresOptions;
+import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.service.lifecycle.ServiceStop;
 import network.superblock.service.lifecycle.ServiceTask;
+import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,10 +47,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A whole service, and what it does about everything that can be away. */
-@Timeout(120)
+@Timeout(180)
 class ServiceTest {
-
-  private static final Duration SOON = Duration.ofSeconds(30);
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
@@ -114,6 +115,7 @@ class ServiceTest {
   }
 
   @Test
+  @Tag("acceptance")
   void startsWithoutAnythingAndWorksWhenAllOfItIsThere() throws Exception {
     var service = start("slot-service/a");
     assertThat(get(service, "/actuator/health/liveness").statusCode()).isEqualTo(200);
@@ -121,7 +123,7 @@ class ServiceTest {
     assertThat(unready.statusCode()).isEqualTo(503);
     for (var missing : List.of("kafka", "postgres", "l1")) {
       await()
-          .atMost(SOON)
+          .atMost(PATIENCE)
           .untilAsserted(() ->
               assertThat(
                       health(service).at("/components/" + missing + "/details/reason").asString())
@@ -143,10 +145,10 @@ class ServiceTest {
 
     postgres.close();
     await()
-        .atMost(SOON)
+        .atMost(PATIENCE)
         .until(() -> get(service, "/actuator/health/readiness").statusCode() == 503);
     await()
-        .atMost(SOON)
+        .atMost(PATIENCE)
         .untilAsserted(() ->
             assertThat(health(service).at("/components/kafka/status").asString()).isEqualTo("UP"));
     closing(EmbeddedPostgres.start(PostgresOptions.keptIn(directory).on(postgresPort)));
@@ -158,11 +160,12 @@ class ServiceTest {
 
   @Test
   void servicesLiveAndDieSideBySide() throws Exception {
-    closing(EmbeddedKafka.start(KafkaOptions.temporary().on(kafkaPort)));
-    closing(EmbeddedPostgres.start(PostgresOptions.temporary().on(postgresPort)));
-    startL1();
-    var one = start("slot-service/a");
-    var two = start("slot-service/b");
+    var network = closing(TestNetwork.start());
+    var a = Sender.parse("slot-service/a");
+    var b = Sender.parse("slot-service/b");
+    var l1 = network.startL1(List.of(a, b), List.of());
+    var one = network.service(App.class, "service-test", a).withDatabase().withL1(l1).start();
+    var two = network.service(App.class, "service-test", b).withDatabase().withL1(l1).start();
     awaitReady(one);
     awaitReady(two);
     assertThat(get(one, "/actuator/prometheus").body())
@@ -172,7 +175,7 @@ class ServiceTest {
     var stopping = one.getBean(Work.class);
     one.getBean(ServiceStop.class)
         .because("A test cannot go on", new IllegalStateException("cannot know"));
-    await().atMost(SOON).until(() -> !one.isActive());
+    await().atMost(PATIENCE).until(() -> !one.isActive());
     assertThat(stopping.calls).containsExactly("start", "stop");
     awaitReady(two);
   }
@@ -208,7 +211,7 @@ class ServiceTest {
 
   private void awaitReady(ConfigurableApplicationContext service) {
     await()
-        .atMost(SOON)
+        .atMost(PATIENCE)
         .untilAsserted(() -> {
           var readiness = get(service, "/actuator/health/readiness");
           assertThat(readiness.statusCode()).as(readiness.body()).isEqualTo(200);

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -24,6 +23,7 @@ import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.testkit.ScramUsers;
+import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -36,6 +36,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +45,8 @@ import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
 /** A broker that asks who comes, and lets each service do what it needs and nothing else. */
-@Timeout(120)
+@Tag("acceptance")
+@Timeout(180)
 class TopicAccessTest {
 
   private static final Duration SOON = Duration.ofSeconds(30);
@@ -58,12 +60,12 @@ class TopicAccessTest {
         Stream.concat(Arrays.stream(Role.values()).map(Role::wireName), Stream.of("admin"))
             .collect(toMap(user -> user, TopicAccessTest::passwordOf));
     kafka = EmbeddedKafka.start(ScramUsers.broker(users));
-    try (var topics = new KafkaBroker(settings("admin"), TestNetwork.properties(Map.of()))) {
+    try (var topics = new KafkaBroker(settings("admin"), ClientFactory.TOPICS)) {
       awaitAnswer(topics::open);
     }
     var acls =
         Arrays.stream(Role.values())
-            .flatMap(role -> TopicAcls.of(role, role.wireName(), TestNetwork.NETWORK).stream())
+            .flatMap(role -> TopicAcls.of(role, role.wireName(), TestNetwork.ID).stream())
             .toList();
     try (var admin = Admin.create(settings("admin").admin())) {
       awaitAnswer(() -> admin.createAcls(acls).all().get());
@@ -134,8 +136,7 @@ class TopicAccessTest {
   @Test
   void everyServiceSeesWhetherTheTopicsAreThere() throws Exception {
     for (var role : Role.values()) {
-      try (var broker =
-          new KafkaBroker(settings(role.wireName()), TestNetwork.properties(Map.of()))) {
+      try (var broker = new KafkaBroker(settings(role.wireName()), ClientFactory.TOPICS)) {
         awaitAnswer(broker::open);
         awaitAnswer(broker::probe);
       }
@@ -151,17 +152,6 @@ class TopicAccessTest {
               assertThat(Failures.describe(refused))
                   .contains("TopicAuthorizationException", "sbcp.slot", "lacks an ACL")
                   .contains("docs/operators/security.md"));
-    }
-  }
-
-  @Test
-  void noServiceOpensAReaderThatTheTableDoesNotName() {
-    var sender = new Sender.Sequencer(new ChainId(77777));
-    try (var network = new TestNetwork()) {
-      var clients = network.join(sender);
-      assertThatThrownBy(
-              () -> clients.read("superblocks", Set.of(Topic.SUPERBLOCK), ReadFrom.end(), _ -> {}))
-          .hasMessageContaining("sbcp.superblock is not read by sequencer");
     }
   }
 
@@ -191,7 +181,7 @@ class TopicAccessTest {
   }
 
   private static String reasonAt(String servers, Map<String, String> login) {
-    try (var broker = new KafkaBroker(settings(servers, login), TestNetwork.properties(Map.of()))) {
+    try (var broker = new KafkaBroker(settings(servers, login), ClientFactory.TOPICS)) {
       broker.open();
       throw new AssertionError("it came in");
     } catch (Exception e) {

@@ -1,17 +1,15 @@
 package network.superblock.service.kafka;
 
-import static network.superblock.service.kafka.TestNetwork.A;
-import static network.superblock.service.kafka.TestNetwork.outgoing;
-import static network.superblock.service.kafka.TestNetwork.xt;
+import static network.superblock.service.kafka.Messages.A;
+import static network.superblock.service.kafka.Messages.outgoing;
+import static network.superblock.service.kafka.Messages.xt;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -31,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a reader gets, from where, and in which order. */
-@Timeout(60)
+@Timeout(180)
 class TopicReaderTest extends TopicReading {
 
   @Test
@@ -40,7 +38,7 @@ class TopicReaderTest extends TopicReading {
     var writer = closing(queue.writer("test"));
     var appended = writer.append(List.of(outgoing(1)), at).get().getFirst();
     var collecting = new Collecting();
-    read(Set.of(Topic.XT), here, collecting);
+    read(Set.of(Topic.XT), ReadFrom.beginning(), collecting);
     var received = collecting.awaitSize(1).getFirst();
     assertThat(received)
         .isEqualTo(
@@ -52,10 +50,10 @@ class TopicReaderTest extends TopicReading {
   @Test
   void keepsTheOrderOfABatchInEachPartition() throws Exception {
     var writer = closing(queue.writer("test"));
-    var all = IntStream.range(0, 500).mapToObj(TestNetwork::outgoing).toList();
+    var all = IntStream.range(0, 500).mapToObj(Messages::outgoing).toList();
     writer.append(all).get();
     var collecting = new Collecting();
-    read(Set.of(Topic.XT), here, collecting);
+    read(Set.of(Topic.XT), ReadFrom.beginning(), collecting);
     var received = collecting.awaitSize(500);
     for (var partition = 0; partition < 8; partition++) {
       var here = partition;
@@ -83,10 +81,10 @@ class TopicReaderTest extends TopicReading {
             Bytes.of(noise),
             List.of(),
             BlockEvidence.NONE);
-    var sequencer = network.join(new Sender.Sequencer(A));
+    var sequencer = factory.join(new Sender.Sequencer(A));
     closing(sequencer.writer("test")).append(OutgoingMessage.of(Topic.BLOCK, block)).get();
     var collecting = new Collecting();
-    var store = network.join(new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "reads-blocks"));
+    var store = factory.join(new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "reads-blocks"));
     closing(store.read("test", Set.of(Topic.BLOCK), ReadFrom.beginning(), collecting));
     assertThat(collecting.awaitSize(1).getFirst().message()).isEqualTo(block);
   }
@@ -96,8 +94,8 @@ class TopicReaderTest extends TopicReading {
     var writer = closing(queue.writer("test"));
     writer.append(outgoing(1)).get();
     var first = new Collecting();
-    var reader = read(Set.of(Topic.XT), here, first);
-    reader.caughtUp().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    var reader = read(Set.of(Topic.XT), ReadFrom.beginning(), first);
+    awaitCaughtUp(reader);
     var next = reader.next();
     reader.close();
     writer.append(outgoing(2)).get();
@@ -171,8 +169,8 @@ class TopicReaderTest extends TopicReading {
   /** A sequencer need not read what is written to all others. */
   @Test
   void readsOfAChainNothingButItsPartition() throws Exception {
-    var store = network.join(new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "reads-of-a-chain"));
-    var from = network.here(Topic.BLOCK_VERDICT);
+    var store = factory.join(new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "reads-of-a-chain"));
+    var from = ReadFrom.beginning();
     var writer = closing(store.writer("verdicts"));
     var others = IntStream.range(1, 30).mapToObj(ChainId::new).map(TopicReaderTest::verdict);
     writer.append(others.toList()).get();

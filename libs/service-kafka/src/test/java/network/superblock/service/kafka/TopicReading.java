@@ -1,54 +1,51 @@
 package network.superblock.service.kafka;
 
-import java.util.ArrayList;
-import java.util.List;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.testkit.TestNetwork;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 
-/** A queue that writes, a slot service that reads, and a place in the topic of each test's own. */
+/** A queue that writes and a slot service that reads. Each test finds their topics empty. */
 abstract class TopicReading {
 
   static final Sender QUEUE = new Sender.Publisher(Role.XT_QUEUE_SERVICE, "a");
-  static final Sender SLOTS = new Sender.Publisher(Role.SLOT_SERVICE, "a");
+  static final Sender SLOTS = new Sender.Publisher(Role.SLOT_SERVICE, "reads");
 
   static TestNetwork network;
-  static TopicClients queue;
-  static TopicClients slots;
 
-  private final List<AutoCloseable> open = new ArrayList<>();
-  ReadFrom here = ReadFrom.beginning();
+  final ClientFactory factory = newFactory();
+  final TopicClients queue = factory.join(QUEUE);
+  final TopicClients slots = factory.join(SLOTS);
 
   @BeforeAll
-  static void start() throws Exception {
-    network = new TestNetwork();
-    queue = network.join(QUEUE);
-    slots = network.join(SLOTS);
+  static void start() {
+    network = TestNetwork.start();
   }
 
   @AfterAll
-  static void stop() throws Exception {
+  static void stop() {
     network.close();
   }
 
-  @BeforeEach
-  void begin() throws Exception {
-    network.forget(Topic.XT);
-    here = network.here(Topic.XT);
-    network.stopped = new CompletableFuture<>();
+  @AfterEach
+  void forgetRecords() throws Exception {
+    factory.close();
+    network.raw().truncate(Topic.XT.topicName());
+    network.raw().truncate(Topic.XT.deadLetterTopicName());
   }
 
-  @AfterEach
-  void end() throws Exception {
-    for (var resource : open.reversed()) {
-      resource.close();
-    }
+  /** JUnit makes an instance for each test, after it has started the network. */
+  private static ClientFactory newFactory() {
+    return new ClientFactory(network);
   }
 
   TopicReader read(Set<Topic> topics, ReadFrom from, Receiver receiver) {
@@ -56,7 +53,14 @@ abstract class TopicReading {
   }
 
   <T extends AutoCloseable> T closing(T resource) {
-    open.add(resource);
-    return resource;
+    return factory.closing(resource);
+  }
+
+  static void awaitCaughtUp(TopicReader reader) throws Exception {
+    reader.caughtUp().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  static ConditionFactory await() {
+    return Awaitility.await().atMost(PATIENCE);
   }
 }

@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import network.superblock.embedded.postgres.EmbeddedPostgres;
-import network.superblock.embedded.postgres.PostgresOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -26,6 +24,7 @@ import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.ServiceApplication;
+import network.superblock.testkit.SharedPostgres;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +44,6 @@ import reactor.core.publisher.Mono;
 class RepositoriesTest {
 
   private static final Hash32 HASH = Hash32.fromHex("ab".repeat(32));
-  private static EmbeddedPostgres server;
   private static ConfigurableApplicationContext service;
 
   @Configuration(proxyBeanMethods = false)
@@ -82,8 +80,7 @@ class RepositoriesTest {
 
   @BeforeAll
   static void start() {
-    server = EmbeddedPostgres.start(PostgresOptions.temporary());
-    var database = server.createDatabase("samples");
+    var database = SharedPostgres.databaseOf(RepositoriesTest.class);
     service =
         ServiceApplication.start(
             App.class,
@@ -96,7 +93,7 @@ class RepositoriesTest {
                 "server.port",
                 "0",
                 "superblock.postgres.url",
-                "postgresql://127.0.0.1:" + database.port().number() + "/samples",
+                database.url(),
                 "superblock.postgres.username",
                 database.user(),
                 "superblock.postgres.password",
@@ -107,7 +104,6 @@ class RepositoriesTest {
   @AfterAll
   static void stop() {
     service.close();
-    server.close();
   }
 
   @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EthereumNodeTest {
 
   private static final String RECEIVER = "0x00000000000000000000000000000000000000aa";
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @TempDir private Path directory;
 

@@ -22,9 +22,11 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.jsonrpc.JsonRpcClient;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("acceptance")
 class GethTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -37,7 +39,9 @@ class GethTest {
 
   @BeforeAll
   static void needsGeth() {
-    assumeTrue(Geth.isInstalled(), "LEFT OUT: there is no geth");
+    assumeTrue(
+        Geth.isInstalled(),
+        "needs geth: go install github.com/ethereum/go-ethereum/cmd/geth@v1.17.10");
   }
 
   @Test

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import network.superblock.embedded.ForkedJvm;
 import network.superblock.embedded.Port;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("acceptance")
 class NodeKillTest {
 
   private static final String RECEIVER = "0x00000000000000000000000000000000000000aa";

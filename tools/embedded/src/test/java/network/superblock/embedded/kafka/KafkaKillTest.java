@@ -10,9 +10,11 @@ import java.util.stream.IntStream;
 import network.superblock.embedded.ForkedJvm;
 import network.superblock.embedded.Port;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("acceptance")
 class KafkaKillTest {
 
   private static final String TOPIC = "sbcp.slot";

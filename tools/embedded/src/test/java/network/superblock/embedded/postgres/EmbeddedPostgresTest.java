@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import network.superblock.embedded.StartFailedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +42,9 @@ class EmbeddedPostgresTest {
     }
   }
 
+  /** The server has three real seconds to say it. */
   @Test
+  @Tag("acceptance")
   void saysWhatTheServerSaidWhenItDoesNotStart() throws IOException {
 
     EmbeddedPostgres.start(PostgresOptions.keptIn(directory)).close();

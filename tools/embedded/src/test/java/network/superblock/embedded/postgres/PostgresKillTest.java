@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import network.superblock.embedded.ForkedJvm;
 import network.superblock.embedded.Port;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("acceptance")
 class PostgresKillTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
