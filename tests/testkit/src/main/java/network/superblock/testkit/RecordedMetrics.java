@@ -2,6 +2,7 @@ package network.superblock.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Records the metrics of real services and lets promtool play the alert rules on them. Each scrape
  * stands for five seconds, so that a test need not wait as long as the rules do. Without promtool
- * nothing is checked, and {@code ./verify} says so.
+ * the test is skipped at its first check.
  */
 public final class RecordedMetrics {
   public static final boolean HAS_PROMTOOL =
@@ -93,9 +94,7 @@ public final class RecordedMetrics {
 
   /** Checks all expectations against the shipped rules. */
   public void verify() {
-    if (!HAS_PROMTOOL) {
-      return;
-    }
+    assumeTrue(HAS_PROMTOOL, "promtool is not on the PATH; CONTRIBUTING.md says how to install it");
     var rules = rulesFile().toString();
     var test = Map.of("interval", "5s", "input_series", series(), "promql_expr_test", expectations);
     var tests =
