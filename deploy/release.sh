@@ -12,7 +12,7 @@ version=$(sed -n 's/^version: //p' helm/superblock/Chart.yaml)
 grep -qx "## $version" CHANGELOG.md || { echo "Commit a section '## $version' in CHANGELOG.md first." >&2 && exit 1; }
 
 sed -i "s|<version>[0-9.]*-SNAPSHOT<|<version>$version<|" pom.xml ./*/pom.xml {libs,tools,tests}/*/pom.xml
-./mvnw package -DskipTests -Dsbom.phase=generate-resources --projects :devnet --also-make "$@" \
+./mvnw package --threads=1 -DskipTests -Dsbom.phase=generate-resources --projects :devnet --also-make "$@" \
   org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom -DoutputFormat=json
 
 rm -rf "$out" && mkdir -p "$out"

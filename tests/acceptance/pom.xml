@@ -55,6 +55,28 @@
       <version>${opentelemetry-proto.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Maven builds these first, so that their tests do not compete with the networks for the processors. -->
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>simulator</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>model</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>deploy</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
