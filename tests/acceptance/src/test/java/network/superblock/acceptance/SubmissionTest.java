@@ -49,7 +49,7 @@ class SubmissionTest {
     network.queue().reached(blocking, "STARTED");
     network.queue().submit(withdrawn);
 
-    assertThat(network.queue().withdraw(withdrawn.id()).status()).isEqualTo(202);
+    assertThat(network.queue().withdraw(withdrawn.id()).status()).isEqualTo(200);
 
     var report = network.queue().end(withdrawn.id());
     assertThat(report.get("status").asString()).isEqualTo("WITHDRAWN");
