@@ -194,9 +194,12 @@ class OutageTest {
     network.submitWhenTheQueueIsBack(xt);
     Await.within(TestDevnet.LIMIT)
         .alias("xTs go on")
+        .failFast("the xT is exhausted", () -> network.hasBeen(xt.id(), "EXHAUSTED"))
         .until(() -> network.hasBeen(xt.id(), "COMMITTED"));
     assertThat(Duration.ofNanos(System.nanoTime() - began))
-        .as("the time to commit %s", network.queue().report(xt.id()))
+        .as(
+            "the time to commit, with the events %s",
+            network.queue().report(xt.id()).get("timeline"))
         .isLessThan(limit);
   }
 }

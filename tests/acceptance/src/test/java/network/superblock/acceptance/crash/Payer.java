@@ -64,7 +64,8 @@ final class Payer implements AutoCloseable {
     }
     close();
     assertThat(sent).hasSizeGreaterThan(20);
-    sent.forEach(sequencer::receipt);
+    // The nonces are consecutive, so the last payment comes after all others.
+    sequencer.receipt(sent.getLast());
   }
 
   @Override
