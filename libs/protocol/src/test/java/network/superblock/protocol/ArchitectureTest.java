@@ -15,6 +15,7 @@ class ArchitectureTest {
   private static final JavaClasses PROTOCOL =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
+          .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages("network.superblock.protocol", "network.superblock.ethereum");
 
   @Test
