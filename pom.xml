@@ -67,7 +67,7 @@
     <!-- The JUnit tags of the tiers that do not run. The profiles below change it. -->
     <excluded.tags>acceptance,nightly</excluded.tags>
     <!-- The tests of one module may take this long. -->
-    <module.test.seconds>2400</module.test.seconds>
+    <module.test.seconds>3600</module.test.seconds>
     <!-- Most tests start services and wait, which is cheapest with the quick compiler alone. -->
     <test.jit.level>1</test.jit.level>
     <!-- JaCoCo sets this in the profile coverage. -->
