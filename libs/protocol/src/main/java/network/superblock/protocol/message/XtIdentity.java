@@ -11,7 +11,7 @@ import network.superblock.protocol.XtId;
 
 /**
  * Serializes an XTRequest canonically: protobuf with ascending fields and no unknown ones. The xT's
- * id depends on it. The wire module's tests check that both encodings are equal.
+ * id depends on it. Tests in libs/messages check that both encodings are equal.
  */
 final class XtIdentity {
 
