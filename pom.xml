@@ -209,6 +209,7 @@
       <dependency>
         <groupId>network.superblock</groupId>
         <artifactId>devnet</artifactId>
+        <classifier>plain</classifier>
         <version>${project.version}</version>
       </dependency>
       <dependency>

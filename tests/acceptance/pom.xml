@@ -19,6 +19,7 @@
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>devnet</artifactId>
+      <classifier>plain</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

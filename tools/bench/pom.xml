@@ -20,6 +20,7 @@
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>devnet</artifactId>
+      <classifier>plain</classifier>
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
