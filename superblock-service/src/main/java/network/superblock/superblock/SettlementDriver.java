@@ -100,9 +100,12 @@ final class SettlementDriver {
     });
   }
 
-  /** Withdraws the status, which only the leader knows. Call it after the last poll has ended. */
+  /**
+   * Reports that publishing has stopped, so that an alert fires if Postgres keeps this replica from
+   * leading again. Call it after the last poll has ended.
+   */
   void leadershipEnded() {
-    report(new PublishingStatus.Starting());
+    report(new PublishingStatus.Away("this replica has lost the lead; its log says why"));
   }
 
   private void look(Lease lease) {

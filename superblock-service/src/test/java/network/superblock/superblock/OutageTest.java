@@ -73,9 +73,11 @@ class OutageTest {
       small.fill();
       fixture.build();
       fixture.await().until(() -> log.toString().contains("No space left on device"));
+      fixture.await().until(() -> fixture.metric("superblock_publishing_stuck", "") == 1);
       small.empty();
 
       mineUntilFinal(fixture, 1);
+      fixture.await().until(() -> fixture.metric("superblock_publishing_stuck", "") == 0);
       awaitAnnouncements(fixture, 1);
     }
   }
