@@ -18,7 +18,7 @@ x-anvil: &anvil
   <<: *devnet
   entrypoint: >-
     anvil --host 0.0.0.0 --port 8545 --quiet --no-request-size-limit --hardfork osaka --slots-in-an-epoch 1
-    --state /var/lib/superblock/state.json --prune-history 128 --cache-path /var/lib/superblock/cache
+    --gas-limit 60000000 --state /var/lib/superblock/state.json --prune-history 128 --cache-path /var/lib/superblock/cache
   healthcheck: { test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/8545"], interval: 3s, retries: 20 }
 x-healthy: &healthy { condition: service_healthy }
 

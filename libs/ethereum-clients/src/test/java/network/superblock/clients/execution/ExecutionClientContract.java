@@ -211,14 +211,16 @@ public abstract class ExecutionClientContract {
   /** The mempool alone can fill a block. */
   @Test
   void makesRoomForTheTopInAFullBlock() {
-    var waiting = thatBurn(BOB, 2);
+    var waiting = thatBurn(BOB, 5);
     for (var sent : waiting) {
       client.submit(sent.raw());
     }
     awaitBlock(List.of(), _ -> true, waiting);
     var top = thatBurn(ALICE, 1);
 
-    var first = awaitBlock(top, _ -> true, List.of(top.getFirst(), waiting.getFirst()));
+    var expected = new ArrayList<>(top);
+    expected.addAll(waiting.subList(0, 4));
+    var first = awaitBlock(top, _ -> true, expected);
 
     assertThat(client.adopt(first)).isEqualTo(new Valid());
     var second = awaitBlock(List.of(), _ -> true, List.of(waiting.getLast()));
@@ -245,12 +247,12 @@ public abstract class ExecutionClientContract {
     assertThat(client.read("eth_getTransactionByHash", early.hash().toString()).isNull())
         .as("a refused leg stays secret")
         .isTrue();
-    assertThat(refused(thatBurn(ALICE, 3).toArray(SignedTransaction[]::new)).cause())
+    assertThat(refused(thatBurn(ALICE, 6).toArray(SignedTransaction[]::new)).cause())
         .isEqualTo(Cause.BLOCK_FULL);
     assertThat(client.execute(build(List.of(fine)))).isEqualTo(new Valid());
   }
 
-  /** Transactions that use 12 of a block's 30 million gas each. */
+  /** Transactions that use 12 of a block's 60 million gas each. */
   private List<SignedTransaction> thatBurn(SigningKey sender, int count) {
     var invalidOpcode = Bytes.fromHex("fe");
     var nonce = node.nonce(sender);

@@ -13,7 +13,7 @@ public record Genesis(long chainId, Optional<Instant> timestamp) {
   static final int ACCOUNTS = 20;
   static final long ETHER_EACH = 1_000_000;
   static final long BASE_FEE = 1_000_000_000;
-  static final long GAS_LIMIT = 30_000_000;
+  static final long GAS_LIMIT = 60_000_000;
 
   public Genesis {
     if (chainId <= 0) {

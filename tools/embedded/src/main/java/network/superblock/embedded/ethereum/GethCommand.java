@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import network.superblock.embedded.DataDirectory;
@@ -19,7 +20,28 @@ record GethCommand(
     Port port,
     Port enginePort)
     implements NodeCommand {
-  private static final String APIS = "eth,net,web3,debug,txpool,testing";
+  /** All options but paths, ports and the chain. docs/rollups/sequencer.md explains each. */
+  static final List<String> OPTIONS =
+      List.of(
+          "--http",
+          "--http.api=eth,net,web3,debug,txpool,testing",
+          "--ws",
+          "--ws.api=eth,net,web3",
+          "--rpc.http-body-limit=32",
+          "--syncmode=full",
+          "--state.scheme=hash",
+          "--gcmode=archive",
+          "--miner.gaslimit=" + Genesis.GAS_LIMIT,
+          "--miner.recommit=200ms",
+          "--blobpool.datacap=1",
+          "--history.logs.disable",
+          "--cache.noprefetch",
+          "--nodiscover",
+          "--maxpeers=0",
+          "--nat=none",
+          "--port=0",
+          "--ipcdisable",
+          "--verbosity=2");
 
   @Override
   public List<String> prepare() throws IOException {
@@ -27,34 +49,16 @@ record GethCommand(
     if (!Files.exists(directory.resolve("genesis.json"))) {
       initialize(data);
     }
-    return List.of(
-        program.toString(),
-        data,
+    var line = new ArrayList<>(List.of(program.toString(), data));
+    line.addAll(OPTIONS);
+    Collections.addAll(
+        line,
         "--networkid=" + options.genesis().chainId(),
-        "--syncmode=full",
-        // Geth must save each block's state at once, or it waits for a snap sync after a kill.
-        "--state.scheme=hash",
-        "--gcmode=archive",
-        "--miner.gaslimit=" + Genesis.GAS_LIMIT,
-        // This limits the time to fill a block. The default would take two block times.
-        "--miner.recommit=200ms",
-        // A log index and prefetching cost processor time, and a small chain needs neither.
-        "--history.logs.disable",
-        "--cache.noprefetch",
-        "--nodiscover",
-        "--maxpeers=0",
-        "--nat=none",
-        "--port=0",
-        "--ipcdisable",
-        "--http",
         "--http.port=" + port.number(),
-        "--http.api=" + APIS,
-        "--ws",
         "--ws.port=" + port.number(),
-        "--ws.api=" + APIS,
         "--authrpc.port=" + enginePort.number(),
-        "--authrpc.jwtsecret=" + jwtSecret(),
-        "--verbosity=2");
+        "--authrpc.jwtsecret=" + jwtSecret());
+    return line;
   }
 
   Path jwtSecret() {

@@ -11,14 +11,13 @@ import org.web3j.crypto.MnemonicUtils;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes a genesis for geth: a chain on Prague that has been proof-of-stake from block 0. */
+/** Writes a genesis for geth: a chain on Osaka that has been proof-of-stake from block 0. */
 final class GethGenesis {
 
   private static final BigInteger ETHER = BigInteger.TEN.pow(18);
 
-  // Most forks change the Engine API's methods, and the network uses those of Prague.
-  private static final List<String> LATER_FORKS =
-      List.of("osakaTime", "bogotaTime", "amsterdamTime");
+  // These forks change the header and the Engine API's methods.
+  private static final List<String> LATER_FORKS = List.of("bogotaTime", "amsterdamTime");
 
   private GethGenesis() {}
 

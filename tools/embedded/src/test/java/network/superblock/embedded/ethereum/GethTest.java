@@ -63,7 +63,9 @@ class GethTest {
           .isEqualTo(SLOT.toString());
       var genesis = rpc.call("eth_getBlockByNumber", "0x0", false);
       assertThat(genesis.get("timestamp").asString()).isEqualTo("0x6553f100");
-      assertThat(genesis.get("gasLimit").asString()).isEqualTo("0x1c9c380");
+      assertThat(genesis.get("gasLimit").asString()).isEqualTo("0x3938700");
+      // Osaka has added this precompile (EIP-7951).
+      assertThat(rpc.call("eth_config").at("/current/precompiles").has("P256VERIFY")).isTrue();
     }
   }
 
