@@ -69,7 +69,7 @@ async function buy(seat: number) {
     await pause(250);
     xt = await api(`xts/${xt.xtId}`);
   } while (['QUEUED', 'STARTED'].includes(xt.status));
-  if (xt.final && xt.status !== 'FINALIZED') return console.log(`  ${xt.status}: ${xt.reason?.detail}`);
+  if (xt.final && xt.status !== 'FINALIZED') return console.log(`  ${xt.status}: ${xt.reason?.summary}`);
   console.log('  COMMITTED');
   for (const { client, abi, raw, id } of legs) {
     const { status, logs } = await client.waitForTransactionReceipt({ hash: keccak256(raw) });

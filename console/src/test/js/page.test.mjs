@@ -49,8 +49,7 @@ test('numbers and reasons in words', () => {
   assert.equal(short(`0x${'12'.repeat(32)}`), '0x121212…1212');
   assert.equal(short('0x12'), '0x12');
   assert.equal(reasonText(undefined), '');
-  assert.equal(reasonText({ kind: 'TIMEOUT', chains: [5] }), 'a vote was missing from 5');
-  assert.equal(reasonText({ kind: 'SOMETHING_NEW' }), 'something new');
+  assert.equal(reasonText({ kind: 'CUTOVER', summary: 'The slot was sealed.' }), 'The slot was sealed.');
 });
 
 test('no script makes markup or code of text, and no markup holds a script or a style', () => {

@@ -37,21 +37,5 @@ const STATES = {
 
 export const sequencerState = (name) => STATES[name] ?? String(name ?? '').toLowerCase().replaceAll('_', ' ');
 
-const REASONS = {
-  VOTED_DOWN: 'voted down',
-  MAILBOX_MISMATCH: 'mailboxes disagree',
-  TIMEOUT: 'a vote was missing',
-  CANDIDATE_REJECTED: 'a candidate block was rejected',
-  CUTOVER: 'the slot was sealed',
-  LEADER_CHANGED: 'the leader changed',
-  ROLLED_BACK: 'rolled back on L1',
-};
-
 /** Why an xT was aborted or queued again; empty for no reason. */
-export function reasonText(reason) {
-  if (!reason) return '';
-  const words = [REASONS[reason.kind] ?? String(reason.kind).toLowerCase().replaceAll('_', ' ')];
-  if (reason.chains?.length) words.push(`${reason.kind === 'TIMEOUT' ? 'from' : 'by'} ${reason.chains.join(', ')}`);
-  if (reason.cause) words.push(`(${reason.cause.toLowerCase().replaceAll('_', ' ')})`);
-  return words.join(' ') + (reason.detail ? `: ${reason.detail}` : '');
-}
+export const reasonText = (reason) => reason?.summary ?? '';

@@ -13,11 +13,13 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.SimulationResult;
@@ -26,6 +28,7 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.QueueClient.Answer;
+import network.superblock.xtqueue.xt.XtReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +101,32 @@ class SimulationTest {
   }
 
   @Test
+  void givesTheReasonAsASentenceAndAsFields() {
+    var refusal =
+        new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, "pay\nmore")
+            .withTransaction(1, Bytes.EMPTY)
+            .withRevertData(Bytes.fromHex("deadbeef"))
+            .withMissingMessage(message(B, A, 1).header())
+            .withMissingTip(Wei.of(Long.MAX_VALUE));
+    onA.simulates(_ -> new Failed(refusal));
+    onB.simulates(_ -> succeeded());
+
+    var reason = simulate(wallet.xt(A, B)).body().get("reason");
+
+    assertThat(reason.get("summary").asString())
+        .isEqualTo(
+            "Chain %s voted against it because the tips are %d wei too low: pay?more.",
+            A, Long.MAX_VALUE);
+    assertThat(reason.at("/transaction/index").asInt()).isEqualTo(1);
+    assertThat(reason.get("revertData").asString()).isEqualTo("0xdeadbeef");
+    assertThat(reason.at("/missingMessage/source").asLong()).isEqualTo(B.value());
+    assertThat(reason.get("missingTip").stringValue()).isEqualTo("9223372036854775807");
+    assertThat(XtReason.fromJson(reason.toString()))
+        .extracting(XtReason::toAbortReason)
+        .isEqualTo(new AbortReason.VotedDown(A, refusal));
+  }
+
+  @Test
   void saysThatAMessageWouldBeMissing() {
     onA.simulates(_ -> succeeded());
     onB.simulates(question -> reading(message(A, B, 1), question));
@@ -106,6 +135,8 @@ class SimulationTest {
 
     assertThat(body.at("/reason/kind").asString()).isEqualTo("VOTED_DOWN");
     assertThat(body.at("/reason/cause").asString()).isEqualTo("MESSAGE_MISSING");
+    assertThat(body.at("/reason/missingMessage/source").asLong()).isEqualTo(A.value());
+    assertThat(body.toString()).doesNotContain("MailboxHeader");
   }
 
   @Test

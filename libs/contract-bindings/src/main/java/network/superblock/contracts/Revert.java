@@ -1,17 +1,19 @@
 package network.superblock.contracts;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.stream.Collectors.joining;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import tools.jackson.databind.JsonNode;
 
 /** The reason for a revert, decoded from the return data. */
 public sealed interface Revert {
 
+  /** Describes it in words that are short and safe to show, whatever the contract returned. */
   String text();
 
   /** The mailbox has no message with this header. */
@@ -25,13 +27,7 @@ public sealed interface Revert {
               header.destination(),
               header.receiver(),
               header.session(),
-              readable(header.label()));
-    }
-
-    /** Shows a label as text where it can. */
-    private static String readable(Bytes label) {
-      var word = new String(label.toArray(), US_ASCII);
-      return word.matches("\\p{Graph}+") ? word : label.toString();
+              UntrustedText.wordOrHex(header.label()));
     }
   }
 
@@ -43,23 +39,20 @@ public sealed interface Revert {
 
     @Override
     public String text() {
-      return name + arguments.stream().map(Argument::toString).toList();
+      return UntrustedText.clean(
+          arguments.stream()
+              .map(argument -> argument.name() + ": " + argument.value())
+              .collect(joining(", ", name + "(", ")")));
     }
   }
 
   /** A custom error's argument: numbers in decimal, bytes and addresses in 0x-hex. */
-  record Argument(String name, String value) {
-    @Override
-    public String toString() {
-      return name + "=" + value;
-    }
-  }
+  record Argument(String name, String value) {}
 
   /** {@code require(condition, "reason")}. */
   record Reason(String text) implements Revert {
-    @Override
-    public String toString() {
-      return text;
+    public Reason {
+      text = UntrustedText.clean(text);
     }
   }
 
@@ -75,7 +68,9 @@ public sealed interface Revert {
   record Unknown(Bytes data) implements Revert {
     @Override
     public String text() {
-      return data.isEmpty() ? "reverted without a reason" : "reverted with " + data;
+      return data.isEmpty()
+          ? "reverted without a reason"
+          : "reverted with " + UntrustedText.hex(data);
     }
   }
 
@@ -123,7 +118,7 @@ public sealed interface Revert {
       var value =
           switch (input.required("type").stringValue()) {
             case "address" -> values.address();
-            case "bytes" -> values.bytes();
+            case "bytes" -> UntrustedText.hex(values.bytes());
             case "bytes32" -> values.word();
             case "string" -> values.text();
             default -> values.integer();

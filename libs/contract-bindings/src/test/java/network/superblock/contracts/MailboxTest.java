@@ -115,15 +115,15 @@ class MailboxTest {
 
   @Test
   void isClosedBeforeBehindAndBetweenTheXtsOfBlocks() {
-    assertThat(chain.refusal(APP, mailbox, write("PING").input()).text()).isEqualTo("Closed[]");
-    assertThat(chain.refusal(APP, mailbox, read("PONG").input()).text()).isEqualTo("Closed[]");
+    assertThat(chain.refusal(APP, mailbox, write("PING").input()).text()).isEqualTo("Closed()");
+    assertThat(chain.refusal(APP, mailbox, read("PONG").input()).text()).isEqualTo("Closed()");
     assertThat(chain.refusal(coordinator, mailbox, MailboxContract.end()).text())
-        .isEqualTo("Closed[]");
+        .isEqualTo("Closed()");
 
     var block =
         mined(write("PING"), begin(XT, incoming("PONG")), end(), read("PONG"), write("PING"));
 
-    assertThat(refusals(block)).containsExactly("Closed[]", "", "", "Closed[]", "Closed[]");
+    assertThat(refusals(block)).containsExactly("Closed()", "", "", "Closed()", "Closed()");
     assertThat(outboxRoot()).isEqualTo(Hash32.ZERO);
   }
 
@@ -132,7 +132,7 @@ class MailboxTest {
     succeeding(begin(XT, incoming("PONG")), write("PING"));
 
     assertThat(refusals(mined(read("PONG"), write("AGAIN"))))
-        .containsExactly("Closed[]", "Closed[]");
+        .containsExactly("Closed()", "Closed()");
   }
 
   @Test
@@ -145,7 +145,7 @@ class MailboxTest {
 
     assertThat(refusals(block))
         .containsExactly(
-            "WrongBlock[named=%s, current=%s]".formatted(next, next.next()), "Closed[]");
+            "WrongBlock(named: %s, current: %s)".formatted(next, next.next()), "Closed()");
   }
 
   @Test
@@ -153,14 +153,14 @@ class MailboxTest {
     var begin = MailboxContract.begin(chain.nextBlock(), XT, List.of(incoming("PONG")));
     for (var input : List.of(begin, MailboxContract.end(), TestCalls.setCoordinator(APP))) {
       assertThat(chain.refusal(APP, mailbox, input).text())
-          .isEqualTo("NotCoordinator[caller=" + APP + "]");
+          .isEqualTo("NotCoordinator(caller: " + APP + ")");
     }
 
     chain.send(coordinator, mailbox, TestCalls.setCoordinator(APP));
 
     assertThat(chain.read(mailbox, MailboxContract.coordinator())).isEqualTo(APP);
     assertThat(refusals(mined(begin(XT))))
-        .containsExactly("NotCoordinator[caller=" + coordinator + "]");
+        .containsExactly("NotCoordinator(caller: " + coordinator + ")");
   }
 
   /** Not even in the coordinator's own transaction may a contract open or close the mailbox. */
@@ -178,7 +178,7 @@ class MailboxTest {
             read("PONG"),
             end());
 
-    var refused = "NotCoordinator[caller=" + contract + "]";
+    var refused = "NotCoordinator(caller: " + contract + ")";
     assertThat(refusals(block))
         .containsExactly(
             "", refused, refused, new Revert.MessageNotFound(header("FORGED")).text(), "", "");
@@ -219,7 +219,7 @@ class MailboxTest {
     var block =
         mined(begin(XT), write("PING"), write("PING"), begin(NEXT_XT), write("PING"), end());
 
-    var exists = "MessageExists[key=" + MailboxKey.of(outgoing("PING").header()) + "]";
+    var exists = "MessageExists(key: " + MailboxKey.of(outgoing("PING").header()) + ")";
     assertThat(refusals(block)).containsExactly("", "", exists, "", "", "");
     assertThat(outboxRoot()).isEqualTo(folded(outgoing("PING"), outgoing("PING")));
   }
@@ -238,7 +238,7 @@ class MailboxTest {
     var write = TestCalls.write(message(header, "Hello"));
 
     assertThat(refusals(mined(begin(XT), new Sending(APP, mailbox, write))))
-        .containsExactly("", "InvalidRecipientChain[chainId=77777]");
+        .containsExactly("", "InvalidRecipientChain(chainId: 77777)");
   }
 
   /** The coordinator pays for each delivery, and its gas comes out of the block's. */

@@ -99,8 +99,8 @@ class RegistryTest {
 
     assertThat(RegistryLog.of(logs.getFirst())).contains(new RegistryLog.RollupDeactivated(A));
     assertThat(rollups()).extracting(RegisteredRollup::active).containsExactly(false);
-    assertThat(refusal(RegistryContract.deactivate(A))).isEqualTo("NotActive[chainId=77777]");
-    assertThat(refusal(RegistryContract.update(rollup(A)))).isEqualTo("NotActive[chainId=77777]");
+    assertThat(refusal(RegistryContract.deactivate(A))).isEqualTo("NotActive(chainId: 77777)");
+    assertThat(refusal(RegistryContract.update(rollup(A)))).isEqualTo("NotActive(chainId: 77777)");
   }
 
   @Test
@@ -120,20 +120,20 @@ class RegistryTest {
     send(RegistryContract.register(rollup(A)));
 
     assertThat(refusal(RegistryContract.register(rollup(A))))
-        .isEqualTo("AlreadyRegistered[chainId=77777]");
+        .isEqualTo("AlreadyRegistered(chainId: 77777)");
     assertThat(
             refusal(
                 RegistryContract.register(
                     rollup(B, new BlockRef(new BlockNumber(0), Hash32.ZERO), new Slot(1)))))
-        .isEqualTo("MissingField[name=anchorHash]");
+        .isEqualTo("MissingField(name: anchorHash)");
     assertThat(refusal(RegistryContract.register(with(ZERO, account(2), account(3), "x"))))
-        .isEqualTo("MissingField[name=sequencer]");
+        .isEqualTo("MissingField(name: sequencer)");
     assertThat(refusal(RegistryContract.register(with(account(1), ZERO, account(3), "x"))))
-        .isEqualTo("MissingField[name=coordinator]");
+        .isEqualTo("MissingField(name: coordinator)");
     assertThat(refusal(RegistryContract.register(with(account(1), account(2), ZERO, "x"))))
-        .isEqualTo("MissingField[name=mailbox]");
+        .isEqualTo("MissingField(name: mailbox)");
     assertThat(refusal(RegistryContract.register(with(account(1), account(2), account(3), ""))))
-        .isEqualTo("MissingField[name=endpoint]");
+        .isEqualTo("MissingField(name: endpoint)");
   }
 
   @Test
@@ -146,8 +146,8 @@ class RegistryTest {
             .concat(Bytes.fromHex("0".repeat(48) + "8000000000000000"))
             .concat(rest(register));
 
-    assertThat(refusal(zero)).isEqualTo("InvalidChainId[chainId=0]");
-    assertThat(refusal(huge)).isEqualTo("InvalidChainId[chainId=9223372036854775808]");
+    assertThat(refusal(zero)).isEqualTo("InvalidChainId(chainId: 0)");
+    assertThat(refusal(huge)).isEqualTo("InvalidChainId(chainId: 9223372036854775808)");
   }
 
   @Test
@@ -196,7 +196,7 @@ class RegistryTest {
             RegistryContract.addPublisherKey(key),
             RegistryContract.removePublisherKey(key))) {
       assertThat(l1.refusal(stranger, registry, input).text())
-          .isEqualTo("OwnableUnauthorizedAccount[account=" + stranger + "]");
+          .isEqualTo("OwnableUnauthorizedAccount(account: " + stranger + ")");
     }
   }
 

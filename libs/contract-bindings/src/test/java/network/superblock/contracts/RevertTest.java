@@ -26,6 +26,14 @@ class RevertTest {
       new MailboxHeader(B, A, PEER_APP, APP, AbiWord.of(42), text("PONG"));
 
   @Test
+  void theTextOfHostileDataIsShortAndHasNoControlCharacters() {
+    assertThat(Revert.of(encoded("Error(string)", "\u001b[2J\n".repeat(100_000))).text())
+        .startsWith("?[2J?")
+        .hasSize(256);
+    assertThat(Revert.of(Bytes.of(new byte[1 << 20])).text()).hasSizeLessThan(100).endsWith("...");
+  }
+
+  @Test
   void readsSoliditysOwnErrors() {
     assertThat(Revert.of(encoded("Error(string)", "no luck")))
         .isEqualTo(new Revert.Reason("no luck"));

@@ -148,13 +148,13 @@ class SettlementTest {
     publish(first);
 
     assertThat(refusal(superblock(1, 6, first.hash())))
-        .isEqualTo("NumberNotNext[expected=2, offered=1]");
+        .isEqualTo("NumberNotNext(expected: 2, offered: 1)");
     assertThat(refusal(superblock(3, 6, first.hash())))
-        .isEqualTo("NumberNotNext[expected=2, offered=3]");
+        .isEqualTo("NumberNotNext(expected: 2, offered: 3)");
     assertThat(refusal(superblock(2, 6, GENESIS)))
-        .isEqualTo("ParentNotHead[expected=%s, offered=%s]".formatted(first.hash(), GENESIS));
+        .isEqualTo("ParentNotHead(expected: %s, offered: %s)".formatted(first.hash(), GENESIS));
     assertThat(refusal(superblock(2, 5, first.hash())))
-        .isEqualTo("SlotNotIncreasing[last=5, offered=5]");
+        .isEqualTo("SlotNotIncreasing(last: 5, offered: 5)");
   }
 
   @Test
@@ -162,7 +162,7 @@ class SettlementTest {
     var input = SettlementContract.publish(superblock(1, 5, GENESIS).header());
 
     assertThat(l1.refusal(authority, settlement, input).text())
-        .isEqualTo("NotPublisher[caller=" + authority + "]");
+        .isEqualTo("NotPublisher(caller: " + authority + ")");
   }
 
   @Test
@@ -179,7 +179,7 @@ class SettlementTest {
     assertThat(head()).isEqualTo(head(1, first.hash(), 5));
     assertThat(l1.read(settlement, TestCalls.lastSlot())).isEqualTo(new Slot(9));
     assertThat(refusal(superblock(2, 9, first.hash())))
-        .isEqualTo("SlotNotIncreasing[last=9, offered=9]");
+        .isEqualTo("SlotNotIncreasing(last: 9, offered: 9)");
     var replacement = superblock(2, 10, first.hash());
     publish(replacement);
     assertThat(head()).isEqualTo(head(2, replacement.hash(), 10));
@@ -193,7 +193,7 @@ class SettlementTest {
 
     var lookup = SettlementContract.superblock(number(1)).input();
     assertThat(l1.refusal(authority, settlement, lookup).text())
-        .isEqualTo("UnknownSuperblock[number=1]");
+        .isEqualTo("UnknownSuperblock(number: 1)");
   }
 
   @Test
@@ -215,9 +215,9 @@ class SettlementTest {
 
     var input = SettlementContract.rollBack(number(1));
     assertThat(l1.refusal(authority, settlement, input).text())
-        .isEqualTo("CannotRollBack[head=1, lastValidNumber=1]");
+        .isEqualTo("CannotRollBack(head: 1, lastValidNumber: 1)");
     assertThat(l1.refusal(publisher, settlement, input).text())
-        .isEqualTo("NotSettlementAuthority[caller=" + publisher + "]");
+        .isEqualTo("NotSettlementAuthority(caller: " + publisher + ")");
   }
 
   @Test

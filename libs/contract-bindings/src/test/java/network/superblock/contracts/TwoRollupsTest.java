@@ -118,7 +118,7 @@ class TwoRollupsTest {
     var mint = Abi.selector("mint(address,uint256)").concat(Abi.encode(alice, SUPPLY));
 
     assertThat(a.refusal(alice, contracts.token(), mint).text())
-        .isEqualTo("NotBridge[caller=" + alice + "]");
+        .isEqualTo("NotBridge(caller: " + alice + ")");
   }
 
   private Leg send(TestChain from, Address sender, TestChain to, Address receiver, long amount) {

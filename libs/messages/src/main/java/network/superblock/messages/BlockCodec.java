@@ -11,6 +11,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.BlockEvidence.StorageProof;
 import network.superblock.protocol.message.BlockRequest;
@@ -143,8 +144,8 @@ final class BlockCodec {
           out.getRejectedBuilder()
               .setBlockNumber(rejected.block().number().value())
               .setBlockHash(write(rejected.block().hash()))
-              .setReason(Scalars.detail(rejected.reason()))
-              .setDetail(Scalars.detail(rejected.detail()));
+              .setReason(UntrustedText.clean(rejected.reason()))
+              .setDetail(UntrustedText.clean(rejected.detail()));
     }
     return out.build();
   }

@@ -7,9 +7,17 @@ import static network.superblock.messages.Scalars.require;
 import static network.superblock.messages.Scalars.write;
 import static network.superblock.messages.Scalars.writeChains;
 
+import com.google.protobuf.ByteString;
+import java.math.BigInteger;
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.messages.v1.RollupV1;
+import network.superblock.protocol.UntrustedText;
+import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.VoteRefusal.LegTransaction;
 
 /** Converts the reasons for votes against an xT and for aborts. */
 final class ReasonCodec {
@@ -17,15 +25,73 @@ final class ReasonCodec {
   private ReasonCodec() {}
 
   static RollupV1.VoteRefusal toWire(VoteRefusal refusal) {
-    return RollupV1.VoteRefusal.newBuilder()
-        .setCause(toWire(refusal.cause()))
-        .setDetail(Scalars.detail(refusal.detail()))
-        .build();
+    var out =
+        RollupV1.VoteRefusal.newBuilder()
+            .setCause(toWire(refusal.cause()))
+            .setDetail(refusal.detail())
+            .setRevertData(write(refusal.revertData()))
+            .setMissingTip(toWire(refusal.missingTip()));
+    refusal.transaction().map(ReasonCodec::toWire).ifPresent(out::setTransaction);
+    refusal.missingMessage().map(ReasonCodec::toWire).ifPresent(out::setMissingMessage);
+    return out.build();
   }
 
   static VoteRefusal fromWire(boolean present, RollupV1.VoteRefusal in) {
     require(present, "reason", "is missing");
-    return new VoteRefusal(fromWire(in.getCause()), Scalars.text(in.getDetailBytes(), "detail"));
+    return new VoteRefusal(
+        fromWire(in.getCause()),
+        Scalars.text(in.getDetailBytes(), "detail"),
+        in.hasTransaction() ? Optional.of(fromWire(in.getTransaction())) : Optional.empty(),
+        bounded(in.getRevertData(), VoteRefusal.MAX_REVERT_DATA, "revert_data"),
+        in.hasMissingMessage() ? Optional.of(fromWire(in.getMissingMessage())) : Optional.empty(),
+        missingTip(in.getMissingTip()));
+  }
+
+  private static RollupV1.VoteRefusal.LegTransaction toWire(LegTransaction transaction) {
+    return RollupV1.VoteRefusal.LegTransaction.newBuilder()
+        .setIndex(transaction.index())
+        .setHash(write(transaction.hash()))
+        .build();
+  }
+
+  private static LegTransaction fromWire(RollupV1.VoteRefusal.LegTransaction in) {
+    return new LegTransaction(in.getIndex(), hash(in.getHash(), "hash"));
+  }
+
+  private static RollupV1.VoteRefusal.MissingMessage toWire(MailboxHeader header) {
+    return RollupV1.VoteRefusal.MissingMessage.newBuilder()
+        .setSourceChain(write(header.source()))
+        .setDestinationChain(write(header.destination()))
+        .setSender(write(header.sender()))
+        .setReceiver(write(header.receiver()))
+        .setSessionId(write(header.session()))
+        .setLabel(write(header.label()))
+        .build();
+  }
+
+  private static MailboxHeader fromWire(RollupV1.VoteRefusal.MissingMessage in) {
+    return new MailboxHeader(
+        chainId(in.getSourceChain(), "source_chain"),
+        chainId(in.getDestinationChain(), "destination_chain"),
+        Scalars.address(in.getSender(), "sender"),
+        Scalars.address(in.getReceiver(), "receiver"),
+        hash(in.getSessionId(), "session_id"),
+        bounded(in.getLabel(), VoteRefusal.MAX_LABEL, "label"));
+  }
+
+  private static ByteString toWire(Wei amount) {
+    var signed = amount.amount().toByteArray();
+    return ByteString.copyFrom(signed).substring(signed[0] == 0 ? 1 : 0);
+  }
+
+  private static Wei missingTip(ByteString in) {
+    require(in.isEmpty() || in.byteAt(0) != 0, "missing_tip", "has a leading zero");
+    return new Wei(new BigInteger(1, bounded(in, 32, "missing_tip").toArray()));
+  }
+
+  private static Bytes bounded(ByteString value, int max, String field) {
+    require(value.size() <= max, field, "is longer than " + max + " bytes");
+    return Scalars.bytes(value);
   }
 
   private static RollupV1.VoteRefusal.Cause toWire(VoteRefusal.Cause cause) {
@@ -55,7 +121,7 @@ final class ReasonCodec {
           out.getCandidateRejectedBuilder()
               .setChainId(write(chain))
               .setCandidate(write(candidate))
-              .setFault(Scalars.detail(fault));
+              .setFault(UntrustedText.clean(fault));
     }
     return out.build();
   }

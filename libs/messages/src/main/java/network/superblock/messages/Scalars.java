@@ -1,7 +1,5 @@
 package network.superblock.messages;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnsafeByteOperations;
@@ -22,6 +20,7 @@ import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
@@ -35,9 +34,6 @@ final class Scalars {
   static final int MAX_CHAINS = 4096;
 
   static final int MAX_XTS = 1 << 17;
-
-  /** Limits a reason's text in UTF-8 bytes, because a message may hold many of them. */
-  static final int MAX_DETAIL = 256;
 
   private Scalars() {}
 
@@ -183,23 +179,12 @@ final class Scalars {
     return Instant.ofEpochSecond(value.getSeconds(), value.getNanos());
   }
 
-  /** Truncates a long text, so that it cannot make its message invalid. */
-  static String detail(String text) {
-    var utf8 = text.getBytes(UTF_8);
-    if (utf8.length <= MAX_DETAIL) {
-      return new String(utf8, UTF_8);
-    }
-    var end = MAX_DETAIL;
-    while ((utf8[end] & 0xc0) == 0x80) {
-      end--;
-    }
-    return new String(utf8, 0, end, UTF_8);
-  }
-
+  /** Reads a text for people. Its sender may be hostile, and readers log it. */
   static String text(ByteString value, String field) {
-    require(value.size() <= MAX_DETAIL, field, "is longer than " + MAX_DETAIL + " bytes");
+    var max = UntrustedText.MAX_BYTES;
+    require(value.size() <= max, field, "is longer than " + max + " bytes");
     require(value.isValidUtf8(), field, "is not UTF-8");
-    return value.toStringUtf8();
+    return UntrustedText.clean(value.toStringUtf8());
   }
 
   /** Reads a list into a map, and refuses duplicate keys. */

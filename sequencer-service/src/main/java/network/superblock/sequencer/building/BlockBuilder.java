@@ -83,7 +83,7 @@ public final class BlockBuilder {
       return new Failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       log.error("{} failed", order.getClass().getSimpleName(), e);
-      return new Failed(e.toString());
+      return new Failed("an internal error; see the sequencer's log");
     }
   }
 

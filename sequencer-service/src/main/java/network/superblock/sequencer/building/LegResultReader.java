@@ -39,7 +39,7 @@ final class LegResultReader {
 
   private SimulationResult of(TopXt xt, int begin, List<CallFrame> traces, List<Receipt> receipts) {
     if (!receipts.get(begin).succeeded()) {
-      return failed("the mailbox did not open: " + reason(traces.get(begin)));
+      return new Failed(refusal(VoteRefusal.Cause.MAILBOX_FAILED, traces.get(begin)));
     }
     var end = begin + 1 + xt.leg().transactions().size();
     for (var i = begin + 1; i < end; i++) {
@@ -48,7 +48,10 @@ final class LegResultReader {
       }
       var missing = mailbox.missingReadOf(traces.get(i));
       if (missing.isEmpty()) {
-        return failed(reason(traces.get(i)));
+        var index = i - begin - 1;
+        return new Failed(
+            refusal(VoteRefusal.Cause.EXECUTION_FAILED, traces.get(i))
+                .withTransaction(index, xt.leg().transactions().get(index)));
       }
       var written = writes(receipts.subList(begin, end));
       written.addAll(missing.get().writesBefore());
@@ -83,11 +86,10 @@ final class LegResultReader {
     return index == 0 ? 0 : receipts.get(index - 1).cumulativeGasUsed();
   }
 
-  private static SimulationResult failed(String detail) {
-    return new Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, detail));
-  }
-
-  private static String reason(CallFrame transaction) {
-    return transaction.failure().orElse("failed") + ": " + Revert.of(transaction.output());
+  /** A transaction that ran out of gas returns no data, so only the client can say why. */
+  private static VoteRefusal refusal(VoteRefusal.Cause cause, CallFrame transaction) {
+    var output = transaction.output();
+    var words = output.isEmpty() ? transaction.failure().orElse("") : Revert.of(output).text();
+    return new VoteRefusal(cause, words).withRevertData(output);
   }
 }

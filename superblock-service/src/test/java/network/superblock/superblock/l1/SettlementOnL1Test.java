@@ -178,7 +178,7 @@ class SettlementOnL1Test {
             GasAnswer.Reverts.class,
             reverts ->
                 assertThat(reverts.reason().text())
-                    .isEqualTo("NumberNotNext[expected=1, offered=2]"));
+                    .isEqualTo("NumberNotNext(expected: 1, offered: 2)"));
   }
 
   @Test

@@ -107,9 +107,7 @@ final class XtSimulationStateMachine {
       switch (state) {
         case Refused(_, var refusal) -> refusals.put(chain, refusal);
         case AwaitingMessage waiting ->
-            refusals.put(
-                chain,
-                new VoteRefusal(VoteRefusal.Cause.MESSAGE_MISSING, waiting.missing().toString()));
+            refusals.put(chain, VoteRefusal.waitingFor(waiting.missing()));
         case Executing _, Executed _ -> {}
       }
     });

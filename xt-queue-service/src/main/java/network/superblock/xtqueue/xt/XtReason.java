@@ -1,13 +1,20 @@
 package network.superblock.xtqueue.xt;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.VoteRefusal.LegTransaction;
 import network.superblock.protocol.queue.XtEvent;
 import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.http.ProtocolJson;
@@ -17,17 +24,27 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Why an xT was aborted or queued again, as users and the store see it.
  *
+ * @param summary the whole reason in one sentence, for people
  * @param chains the rollups that it is about: those that voted against it, disagreed or were silent
  * @param cause of a vote against it
  * @param detail the voter's own words, or the rule that a candidate block breaks
+ * @param transaction the transaction of that rollup's leg that caused the vote
+ * @param revertData the start of what that transaction reverted with
+ * @param missingMessage the message that the leg asked for and did not get
+ * @param missingTip how many more wei the leg must pay in tips, in total
  * @param blamed only if its bundle was put off: whether this xT caused that
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record XtReason(
     Kind kind,
+    String summary,
     List<ChainId> chains,
     VoteRefusal.@Nullable Cause cause,
     @Nullable String detail,
+    @Nullable LegTransaction transaction,
+    @Nullable Bytes revertData,
+    @Nullable MailboxHeader missingMessage,
+    @Nullable Wei missingTip,
     @Nullable Boolean blamed) {
 
   private static final JsonMapper JSON = JsonMapper.builder().addModule(new ProtocolJson()).build();
@@ -49,17 +66,16 @@ public record XtReason(
   }
 
   public static XtReason of(AbortReason reason) {
+    var words = ReasonText.of(reason);
     return switch (reason) {
-      case AbortReason.VotedDown v ->
-          new XtReason(
-              Kind.VOTED_DOWN, List.of(v.chain()), v.refusal().cause(), v.refusal().detail(), null);
+      case AbortReason.VotedDown v -> votedDown(words, v.chain(), v.refusal());
       case AbortReason.MailboxMismatch m ->
-          new XtReason(Kind.MAILBOX_MISMATCH, List.of(m.one(), m.other()), null, null, null);
-      case AbortReason.TimedOut t -> about(Kind.TIMEOUT, t.silent());
-      case AbortReason.CutOff _ -> about(Kind.CUTOVER, List.of());
-      case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, List.of());
+          about(Kind.MAILBOX_MISMATCH, words, List.of(m.one(), m.other()), null);
+      case AbortReason.TimedOut t -> about(Kind.TIMEOUT, words, t.silent(), null);
+      case AbortReason.CutOff _ -> about(Kind.CUTOVER, words, List.of(), null);
+      case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, words, List.of(), null);
       case AbortReason.CandidateRejected r ->
-          new XtReason(Kind.CANDIDATE_REJECTED, List.of(r.chain()), null, r.fault(), null);
+          about(Kind.CANDIDATE_REJECTED, words, List.of(r.chain()), r.fault());
     };
   }
 
@@ -74,13 +90,19 @@ public record XtReason(
       return Optional.of(of(reason));
     }
     if (event instanceof XtEvent.RolledBackTo) {
-      return Optional.of(about(Kind.ROLLED_BACK, List.of()));
+      return Optional.of(
+          about(Kind.ROLLED_BACK, "its superblock was rolled back on L1", List.of(), null));
     }
     return Optional.empty();
   }
 
+  /** A vote on a bundle may describe another user's xT, so only the cause is kept. */
   private XtReason inBundle(boolean isBlamed) {
-    return new XtReason(kind, chains, cause, detail, isBlamed);
+    var words =
+        isBlamed
+            ? "It kept its bundle from committing, and will run again."
+            : "Its bundle did not commit, and it will run again.";
+    return new XtReason(kind, words, chains, cause, null, null, null, null, null, isBlamed);
   }
 
   /**
@@ -97,7 +119,7 @@ public record XtReason(
     };
   }
 
-  /** Tables hold it as text, because {@code jsonb} refuses a detail with a zero character. */
+  /** Tables hold it as text, because no query looks inside it. */
   public String toJson() {
     return JSON.writeValueAsString(this);
   }
@@ -110,10 +132,38 @@ public record XtReason(
     if (cause == null) {
       throw new IllegalStateException("a vote against an xT has a cause");
     }
-    return new VoteRefusal(cause, detail == null ? "" : detail);
+    return new VoteRefusal(
+        cause,
+        requireNonNullElse(detail, ""),
+        Optional.ofNullable(transaction),
+        requireNonNullElse(revertData, Bytes.EMPTY),
+        Optional.ofNullable(missingMessage),
+        requireNonNullElse(missingTip, Wei.ZERO));
   }
 
-  private static XtReason about(Kind kind, Collection<ChainId> chains) {
-    return new XtReason(kind, List.copyOf(chains), null, null, null);
+  private static XtReason votedDown(String words, ChainId chain, VoteRefusal refusal) {
+    return new XtReason(
+        Kind.VOTED_DOWN,
+        sentence(words),
+        List.of(chain),
+        refusal.cause(),
+        refusal.detail(),
+        refusal.transaction().orElse(null),
+        refusal.revertData().isEmpty() ? null : refusal.revertData(),
+        refusal.missingMessage().orElse(null),
+        refusal.missingTip().equals(Wei.ZERO) ? null : refusal.missingTip(),
+        null);
+  }
+
+  private static XtReason about(
+      Kind kind, String words, Collection<ChainId> chains, @Nullable String detail) {
+    return new XtReason(
+        kind, sentence(words), List.copyOf(chains), null, detail, null, null, null, null, null);
+  }
+
+  private static String sentence(String words) {
+    return Character.toUpperCase(words.charAt(0))
+        + words.substring(1)
+        + (words.endsWith(".") ? "" : ".");
   }
 }

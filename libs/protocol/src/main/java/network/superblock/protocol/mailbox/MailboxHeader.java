@@ -5,6 +5,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.UntrustedText;
 
 /**
  * The six fields that name a mailbox message. Messages are matched by all of them, never by the
@@ -31,6 +32,16 @@ public record MailboxHeader(
           .thenComparing(MailboxHeader::receiver)
           .thenComparing(MailboxHeader::session)
           .thenComparing(MailboxHeader::label);
+
+  public MailboxHeader withLabel(Bytes other) {
+    return new MailboxHeader(source, destination, sender, receiver, session, other);
+  }
+
+  /** Names the message in a few words, to stand in a sentence. */
+  public String text() {
+    return "the message %s from chain %s to chain %s"
+        .formatted(UntrustedText.wordOrHex(label), source, destination);
+  }
 
   @Override
   public int compareTo(MailboxHeader other) {

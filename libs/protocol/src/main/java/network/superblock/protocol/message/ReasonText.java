@@ -2,31 +2,55 @@ package network.superblock.protocol.message;
 
 import static java.util.stream.Collectors.joining;
 
+import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.message.Decision.AbortReason;
 
-/** Describes abort reasons in words. */
+/** Describes reasons in words, for every place that shows one to a person. */
 public final class ReasonText {
 
   private ReasonText() {}
 
+  /** Returns a clause that begins in lower case, so that it can follow a colon. */
   public static String of(AbortReason reason) {
     return switch (reason) {
       case AbortReason.VotedDown v ->
-          "chain " + v.chain() + " voted against it: " + v.refusal().cause() + detail(v);
+          "chain " + v.chain() + " voted against it because " + of(v.refusal());
       case AbortReason.MailboxMismatch m ->
-          "mailbox_mismatch between chains " + m.one() + " and " + m.other();
+          "chains %s and %s did not read exactly what the other wrote, in the same order"
+              .formatted(m.one(), m.other());
       case AbortReason.CandidateRejected r ->
-          "the candidate block of chain " + r.chain() + " is not valid: " + r.fault();
+          "the candidate block of chain %s is not valid: %s"
+              .formatted(r.chain(), UntrustedText.clean(r.fault()));
       case AbortReason.TimedOut t ->
-          "timeout, no counted vote from "
-              + t.silent().stream().map(Object::toString).collect(joining(", "));
+          "the time ran out without a counted vote from "
+              + t.silent().stream().map(chain -> "chain " + chain).collect(joining(", "));
       case AbortReason.CutOff _ -> "the slot was sealed";
       case AbortReason.LeaderChanged _ -> "the publisher's leader changed";
     };
   }
 
-  private static String detail(AbortReason.VotedDown votedDown) {
-    var detail = votedDown.refusal().detail();
-    return detail.isEmpty() ? "" : " (" + detail + ")";
+  /** Returns a clause that can follow "because". */
+  public static String of(VoteRefusal refusal) {
+    var transaction =
+        refusal.transaction().map(it -> "transaction " + it.index()).orElse("a transaction");
+    var cause =
+        switch (refusal.cause()) {
+          case EXECUTION_FAILED -> transaction + " failed";
+          case INVALID_TRANSACTION -> transaction + " is not valid";
+          case WRITE_TO_NON_PARTICIPANT -> "the leg writes to a chain that takes no part";
+          case LABEL_NOT_UTF8 -> "a message's label is not UTF-8";
+          case MESSAGE_MISSING -> "a message did not come";
+          case BLOCK_FULL -> "the block is full";
+          case RECOVERING -> "the sequencer has not caught up";
+          case NODE_UNAVAILABLE -> "the execution client is not available";
+          case HEAD_MOVED -> "the state changed while the leg ran";
+          case NONCE_TOO_HIGH -> "the nonce of " + transaction + " is too high";
+          case OVER_BUDGET -> "the leg exceeds a limit";
+          case TIPS_TOO_LOW -> "the tips are " + refusal.missingTip() + " wei too low";
+          case BAD_BINDING -> transaction + " is not bound to this xT";
+          case DEADLINE_PASSED -> "the deadline has passed";
+          case MAILBOX_FAILED -> "the rollup's mailbox does not work";
+        };
+    return refusal.detail().isEmpty() ? cause : cause + ": " + refusal.detail();
   }
 }

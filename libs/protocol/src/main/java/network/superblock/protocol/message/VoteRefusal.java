@@ -1,11 +1,34 @@
 package network.superblock.protocol.message;
 
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.UntrustedText;
+import network.superblock.protocol.mailbox.MailboxHeader;
+
 /**
- * Why a sequencer votes against an xT.
+ * Why a sequencer votes against an xT. Users and other rollups choose most of its content, so the
+ * constructor cuts every field to a fixed size. See docs/protocol.md, "Reasons".
  *
- * @param detail for people: a revert reason, a transaction's hash; may be empty
+ * @param detail for people, in words; may be empty. See {@link UntrustedText} for its limits
+ * @param transaction the transaction that caused the refusal, if one did
+ * @param revertData the first {@link #MAX_REVERT_DATA} bytes that the transaction reverted with
+ * @param missingMessage the message that the leg asked for and did not get, with the first {@link
+ *     #MAX_LABEL} bytes of its label
+ * @param missingTip how much more the leg must pay in tips, in total; zero for other causes
  */
-public record VoteRefusal(Cause cause, String detail) {
+public record VoteRefusal(
+    Cause cause,
+    String detail,
+    Optional<LegTransaction> transaction,
+    Bytes revertData,
+    Optional<MailboxHeader> missingMessage,
+    Wei missingTip) {
+
+  public static final int MAX_REVERT_DATA = 1024;
+  public static final int MAX_LABEL = 256;
 
   public enum Cause {
     /** A transaction reverted or ran out of gas. */
@@ -27,15 +50,99 @@ public record VoteRefusal(Cause cause, String detail) {
     /** A new head, or an earlier xT of its bundle, changes a message that the xT has sent. */
     HEAD_MOVED,
     /** An earlier transaction of the same account must come first. */
-    NONCE_TOO_HIGH
+    NONCE_TOO_HIGH,
+    /** The leg needs more gas, steps, bytes or messages than a leg may have. */
+    OVER_BUDGET,
+    /** The leg's tips do not cover what the coordinator pays for {@code begin} and {@code end}. */
+    TIPS_TOO_LOW,
+    /** A transaction lacks the xT's binding entry, or carries a wrong one. */
+    BAD_BINDING,
+    /** The next block would come after the deadline that the transactions carry. */
+    DEADLINE_PASSED,
+    /** The coordinator's {@code begin} or {@code end} failed, which is the rollup's fault. */
+    MAILBOX_FAILED
+  }
+
+  /**
+   * A transaction of the refusing rollup's leg.
+   *
+   * @param index its place in the leg, from 0
+   */
+  public record LegTransaction(int index, Hash32 hash) {
+    public LegTransaction {
+      if (index < 0) {
+        throw new IllegalArgumentException("a transaction's index must not be negative");
+      }
+    }
+  }
+
+  public VoteRefusal {
+    detail = UntrustedText.clean(detail);
+    revertData = cut(revertData, MAX_REVERT_DATA);
+    missingMessage = missingMessage.map(it -> it.withLabel(cut(it.label(), MAX_LABEL)));
+    if (missingTip.amount().bitLength() > 256) {
+      throw new IllegalArgumentException("the missing tip exceeds 256 bits");
+    }
+  }
+
+  /** Makes a refusal that has only words. The {@code with} methods add the other fields. */
+  public VoteRefusal(Cause cause, String detail) {
+    this(cause, detail, Optional.empty(), Bytes.EMPTY, Optional.empty(), Wei.ZERO);
+  }
+
+  /**
+   * Names the transaction that caused the refusal.
+   *
+   * @param index its place in the leg, from 0
+   * @param raw the signed transaction, encoded as in EIP-2718
+   */
+  public VoteRefusal withTransaction(int index, Bytes raw) {
+    var named = Optional.of(new LegTransaction(index, Keccak256.hash(raw)));
+    return new VoteRefusal(cause, detail, named, revertData, missingMessage, missingTip);
+  }
+
+  public VoteRefusal withRevertData(Bytes data) {
+    return new VoteRefusal(cause, detail, transaction, data, missingMessage, missingTip);
+  }
+
+  public VoteRefusal withMissingMessage(MailboxHeader header) {
+    return new VoteRefusal(cause, detail, transaction, revertData, Optional.of(header), missingTip);
+  }
+
+  public VoteRefusal withMissingTip(Wei amount) {
+    return new VoteRefusal(cause, detail, transaction, revertData, missingMessage, amount);
+  }
+
+  /** Makes the refusal of a leg that waits for a message in vain. */
+  public static VoteRefusal waitingFor(MailboxHeader header) {
+    return new VoteRefusal(Cause.MESSAGE_MISSING, "it waits for " + header.text())
+        .withMissingMessage(header);
   }
 
   /** Says whether the xT may run again, because it did not cause the refusal. */
   public boolean isForNow() {
     return switch (cause) {
-      case EXECUTION_FAILED, INVALID_TRANSACTION, WRITE_TO_NON_PARTICIPANT, LABEL_NOT_UTF8 -> false;
-      case MESSAGE_MISSING, BLOCK_FULL, RECOVERING, NODE_UNAVAILABLE, HEAD_MOVED, NONCE_TOO_HIGH ->
+      case EXECUTION_FAILED,
+          INVALID_TRANSACTION,
+          WRITE_TO_NON_PARTICIPANT,
+          LABEL_NOT_UTF8,
+          OVER_BUDGET,
+          TIPS_TOO_LOW,
+          BAD_BINDING,
+          DEADLINE_PASSED ->
+          false;
+      case MESSAGE_MISSING,
+          BLOCK_FULL,
+          RECOVERING,
+          NODE_UNAVAILABLE,
+          HEAD_MOVED,
+          NONCE_TOO_HIGH,
+          MAILBOX_FAILED ->
           true;
     };
+  }
+
+  private static Bytes cut(Bytes bytes, int size) {
+    return bytes.size() <= size ? bytes : bytes.slice(0, size);
   }
 }

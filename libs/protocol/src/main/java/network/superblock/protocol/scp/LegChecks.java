@@ -48,10 +48,10 @@ final class LegChecks {
   private static Optional<VoteRefusal> toWrite(Executing s, MailboxMessage message) {
     var header = message.header();
     if (!s.leg().peers().contains(header.destination())) {
-      return refusal(WRITE_TO_NON_PARTICIPANT, "chain " + header.destination());
+      return refusal(WRITE_TO_NON_PARTICIPANT, "it writes " + header.text());
     }
     if (!isUtf8(header.label())) {
-      return refusal(LABEL_NOT_UTF8, header.label());
+      return refusal(LABEL_NOT_UTF8, "it writes " + header.text());
     }
     if (message.data().size() + header.label().size() > LARGEST_MESSAGE) {
       return refusal(EXECUTION_FAILED, "a message of more than " + LARGEST_MESSAGE + " bytes");
@@ -59,7 +59,7 @@ final class LegChecks {
     return s.exchange()
         .sentUnder(header)
         .filter(sent -> !sent.equals(message))
-        .flatMap(_ -> refusal(HEAD_MOVED, "it was sent with other data: " + header));
+        .flatMap(_ -> refusal(HEAD_MOVED, header.text() + " was sent with other data"));
   }
 
   /** Refuses a leg that no longer writes a message that was sent: a peer may have consumed it. */
@@ -68,7 +68,7 @@ final class LegChecks {
     return exchange.sent().stream()
         .filter(sent -> !written.contains(sent))
         .findFirst()
-        .flatMap(sent -> refusal(HEAD_MOVED, "sent and not written any more: " + sent.header()));
+        .flatMap(sent -> refusal(HEAD_MOVED, "it no longer writes " + sent.header().text()));
   }
 
   /**
@@ -79,12 +79,12 @@ final class LegChecks {
       LegMessages exchange, List<MailboxMessage> consumed) {
     for (var message : consumed) {
       if (!exchange.delivered().contains(message)) {
-        return refusal(EXECUTION_FAILED, "not delivered for it: " + message.header());
+        return refusal(EXECUTION_FAILED, message.header().text() + " was not delivered for it");
       }
     }
     for (var message : exchange.delivered()) {
       if (!consumed.contains(message)) {
-        return refusal(HEAD_MOVED, "asked for and not read any more: " + message.header());
+        return refusal(HEAD_MOVED, "it no longer reads " + message.header().text());
       }
     }
     return Optional.empty();
@@ -99,14 +99,14 @@ final class LegChecks {
 
   private static Optional<VoteRefusal> toMiss(Executing s, MailboxHeader header) {
     if (!s.leg().expects(header)) {
-      return refusal(EXECUTION_FAILED, "not of a participant: " + header);
+      return miss(EXECUTION_FAILED, header, ", which no other participant can send");
     }
     if (!isUtf8(header.label())) {
-      return refusal(LABEL_NOT_UTF8, header.label());
+      return miss(LABEL_NOT_UTF8, header, "");
     }
     // Refuse a miss of a delivered message, or a contract could fake misses and run for ever.
     return s.exchange().hasDelivered(header)
-        ? refusal(EXECUTION_FAILED, "although it was delivered: " + header)
+        ? miss(EXECUTION_FAILED, header, " although that was delivered")
         : Optional.empty();
   }
 
@@ -119,7 +119,13 @@ final class LegChecks {
     }
   }
 
-  private static Optional<VoteRefusal> refusal(VoteRefusal.Cause cause, Object detail) {
-    return Optional.of(new VoteRefusal(cause, detail.toString()));
+  private static Optional<VoteRefusal> refusal(VoteRefusal.Cause cause, String detail) {
+    return Optional.of(new VoteRefusal(cause, detail));
+  }
+
+  private static Optional<VoteRefusal> miss(
+      VoteRefusal.Cause cause, MailboxHeader header, String remark) {
+    return refusal(cause, "it asks for " + header.text() + remark)
+        .map(refusal -> refusal.withMissingMessage(header));
   }
 }

@@ -3,6 +3,7 @@ package network.superblock.service.http;
 import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
+import java.math.BigInteger;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
@@ -11,6 +12,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
@@ -30,6 +32,8 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 /** Writes the protocol's byte strings as 0x-hex and its numbers as numbers, and tells OpenAPI. */
 public final class ProtocolJson extends SimpleModule {
 
+  private static final String AMOUNT = "[0-9]{1,78}";
+
   public ProtocolJson() {
     super("protocol");
     hex(Bytes.class, "([0-9a-fA-F]{2})*", Bytes::fromHex);
@@ -42,6 +46,10 @@ public final class ProtocolJson extends SimpleModule {
     number(SuperblockNumber.class, SuperblockNumber::value, SuperblockNumber::new);
     number(SequenceNumber.class, SequenceNumber::value, SequenceNumber::new);
     number(Term.class, Term::value, Term::new);
+    // JavaScript's numbers cannot hold every amount, so an amount is a string.
+    describe(Wei.class, new StringSchema().pattern("^" + AMOUNT + "$"));
+    addSerializer(Wei.class, ToStringSerializer.instance);
+    readWith(Wei.class, ProtocolJson::readAmount);
   }
 
   private <T> void hex(Class<T> type, String digits, Function<String, T> parse) {
@@ -92,6 +100,13 @@ public final class ProtocolJson extends SimpleModule {
       throw new IllegalArgumentException("hex must start with 0x");
     }
     return text;
+  }
+
+  private static Wei readAmount(JsonParser in) {
+    if (in.currentToken() != JsonToken.VALUE_STRING || !in.getString().matches(AMOUNT)) {
+      throw new IllegalArgumentException("must be decimal digits in a string");
+    }
+    return new Wei(new BigInteger(in.getString()));
   }
 
   private static long readLong(JsonParser in) {

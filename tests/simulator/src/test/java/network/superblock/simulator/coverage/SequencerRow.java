@@ -138,6 +138,9 @@ public enum SequencerRow {
       case NODE_UNAVAILABLE -> List.of(Q4_NODE_UNAVAILABLE);
       case HEAD_MOVED -> List.of(Q4_HEAD_MOVED);
       case MESSAGE_MISSING, BLOCK_FULL, NONCE_TOO_HIGH -> List.of();
+      case OVER_BUDGET -> List.of();
+      case BAD_BINDING, DEADLINE_PASSED -> List.of();
+      case TIPS_TOO_LOW, MAILBOX_FAILED -> List.of();
     };
   }
 }

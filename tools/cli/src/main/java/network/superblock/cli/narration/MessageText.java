@@ -126,8 +126,7 @@ public final class MessageText {
     var ballot =
         switch (vote.ballot()) {
           case Vote.Ballot.Commit _ -> "for";
-          case Vote.Ballot.Abort abort ->
-              "against: " + abort.refusal().cause() + " " + abort.refusal().detail();
+          case Vote.Ballot.Abort abort -> "against: " + ReasonText.of(abort.refusal());
         };
     return "slot %s   xT %s %s votes %s"
         .formatted(vote.instance().slot(), brief(vote.xt()), vote.from(), ballot.strip());
