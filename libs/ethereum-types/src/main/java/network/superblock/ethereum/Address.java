@@ -3,6 +3,8 @@ package network.superblock.ethereum;
 /** A 20-byte Ethereum address. */
 public record Address(Bytes bytes) implements Comparable<Address> {
 
+  public static final Address ZERO = Address.of(new byte[20]);
+
   public Address {
     if (bytes.size() != 20) {
       throw new IllegalArgumentException("an address has 20 bytes, not " + bytes.size());

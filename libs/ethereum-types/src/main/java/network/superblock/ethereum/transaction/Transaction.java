@@ -1,9 +1,12 @@
 package network.superblock.ethereum.transaction;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 
 /**
  * An unsigned transaction.
@@ -13,6 +16,7 @@ import network.superblock.ethereum.Bytes;
  *     EIP-1559
  * @param recipient empty when the transaction creates a contract
  * @param data the call's input, or the new contract's init code
+ * @param authorizations empty unless the type is {@code SET_CODE}
  */
 public record Transaction(
     Type type,
@@ -23,17 +27,38 @@ public record Transaction(
     Optional<Address> recipient,
     Wei value,
     Bytes data,
-    List<AccessListEntry> accessList) {
+    List<AccessListEntry> accessList,
+    List<Authorization> authorizations) {
 
   /** The EIP-2718 kinds that a rollup takes. */
   public enum Type {
     LEGACY,
     ACCESS_LIST,
-    DYNAMIC_FEE
+    DYNAMIC_FEE,
+    /** EIP-7702. */
+    SET_CODE
   }
 
   public Transaction {
     accessList = List.copyOf(accessList);
+    authorizations = List.copyOf(authorizations);
+    if (type != Type.SET_CODE && !authorizations.isEmpty()) {
+      throw new IllegalArgumentException("only an EIP-7702 transaction has authorizations");
+    }
+  }
+
+  /** A transaction without authorizations. */
+  public Transaction(
+      Type type,
+      long nonce,
+      long gasLimit,
+      Wei feeCap,
+      Wei tipCap,
+      Optional<Address> recipient,
+      Wei value,
+      Bytes data,
+      List<AccessListEntry> accessList) {
+    this(type, nonce, gasLimit, feeCap, tipCap, recipient, value, data, accessList, List.of());
   }
 
   /** A plain EIP-1559 call. */
@@ -49,6 +74,16 @@ public record Transaction(
         Wei.ZERO,
         data,
         List.of());
+  }
+
+  public Transaction withAccessList(List<AccessListEntry> entries) {
+    return new Transaction(
+        type, nonce, gasLimit, feeCap, tipCap, recipient, value, data, entries, authorizations);
+  }
+
+  /** Returns the hash that the sender signs to send this transaction on {@code chain}. */
+  public Hash32 signingHash(ChainId chain) {
+    return TransactionFields.signingHash(this, BigInteger.valueOf(chain.value()));
   }
 
   /** The most that the transaction can cost its sender. */

@@ -1,6 +1,7 @@
 package network.superblock.ethereum.transaction;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -15,8 +16,8 @@ import network.superblock.ethereum.transaction.TransactionDecoding.Malformed;
 import network.superblock.ethereum.transaction.TransactionDecoding.WrongChain;
 
 /**
- * Reads signed transactions of one chain: legacy with replay protection, EIP-2930 and EIP-1559.
- * Only the canonical encoding is taken, so that a transaction has one hash.
+ * Reads signed transactions of one chain: legacy with replay protection, EIP-2930, EIP-1559 and
+ * EIP-7702. Only the canonical encoding is taken, so that a transaction has one hash.
  */
 public final class TransactionDecoder {
 
@@ -57,6 +58,7 @@ public final class TransactionDecoder {
       return switch (first) {
         case TransactionFields.ACCESS_LIST -> typed(Transaction.Type.ACCESS_LIST, raw);
         case TransactionFields.DYNAMIC_FEE -> typed(Transaction.Type.DYNAMIC_FEE, raw);
+        case TransactionFields.SET_CODE -> typed(Transaction.Type.SET_CODE, raw);
         default -> malformed("transaction type not supported");
       };
     } catch (MalformedRlpException malformed) {
@@ -75,6 +77,32 @@ public final class TransactionDecoder {
       return index < fields.size() ? fields.string(index).toLong() : 0;
     } catch (MalformedRlpException _) {
       return 0;
+    }
+  }
+
+  /**
+   * Reads only the access list of a transaction of type 0 to 4. A blob transaction may come with
+   * its blobs, as wallets send it (EIP-4844).
+   *
+   * @return empty if the bytes are no such transaction in the canonical encoding
+   */
+  public static Optional<List<AccessListEntry>> accessListOf(Bytes raw) {
+    var first = raw.isEmpty() ? 0 : raw.get(0) & 0xff;
+    if (first >= FIRST_LIST_PREFIX) {
+      return Optional.of(List.of());
+    }
+    if (first < TransactionFields.ACCESS_LIST || first > TransactionFields.SET_CODE) {
+      return Optional.empty();
+    }
+    try {
+      var fields = RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.TRANSACTION).asList();
+      if (first == TransactionFields.BLOB && fields.get(0) instanceof RlpList withoutBlobs) {
+        fields = withoutBlobs;
+      }
+      var index = first == TransactionFields.ACCESS_LIST ? 7 : 8;
+      return Optional.of(TransactionFields.accessList(fields.list(index)));
+    } catch (MalformedRlpException _) {
+      return Optional.empty();
     }
   }
 
@@ -105,6 +133,12 @@ public final class TransactionDecoder {
     var body = TransactionFields.readTyped(type, fields);
     if (!signedFor.equals(chainNumber)) {
       return new WrongChain(signedFor, chain);
+    }
+    if (type == Transaction.Type.SET_CODE && body.recipient().isEmpty()) {
+      return malformed("EIP-7702 transaction cannot be used to create contract");
+    }
+    if (type == Transaction.Type.SET_CODE && body.authorizations().isEmpty()) {
+      return malformed("EIP-7702 transaction with empty auth list");
     }
     var parity = fields.string(unsigned).toUint256();
     if (parity.bitLength() > 1) {

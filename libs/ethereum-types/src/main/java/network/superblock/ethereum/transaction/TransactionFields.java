@@ -13,13 +13,17 @@ import network.superblock.ethereum.rlp.RlpItem;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.Signer;
 
-/** Reads and writes a transaction's RLP fields. See EIP-155, EIP-2930 and EIP-1559. */
+/** Reads and writes a transaction's RLP fields. See EIP-155, EIP-2930, EIP-1559 and EIP-7702. */
 final class TransactionFields {
 
   static final int ACCESS_LIST = 1;
   static final int DYNAMIC_FEE = 2;
+  static final int BLOB = 3;
+  static final int SET_CODE = 4;
 
+  private static final Bytes AUTHORIZATION_PREFIX = Bytes.of((byte) 5);
   private static final int WORD = 32;
   private static final int PARITY_BIT = 255;
 
@@ -31,6 +35,7 @@ final class TransactionFields {
       case LEGACY -> 6;
       case ACCESS_LIST -> 8;
       case DYNAMIC_FEE -> 9;
+      case SET_CODE -> 10;
     };
   }
 
@@ -50,7 +55,7 @@ final class TransactionFields {
 
   static Transaction readTyped(Transaction.Type type, RlpList fields) throws MalformedRlpException {
     // EIP-1559 has two prices where EIP-2930 has one; everything after them is alike.
-    var gas = type == Transaction.Type.DYNAMIC_FEE ? 4 : 3;
+    var gas = hasTip(type) ? 4 : 3;
     return new Transaction(
         type,
         fields.string(1).toLong(),
@@ -60,7 +65,21 @@ final class TransactionFields {
         recipient(fields.string(gas + 1)),
         wei(fields, gas + 2),
         fields.string(gas + 3).value(),
-        accessList(fields.list(gas + 4)));
+        accessList(fields.list(gas + 4)),
+        type == Transaction.Type.SET_CODE ? authorizations(fields.list(gas + 5)) : List.of());
+  }
+
+  private static boolean hasTip(Transaction.Type type) {
+    return type == Transaction.Type.DYNAMIC_FEE || type == Transaction.Type.SET_CODE;
+  }
+
+  static Authorization authorize(BigInteger chain, Address delegate, long nonce, Signer key) {
+    var content = RlpList.of(RlpString.of(chain), RlpString.of(delegate), RlpString.of(nonce));
+    var packed = key.signHashOf(AUTHORIZATION_PREFIX.concat(content.encoded())).bytes();
+    var r = new BigInteger(1, packed.slice(0, WORD).toArray());
+    var s = new BigInteger(1, packed.slice(WORD, 2 * WORD).toArray());
+    var parity = s.testBit(PARITY_BIT) ? 1 : 0;
+    return new Authorization(chain, delegate, nonce, parity, r, s.clearBit(PARITY_BIT));
   }
 
   /** What the sender signs. */
@@ -99,7 +118,7 @@ final class TransactionFields {
       fields.add(RlpString.of(chain));
     }
     fields.add(RlpString.of(body.nonce()));
-    if (body.type() == Transaction.Type.DYNAMIC_FEE) {
+    if (hasTip(body.type())) {
       fields.add(RlpString.of(body.tipCap().amount()));
     }
     fields.add(RlpString.of(body.feeCap().amount()));
@@ -110,7 +129,20 @@ final class TransactionFields {
     if (body.type() != Transaction.Type.LEGACY) {
       fields.add(write(body.accessList()));
     }
+    if (body.type() == Transaction.Type.SET_CODE) {
+      fields.add(RlpList.of(body.authorizations().stream().map(TransactionFields::write).toList()));
+    }
     return fields;
+  }
+
+  private static RlpList write(Authorization authorization) {
+    return RlpList.of(
+        RlpString.of(authorization.chain()),
+        RlpString.of(authorization.delegate()),
+        RlpString.of(authorization.nonce()),
+        RlpString.of(authorization.yParity()),
+        RlpString.of(authorization.r()),
+        RlpString.of(authorization.s()));
   }
 
   private static RlpList write(List<AccessListEntry> accessList) {
@@ -128,6 +160,7 @@ final class TransactionFields {
       case LEGACY -> fields.encoded();
       case ACCESS_LIST -> Bytes.of((byte) ACCESS_LIST).concat(fields.encoded());
       case DYNAMIC_FEE -> Bytes.of((byte) DYNAMIC_FEE).concat(fields.encoded());
+      case SET_CODE -> Bytes.of((byte) SET_CODE).concat(fields.encoded());
     };
   }
 
@@ -139,7 +172,27 @@ final class TransactionFields {
     return field.isEmpty() ? Optional.empty() : Optional.of(field.toAddress());
   }
 
-  private static List<AccessListEntry> accessList(RlpList list) throws MalformedRlpException {
+  private static List<Authorization> authorizations(RlpList list) throws MalformedRlpException {
+    var authorizations = new ArrayList<Authorization>();
+    for (var item : list.items()) {
+      var fields = item.asList().sized(6, 6);
+      var parity = fields.string(3).toLong();
+      if (parity > 0xff) {
+        throw new MalformedRlpException("an authorization's y parity has more than one byte");
+      }
+      authorizations.add(
+          new Authorization(
+              fields.string(0).toUint256(),
+              fields.string(1).toAddress(),
+              fields.string(2).toLong(),
+              parity,
+              fields.string(4).toUint256(),
+              fields.string(5).toUint256()));
+    }
+    return authorizations;
+  }
+
+  static List<AccessListEntry> accessList(RlpList list) throws MalformedRlpException {
     var entries = new ArrayList<AccessListEntry>();
     for (var item : list.items()) {
       var entry = item.asList().sized(2, 2);

@@ -98,14 +98,62 @@ class TransactionDecoderTest {
             21_000,
             Wei.of(5),
             Wei.of(5),
-            Optional.empty(),
+            type == Transaction.Type.SET_CODE ? Optional.of(RECIPIENT) : Optional.empty(),
             Wei.of(1),
             Bytes.fromHex("00"),
-            accessList);
+            accessList,
+            authorizations(type));
 
     var signed = SignedTransaction.sign(body, key, CHAIN);
 
     assertThat(decoder.decode(signed.raw())).isEqualTo(new TransactionDecoding.Decoded(signed));
+  }
+
+  @Test
+  void refusesASetCodeTransactionThatNoClientWouldRun() {
+    var type = Transaction.Type.SET_CODE;
+    var fee = Wei.of(5);
+    var empty =
+        new Transaction(
+            type, 0, 50_000, fee, fee, Optional.of(RECIPIENT), fee, Bytes.EMPTY, List.of());
+    var creation =
+        new Transaction(
+            type,
+            0,
+            50_000,
+            fee,
+            fee,
+            Optional.empty(),
+            fee,
+            Bytes.EMPTY,
+            List.of(),
+            authorizations(type));
+
+    assertThat(refusal(SignedTransaction.sign(empty, key, CHAIN).raw()))
+        .contains("empty auth list");
+    assertThat(refusal(SignedTransaction.sign(creation, key, CHAIN).raw()))
+        .contains("create contract");
+  }
+
+  @Test
+  void readsTheAccessListOfEveryType() throws MalformedRlpException {
+    var entries = List.of(new AccessListEntry(RECIPIENT, List.of(Hash32.ZERO)));
+    var raw = SignedTransaction.sign(call().withAccessList(entries), key, CHAIN).raw();
+    var fields = RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.TRANSACTION).asList();
+    var withBlobs = RlpList.of(fields, RlpList.of(), RlpList.of(), RlpList.of());
+    var blobType = Bytes.of((byte) 3);
+
+    assertThat(TransactionDecoder.accessListOf(raw)).contains(entries);
+    assertThat(TransactionDecoder.accessListOf(blobType.concat(fields.encoded())))
+        .contains(entries);
+    assertThat(TransactionDecoder.accessListOf(blobType.concat(withBlobs.encoded())))
+        .contains(entries);
+    assertThat(SIGNED)
+        .allSatisfy(
+            signed -> assertThat(TransactionDecoder.accessListOf(signed)).contains(List.of()));
+    assertThat(TransactionDecoder.accessListOf(RlpString.of(raw).encoded())).isEmpty();
+    assertThat(TransactionDecoder.accessListOf(raw.concat(blobType))).isEmpty();
+    assertThat(TransactionDecoder.accessListOf(Bytes.EMPTY)).isEmpty();
   }
 
   @Test
@@ -131,7 +179,7 @@ class TransactionDecoderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"03c0", "04c0", "05c0", "00c0", "7fc0"})
+  @ValueSource(strings = {"03c0", "05c0", "00c0", "7fc0"})
   void refusesOtherKinds(String raw) {
     assertThat(refusal(Bytes.fromHex(raw))).isEqualTo("transaction type not supported");
   }
@@ -197,7 +245,7 @@ class TransactionDecoderTest {
       var bytes = new byte[random.nextInt(200)];
       random.nextBytes(bytes);
       if (bytes.length > 1) {
-        bytes[0] = (byte) random.nextInt(4);
+        bytes[0] = (byte) random.nextInt(5);
       }
       assertThat(decoder.decode(Bytes.of(bytes))).isNotNull();
     }
@@ -214,8 +262,15 @@ class TransactionDecoderTest {
             Optional.of(RECIPIENT),
             Wei.of(1),
             Bytes.fromHex("beef"),
-            List.of());
+            List.of(),
+            authorizations(type));
     return SignedTransaction.sign(body, SigningKey.fromHex(SECRET), CHAIN).raw();
+  }
+
+  private static List<Authorization> authorizations(Transaction.Type type) {
+    return type == Transaction.Type.SET_CODE
+        ? List.of(Authorization.sign(CHAIN, RECIPIENT, 3, SigningKey.fromHex(SECRET)))
+        : List.of();
   }
 
   private static Transaction call() {

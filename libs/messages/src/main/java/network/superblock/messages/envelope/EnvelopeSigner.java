@@ -14,6 +14,7 @@ import network.superblock.messages.RecordKey;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.SignedRecord.Header;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 

@@ -10,6 +10,7 @@ import network.superblock.messages.RecordKey;
 import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
+import network.superblock.protocol.NetworkId;
 
 /**
  * Verifies a record. It checks the signature before it parses the value. It is safe for many

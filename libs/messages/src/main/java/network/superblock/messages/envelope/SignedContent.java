@@ -10,6 +10,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.messages.MessageType;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;
 
 /** Everything that a signature covers. */

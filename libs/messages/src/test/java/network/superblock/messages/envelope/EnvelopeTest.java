@@ -29,6 +29,7 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
 import network.superblock.messages.envelope.Verification.Verified;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import org.junit.jupiter.api.Test;

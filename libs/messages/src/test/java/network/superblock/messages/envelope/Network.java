@@ -15,6 +15,7 @@ import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.Verification.Fault;
 import network.superblock.messages.envelope.Verification.Refused;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 

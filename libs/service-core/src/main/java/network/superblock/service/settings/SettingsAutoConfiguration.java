@@ -3,7 +3,7 @@ package network.superblock.service.settings;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.messages.Sender;
 import network.superblock.messages.envelope.EnvelopeSigner;
-import network.superblock.messages.envelope.NetworkId;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.SlotSchedule;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

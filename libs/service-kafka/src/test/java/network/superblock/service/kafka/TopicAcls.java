@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import network.superblock.messages.Role;
 import network.superblock.messages.Topic;
-import network.superblock.messages.envelope.NetworkId;
+import network.superblock.protocol.NetworkId;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;

@@ -1,8 +1,8 @@
-package network.superblock.messages.envelope;
+package network.superblock.protocol;
 
 import java.util.regex.Pattern;
 
-/** A network's name; it keeps one network's records out of another. */
+/** A network's name; it keeps one network's records and xTs out of another. */
 public record NetworkId(String value) {
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,63}");

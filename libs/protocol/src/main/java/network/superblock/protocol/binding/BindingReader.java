@@ -1,0 +1,131 @@
+package network.superblock.protocol.binding;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.AccessListEntry;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
+import network.superblock.ethereum.transaction.TransactionDecoding.Malformed;
+import network.superblock.ethereum.transaction.TransactionDecoding.WrongChain;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.BindingCheck.Bound;
+import network.superblock.protocol.binding.BindingCheck.BoundLeg;
+import network.superblock.protocol.binding.BindingCheck.Fault;
+import network.superblock.protocol.binding.BindingCheck.Refused;
+import network.superblock.protocol.message.XtRequest;
+
+/**
+ * Reads the binding out of a signed xT. It finds each entry by its place, the end of the access
+ * list, because a sequencer does not know the addresses of the other rollups' mailboxes.
+ */
+final class BindingReader {
+
+  private static final BigInteger LAST_DEADLINE =
+      BigInteger.valueOf(XtBinding.LAST_DEADLINE.getEpochSecond());
+
+  private BindingReader() {}
+
+  static BindingCheck read(NetworkId network, XtRequest xt) {
+    var legs = new ArrayList<BoundLeg>();
+    for (var leg : xt.transactions()) {
+      var chain = leg.chain();
+      var decoder = new TransactionDecoder(chain);
+      var decoded = new ArrayList<SignedTransaction>();
+      for (var raw : leg.transactions()) {
+        var index = decoded.size();
+        switch (decoder.decode(raw)) {
+          case Decoded(var signed) -> decoded.add(signed);
+          case WrongChain wrong -> {
+            var text = " is signed for chain " + wrong.signedFor();
+            return refused(Fault.WRONG_CHAIN, chain, index, text);
+          }
+          case Malformed(var message) -> {
+            return refused(Fault.MALFORMED, chain, index, ": " + message);
+          }
+        }
+      }
+      var entries = decoded.getFirst().body().accessList();
+      var mailbox = entries.isEmpty() ? Address.ZERO : entries.getLast().account();
+      legs.add(new BoundLeg(chain, mailbox, decoded));
+    }
+    return bind(network, legs);
+  }
+
+  private static BindingCheck bind(NetworkId network, List<BoundLeg> legs) {
+    var unsigned = new ArrayList<XtBinding.Unsigned>();
+    for (var leg : legs) {
+      for (var i = 0; i < leg.transactions().size(); i++) {
+        var signed = leg.transactions().get(i);
+        var flaw = flawOf(signed.body(), leg.mailbox());
+        if (flaw.isPresent()) {
+          return refused(Fault.UNBOUND, leg.chain(), i, flaw.get());
+        }
+        var entries = signed.body().accessList();
+        var body = signed.body().withAccessList(entries.subList(0, entries.size() - 1));
+        unsigned.add(new XtBinding.Unsigned(leg.chain(), signed.sender(), body));
+      }
+    }
+    var seconds = deadlineIn(entryOf(legs.getFirst().transactions().getFirst()));
+    var binding = XtBinding.of(network, Instant.ofEpochSecond(seconds.longValue()), unsigned);
+    for (var leg : legs) {
+      var expected = binding.entry(leg.mailbox());
+      for (var i = 0; i < leg.transactions().size(); i++) {
+        if (!entryOf(leg.transactions().get(i)).equals(expected)) {
+          return refused(
+              Fault.UNBOUND,
+              leg.chain(),
+              i,
+              " is bound to another xT: on network %s and with the deadline %s, this one has the binding hash %s"
+                  .formatted(network, seconds, binding.hash()));
+        }
+      }
+    }
+    return new Bound(binding, legs);
+  }
+
+  /** Says what is wrong with the form of a transaction's entry, if anything. */
+  private static Optional<String> flawOf(Transaction body, Address mailbox) {
+    if (body.type() == Transaction.Type.LEGACY) {
+      return Optional.of(" is a legacy transaction, which cannot carry the xT's binding");
+    }
+    var entries = body.accessList();
+    if (entries.isEmpty()
+        || entries.getLast().storageKeys().size() != 2
+        || !entries.getLast().account().equals(mailbox)) {
+      return Optional.of(
+          " lacks the xT's binding: its access list must end with an entry for the mailbox with two"
+              + " keys, the binding hash and the deadline");
+    }
+    if (entries.stream().filter(entry -> entry.account().equals(mailbox)).count() > 1) {
+      return Optional.of(" names the mailbox more than once in its access list");
+    }
+    if (deadlineIn(entries.getLast()).compareTo(LAST_DEADLINE) > 0) {
+      return Optional.of(" has no deadline: its entry's second key must be a Unix time in seconds");
+    }
+    return Optional.empty();
+  }
+
+  private static AccessListEntry entryOf(SignedTransaction signed) {
+    return signed.body().accessList().getLast();
+  }
+
+  private static BigInteger deadlineIn(AccessListEntry entry) {
+    return new BigInteger(1, entry.storageKeys().get(1).toArray());
+  }
+
+  static Refused wrongMailbox(ChainId chain, Address named, Address mailbox) {
+    var text = " carries the binding under " + named + ", but the rollup's mailbox is " + mailbox;
+    return refused(Fault.UNBOUND, chain, 0, text);
+  }
+
+  private static Refused refused(Fault fault, ChainId chain, int index, String text) {
+    return new Refused(fault, chain, index, "Transaction " + index + " of chain " + chain + text);
+  }
+}

@@ -1,0 +1,117 @@
+package network.superblock.protocol.binding;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.AccessListEntry;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.protocol.NetworkId;
+
+/**
+ * Ties each transaction of an xT to all the others. Each one carries these two values as the last
+ * entry of its access list, so whoever signs one transaction signs the whole xT. {@link
+ * BindingCheck} checks a signed xT. See docs/protocol.md, "The binding".
+ *
+ * @param hash covers the network, the deadline and all transactions, but no signature
+ * @param deadline the latest timestamp of a block that may hold the xT, in whole seconds
+ */
+public record XtBinding(Hash32 hash, Instant deadline) {
+
+  /** The furthest that a deadline may be away. */
+  public static final Duration MAX_LIFETIME = Duration.ofHours(1);
+
+  /** The intrinsic gas of the entry: 2,400 for the address and 1,900 for each key (EIP-2930). */
+  public static final long ENTRY_GAS = 6_200;
+
+  /** Every database and date library can hold the dates up to this one. */
+  static final Instant LAST_DEADLINE = Instant.parse("9999-12-31T23:59:59Z");
+
+  private static final byte[] DOMAIN = Keccak256.hash("Superblock xT binding v1".getBytes(UTF_8));
+
+  /**
+   * One transaction of an xT before it is bound and signed.
+   *
+   * @param body the transaction without the entry; its gas limit includes {@link #ENTRY_GAS}
+   */
+  public record Unsigned(ChainId chain, Address sender, Transaction body) {}
+
+  public XtBinding {
+    if (!deadline.truncatedTo(ChronoUnit.SECONDS).equals(deadline)
+        || deadline.isBefore(Instant.EPOCH)
+        || deadline.isAfter(LAST_DEADLINE)) {
+      throw new IllegalArgumentException(
+          "a deadline is a whole second of the years 1970 to 9999, not " + deadline);
+    }
+  }
+
+  /**
+   * Computes the binding of an xT.
+   *
+   * @param transactions all of them, leg after leg, in the order of the request
+   * @throws IllegalArgumentException if the deadline is not a whole second of 1970 to 9999
+   */
+  public static XtBinding of(NetworkId network, Instant deadline, List<Unsigned> transactions) {
+    var hasher =
+        new Keccak256()
+            .update(DOMAIN)
+            .update(Keccak256.hash(network.value().getBytes(UTF_8)))
+            .update(AbiWord.of(deadline.getEpochSecond()).bytes());
+    for (var transaction : transactions) {
+      hasher
+          .update(AbiWord.of(transaction.chain()).bytes())
+          .update(AbiWord.of(transaction.sender()).bytes())
+          .update(transaction.body().signingHash(transaction.chain()).bytes());
+    }
+    return new XtBinding(Hash32.of(hasher.digest()), deadline);
+  }
+
+  /** Returns the access-list entry for a rollup whose mailbox has this address. */
+  public AccessListEntry entry(Address mailbox) {
+    return new AccessListEntry(mailbox, List.of(hash, AbiWord.of(deadline.getEpochSecond())));
+  }
+
+  /**
+   * Returns the transaction with the entry, ready to sign. The gas limit does not change.
+   *
+   * @throws IllegalArgumentException if it is a legacy transaction or already lists the mailbox
+   */
+  public Transaction attachTo(Transaction body, Address mailbox) {
+    if (body.type() == Transaction.Type.LEGACY) {
+      throw new IllegalArgumentException("a legacy transaction has no access list");
+    }
+    if (body.accessList().stream().anyMatch(entry -> entry.account().equals(mailbox))) {
+      throw new IllegalArgumentException("the access list already names the mailbox");
+    }
+    var entries = new ArrayList<>(body.accessList());
+    entries.add(entry(mailbox));
+    return body.withAccessList(entries);
+  }
+
+  /**
+   * Says whether an access list marks its transaction as part of an xT. An entry in the wrong place
+   * or with further keys counts too, because its signer did not mean the transaction to run alone.
+   */
+  public static boolean isIn(List<AccessListEntry> accessList, Address mailbox) {
+    return accessList.stream()
+        .anyMatch(entry -> entry.account().equals(mailbox) && entry.storageKeys().size() >= 2);
+  }
+
+  /** Says whether a block with this timestamp would come too late for the xT. */
+  public boolean hasExpiredAt(Instant time) {
+    return time.isAfter(deadline);
+  }
+
+  /** Says whether the deadline is more than {@link #MAX_LIFETIME} after {@code time}. */
+  public boolean isTooFarFrom(Instant time) {
+    return deadline.isAfter(time.plus(MAX_LIFETIME));
+  }
+}

@@ -1,0 +1,80 @@
+package network.superblock.protocol.binding;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtRequest;
+
+/** Binds and signs a whole xT, for a caller that holds all of its keys. */
+public final class XtBuilder {
+
+  private record Call(Signer key, Transaction body) {}
+
+  private final NetworkId network;
+  private final Address mailbox;
+  private final Instant deadline;
+  private final SequencedMap<ChainId, List<Call>> legs = new LinkedHashMap<>();
+
+  /**
+   * Starts an xT without transactions.
+   *
+   * @param mailbox the mailbox's address on all of the xT's rollups
+   * @param deadline is rounded down to a whole second
+   */
+  public XtBuilder(NetworkId network, Address mailbox, Instant deadline) {
+    this.network = network;
+    this.mailbox = mailbox;
+    this.deadline = deadline.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /**
+   * Appends a transaction to the leg of {@code chain}. The legs keep the order of their first call.
+   *
+   * @param body without the entry; its gas limit must include {@link XtBinding#ENTRY_GAS}
+   */
+  public XtBuilder add(ChainId chain, Signer key, Transaction body) {
+    legs.computeIfAbsent(chain, _ -> new ArrayList<>()).add(new Call(key, body));
+    return this;
+  }
+
+  /** Computes the binding of the transactions so far. */
+  public XtBinding binding() {
+    var unsigned = new ArrayList<XtBinding.Unsigned>();
+    legs.forEach((chain, calls) -> {
+      for (var call : calls) {
+        unsigned.add(new XtBinding.Unsigned(chain, call.key().address(), call.body()));
+      }
+    });
+    return XtBinding.of(network, deadline, unsigned);
+  }
+
+  /**
+   * Attaches the entry to each transaction and signs it.
+   *
+   * @throws IllegalArgumentException with fewer than two chains, or with a legacy transaction
+   */
+  public XtRequest sign() {
+    var binding = binding();
+    var signed = new ArrayList<TransactionRequest>();
+    legs.forEach((chain, calls) -> {
+      var raw = new ArrayList<Bytes>();
+      for (var call : calls) {
+        var bound = binding.attachTo(call.body(), mailbox);
+        raw.add(SignedTransaction.sign(bound, call.key(), chain).raw());
+      }
+      signed.add(new TransactionRequest(chain, raw));
+    });
+    return new XtRequest(signed);
+  }
+}
