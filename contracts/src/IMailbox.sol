@@ -6,13 +6,17 @@ pragma solidity ^0.8.37;
 /// session and label. See docs/protocol.md, "The mailbox".
 interface IMailbox {
     /// @notice The message that was read has not been delivered to this chain.
+    /// @param writtenBefore the transaction's writes so far, which the sequencer sends although the revert
+    /// undoes them. Each has the caller (32 bytes), the length of its call data (32 bytes) and the call data,
+    /// padded to whole words.
     error MessageNotFound(
         uint256 chainMessageSender,
         uint256 chainMessageRecipient,
         address sender,
         address receiver,
         uint256 sessionId,
-        bytes label
+        bytes label,
+        bytes writtenBefore
     );
 
     /// @notice A message with this key was already written by this xT.

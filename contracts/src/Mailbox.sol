@@ -61,6 +61,9 @@ contract Mailbox is IMailbox {
     /// @dev The keys of the messages that the running xT has written or read. Storage slot 4.
     mapping(uint256 index => bytes32 key) private _folded;
 
+    /// @dev The transient slot that counts the words of the transaction's writes. The words follow it.
+    uint256 private constant WRITES = 0x100000000;
+
     modifier onlyCoordinator() {
         require(msg.sender == coordinator, NotCoordinator(msg.sender));
         _;
@@ -122,12 +125,11 @@ contract Mailbox is IMailbox {
         uint256 count = _delivered;
         uint256 i = 0;
         while (i < count && _inbox[i].key != key) i++;
-        require(
-            i < count,
-            MessageNotFound(
-                chainMessageSender, block.chainid, sender, msg.sender, sessionId, label
-            )
-        );
+        if (i == count) {
+            revert MessageNotFound(
+                chainMessageSender, block.chainid, sender, msg.sender, sessionId, label, _writesSoFar()
+            );
+        }
         data = _inbox[i].data;
         // The sender's chain folded this message once. Folding again here would make the roots differ for ever.
         if (_isFirstUse(key)) {
@@ -155,6 +157,7 @@ contract Mailbox is IMailbox {
         require(_isFirstUse(key), MessageExists(key));
         outboxRoot[chainMessageRecipient] = _fold(outboxRoot[chainMessageRecipient], key, data);
         emit MessageWritten(key, chainMessageRecipient, msg.sender, receiver, sessionId, label, data);
+        _noteWrite();
     }
 
     /// @notice Hands the role to another key. The contract's address is shared by all rollups, so a key
@@ -193,6 +196,35 @@ contract Mailbox is IMailbox {
 
     function _fold(bytes32 root, bytes32 key, bytes memory data) private pure returns (bytes32) {
         return keccak256(abi.encode(root, key, data));
+    }
+
+    /// @dev Appends this call to the transaction's writes, in the format of MessageNotFound. They lie in
+    /// transient storage (EIP-1153), so a reverted write disappears and each transaction starts with none.
+    function _noteWrite() private {
+        assembly ("memory-safe") {
+            let next := add(add(WRITES, 1), tload(WRITES))
+            tstore(next, caller())
+            tstore(add(next, 1), calldatasize())
+            next := add(next, 2)
+            for { let from := 0 } lt(from, calldatasize()) { from := add(from, 32) } {
+                tstore(next, calldataload(from))
+                next := add(next, 1)
+            }
+            tstore(WRITES, sub(next, add(WRITES, 1)))
+        }
+    }
+
+    function _writesSoFar() private view returns (bytes memory writes) {
+        uint256 words;
+        assembly ("memory-safe") {
+            words := tload(WRITES)
+        }
+        writes = new bytes(words * 32);
+        assembly ("memory-safe") {
+            for { let i := 1 } iszero(gt(i, words)) { i := add(i, 1) } {
+                mstore(add(writes, mul(i, 32)), tload(add(WRITES, i)))
+            }
+        }
     }
 
     function _setCoordinator(address next) private {

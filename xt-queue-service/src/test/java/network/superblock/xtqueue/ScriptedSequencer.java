@@ -9,10 +9,12 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulationJson;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,7 +44,10 @@ final class ScriptedSequencer implements AutoCloseable {
   }
 
   void simulates(Function<SimulateLegRequest, SimulationResult> simulation) {
-    script = question -> "\"result\":" + SimulationJson.write(simulation.apply(question));
+    script =
+        question ->
+            "\"result\":"
+                + SimulationJson.write(new SimulatedLeg(simulation.apply(question), List.of()));
   }
 
   void answers(String rest) {

@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiReader;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.abi.MalformedAbiException;
 import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.mailbox.MailboxAccess;
@@ -19,6 +22,9 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  * mailbox".
  */
 public record MailboxView(ChainId chain, Address mailbox) {
+
+  /** The place of {@code writtenBefore} among the arguments of {@code MessageNotFound}. */
+  private static final int WRITTEN_BEFORE = 6;
 
   /**
    * A read of a missing message.
@@ -37,6 +43,44 @@ public record MailboxView(ChainId chain, Address mailbox) {
         .filter(log -> log.contract().equals(mailbox))
         .flatMap(this::access)
         .toList();
+  }
+
+  /**
+   * Reads the data of a {@code MessageNotFound}; empty for all other data. Never throws. A contract
+   * may forge such data, which is harmless: a leg commits only if its receipts hold every message
+   * that was sent for it.
+   */
+  public Optional<MissingRead> missingReadIn(Bytes revertData) {
+    if (!(Revert.of(revertData) instanceof Revert.MessageNotFound(var header))) {
+      return Optional.empty();
+    }
+    try {
+      var arguments = new AbiReader(revertData.slice(Abi.SELECTOR_SIZE, revertData.size()));
+      return writesIn(arguments.bytes(WRITTEN_BEFORE)).map(it -> new MissingRead(header, it));
+    } catch (MalformedAbiException | AbiMismatchException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** IMailbox.sol describes the format. */
+  private Optional<List<MailboxMessage>> writesIn(Bytes list) {
+    var writes = new ArrayList<MailboxMessage>();
+    for (var at = 0; at < list.size(); ) {
+      var input = at + 2 * AbiWord.SIZE;
+      var head = new AbiValues(list.slice(at, Math.min(input, list.size())));
+      var caller = head.address();
+      var size = head.number();
+      if (size > list.size() - input) {
+        return Optional.empty();
+      }
+      var written = writtenBy(list.slice(input, input + (int) size), caller);
+      if (written.isEmpty()) {
+        return Optional.empty();
+      }
+      writes.add(written.get());
+      at = input + Math.ceilDiv((int) size, AbiWord.SIZE) * AbiWord.SIZE;
+    }
+    return Optional.of(writes);
   }
 
   /**
@@ -101,7 +145,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
           .flatMap(event ->
               event instanceof MailboxAccess access ? Optional.of(access) : Optional.empty())
           .stream();
-    } catch (network.superblock.ethereum.abi.MalformedAbiException e) {
+    } catch (MalformedAbiException e) {
       throw new IllegalStateException("the contract at " + mailbox + " is no mailbox", e);
     }
   }

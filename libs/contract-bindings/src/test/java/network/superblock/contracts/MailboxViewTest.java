@@ -1,131 +1,67 @@
 package network.superblock.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import java.math.BigInteger;
 import java.util.List;
-import java.util.Optional;
+import java.util.Random;
 import network.superblock.contracts.MailboxView.MissingRead;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.block.CallFrame;
-import network.superblock.ethereum.block.CallFrame.Kind;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import org.junit.jupiter.api.Test;
 
-/** Which calls of a trace count. */
+/** Reads {@code MessageNotFound}, whose data any contract can forge. */
 class MailboxViewTest {
 
   private static final ChainId HERE = new ChainId(77777);
   private static final ChainId THERE = new ChainId(88888);
-  private static final Address MAILBOX = address("aa");
   private static final Address APP = address("bb");
   private static final Address PEER = address("cc");
-  private static final Optional<String> REVERTED = Optional.of("execution reverted");
-  // The error's selector, as the contract's ABI has it.
-  private static final Bytes MESSAGE_NOT_FOUND = Bytes.fromHex("f62f292e");
 
-  private final MailboxView view = new MailboxView(HERE, MAILBOX);
+  private final MailboxView view = new MailboxView(HERE, address("aa"));
 
   @Test
-  void writesBeforeTheMissingReadCount() {
-    var root = undone(write("1"), write("2"), missingRead());
+  void aMissNamesTheWritesBeforeItInOrder() {
+    var error = notFound(write("1").concat(write("2")));
 
-    assertThat(missing(root).header()).isEqualTo(awaited());
-    assertThat(missing(root).writesBefore()).containsExactly(message("1"), message("2"));
+    assertThat(view.missingReadIn(error))
+        .contains(new MissingRead(awaited(), List.of(message("1"), message("2"))));
   }
 
   @Test
-  void writesAfterTheMissingReadDoNotCount() {
-    assertThat(missing(undone(write("1"), missingRead(), write("2"))).writesBefore())
-        .containsExactly(message("1"));
+  void aListOfWritesThatIsCutOffIsNoMiss() {
+    var write = write("1");
+    for (var size = 1; size < write.size() - AbiWord.SIZE; size++) {
+      assertThat(view.missingReadIn(notFound(write.slice(0, size)))).isEmpty();
+    }
   }
 
   @Test
-  void writesOfSubCallsThatWereUndoneDoNotCount() {
-    var undoneBefore = undone(write("1"));
-    var lasting = frame(Kind.CALL, APP, Optional.empty(), write("2"));
+  void noForgeryThrows() {
+    var random = new Random(1);
+    for (var i = 0; i < 5_000; i++) {
+      var forged = notFound(write("1").concat(write("2"))).toArray();
+      forged[random.nextInt(forged.length)] = (byte) random.nextInt();
 
-    assertThat(missing(undone(undoneBefore, lasting, missingRead())).writesBefore())
-        .containsExactly(message("2"));
+      assertThatCode(() -> view.missingReadIn(Bytes.of(forged))).doesNotThrowAnyException();
+    }
   }
 
-  @Test
-  void aReadDeepInsideIsFoundWithTheWritesOfEveryLevel() {
-    var inner = undone(write("2"), missingRead());
-
-    assertThat(missing(undone(write("1"), inner)).writesBefore())
-        .containsExactly(message("1"), message("2"));
+  private static Bytes write(String data) {
+    var input = TestCalls.write(message(data));
+    var padding = Bytes.of(new byte[Math.floorMod(-input.size(), AbiWord.SIZE)]);
+    return Abi.encode(APP, BigInteger.valueOf(input.size())).concat(input).concat(padding);
   }
 
-  @Test
-  void theLastMissingReadIsTheCause() {
-    var caught = undone(missingRead());
-    var fatal = undone(write("1"), missingRead());
-
-    assertThat(missing(undone(caught, fatal)).writesBefore()).containsExactly(message("1"));
-  }
-
-  @Test
-  void aTransactionThatSucceedsLacksNothing() {
-    var root = frame(Kind.CALL, APP, Optional.empty(), undone(missingRead()));
-
-    assertThat(view.missingReadOf(root)).isEmpty();
-  }
-
-  @Test
-  void aContractThatOnlyPretendsLacksNothing() {
-    var pretended =
-        new CallFrame(
-            Kind.CALL,
-            APP,
-            Optional.of(PEER),
-            Bytes.EMPTY,
-            missingRead().output(),
-            REVERTED,
-            List.of());
-
-    assertThat(view.missingReadOf(undone(pretended))).isEmpty();
-  }
-
-  private MissingRead missing(CallFrame root) {
-    return view.missingReadOf(root).orElseThrow();
-  }
-
-  private static CallFrame undone(CallFrame... calls) {
-    return frame(Kind.CALL, APP, REVERTED, calls);
-  }
-
-  private static CallFrame frame(
-      Kind kind, Address to, Optional<String> failure, CallFrame... calls) {
-    return new CallFrame(
-        kind, APP, Optional.of(to), Bytes.EMPTY, Bytes.EMPTY, failure, List.of(calls));
-  }
-
-  private static CallFrame write(String data) {
-    return new CallFrame(
-        Kind.CALL,
-        APP,
-        Optional.of(MAILBOX),
-        TestCalls.write(message(data)),
-        Bytes.EMPTY,
-        Optional.empty(),
-        List.of());
-  }
-
-  private static CallFrame missingRead() {
-    // The error has the same arguments as the function that computes the key.
-    var arguments = TestCalls.messageKey(awaited()).input();
-    return new CallFrame(
-        Kind.CALL,
-        APP,
-        Optional.of(MAILBOX),
-        TestCalls.read(awaited()).input(),
-        MESSAGE_NOT_FOUND.concat(arguments.slice(4, arguments.size())),
-        REVERTED,
-        List.of());
+  private static Bytes notFound(Bytes writes) {
+    return Abi.selector("MessageNotFound(uint256,uint256,address,address,uint256,bytes,bytes)")
+        .concat(Abi.encode(THERE, HERE, PEER, APP, Hash32.ZERO, awaited().label(), writes));
   }
 
   private static MailboxMessage message(String data) {

@@ -78,7 +78,7 @@ class RevertTest {
   @Test
   void survivesTruncatedErrors() {
     var error = messageNotFound(BigInteger.valueOf(88888));
-    for (var size = 0; size < error.size() - 32; size++) {
+    for (var size = 0; size < error.size(); size++) {
       assertThat(Revert.of(error.slice(0, size))).isInstanceOf(Revert.Unknown.class);
     }
   }
@@ -122,13 +122,14 @@ class RevertTest {
 
   private static Bytes messageNotFound(BigInteger source) {
     return encoded(
-        "MessageNotFound(uint256,uint256,address,address,uint256,bytes)",
+        "MessageNotFound(uint256,uint256,address,address,uint256,bytes,bytes)",
         source,
         A,
         PEER_APP,
         APP,
         AbiWord.of(42),
-        text("PONG"));
+        text("PONG"),
+        Bytes.EMPTY);
   }
 
   private static Bytes encoded(String signature, Object... arguments) {

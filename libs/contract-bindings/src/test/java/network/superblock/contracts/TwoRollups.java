@@ -87,7 +87,7 @@ final class TwoRollups {
       chain.revertTo(before);
       writes =
           mailbox
-              .missingReadOf(outcome.trace())
+              .missingReadIn(outcome.trace().output())
               .map(MissingRead::writesBefore)
               .orElseThrow(() -> new AssertionError(outcome.refusal()))
               .stream();

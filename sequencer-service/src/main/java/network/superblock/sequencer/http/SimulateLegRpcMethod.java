@@ -23,6 +23,7 @@ import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulationJson;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -69,7 +70,7 @@ final class SimulateLegRpcMethod {
       throw JsonRpcException.limitExceeded("too many simulations are running");
     }
     try {
-      return SimulationJson.write(result(question));
+      return SimulationJson.write(new SimulatedLeg(result(question), List.of()));
     } finally {
       free.release();
     }

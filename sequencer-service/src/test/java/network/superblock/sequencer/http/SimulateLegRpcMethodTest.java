@@ -46,7 +46,8 @@ class SimulateLegRpcMethodTest {
       var answer = method.answer(new SimulateLegRequest(List.of(leg.raw()), List.of()));
 
       assertThat(hasMoved).isTrue();
-      assertThat(SimulationJson.answer(answer)).isInstanceOf(SimulationResult.Succeeded.class);
+      assertThat(SimulationJson.answer(answer).result())
+          .isInstanceOf(SimulationResult.Succeeded.class);
     }
   }
 }

@@ -97,7 +97,7 @@ public final class XtSimulator {
         .publishOn(JsonRpcThreads.SCHEDULER)
         .map(endpoint ->
             client(chain, endpoint).call(SimulateLegRequest.METHOD, SimulationJson.write(question)))
-        .map(result -> Map.entry(chain, SimulationJson.answer(result)))
+        .map(result -> Map.entry(chain, SimulationJson.answer(result).result()))
         .onErrorResume(failure ->
             switch (failure) {
               case UnavailableException _ ->

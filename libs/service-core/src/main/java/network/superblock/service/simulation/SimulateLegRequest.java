@@ -1,17 +1,39 @@
 package network.superblock.service.simulation;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * Asks a sequencer to deliver messages and try a leg, without keeping the result.
+ * Asks a sequencer to deliver messages and try a leg, without keeping the result. The leg has
+ * either signed transactions or unsigned calls. The answer is a {@link SimulatedLeg}.
  *
  * @param transactions the leg's signed transactions, in order
+ * @param calls the leg's unsigned calls, in order
  * @param inbox the messages to put before them, in order
  */
-public record SimulateLegRequest(List<Bytes> transactions, List<MailboxMessage> inbox) {
+public record SimulateLegRequest(
+    List<Bytes> transactions, List<Call> calls, List<MailboxMessage> inbox) {
+
+  /**
+   * A transaction that nobody has signed yet. It runs with its sender's next nonce and pays no fee,
+   * but the sender must own the value.
+   *
+   * @param to empty if the call creates a contract
+   * @param gasLimit 0 lets the call use what is left of the leg's budget
+   */
+  public record Call(Address from, Optional<Address> to, Wei value, Bytes data, long gasLimit) {
+    public Call {
+      if (gasLimit < 0 || value.amount().bitLength() > 256) {
+        throw new IllegalArgumentException("a call's gas limit or value is out of range");
+      }
+    }
+  }
 
   public static final String METHOD = "superblock_simulateTransactions";
 
@@ -21,17 +43,33 @@ public record SimulateLegRequest(List<Bytes> transactions, List<MailboxMessage> 
   public SimulateLegRequest {
     transactions = List.copyOf(transactions);
     inbox = List.copyOf(inbox);
-    if (transactions.isEmpty() || transactions.size() > RequestLimits.MAX_TRANSACTIONS_PER_CHAIN) {
+    calls = List.copyOf(calls);
+    if (!transactions.isEmpty() && !calls.isEmpty()) {
+      throw new IllegalArgumentException("a leg has either transactions or calls");
+    }
+    var count = transactions.size() + calls.size();
+    if (count == 0 || count > RequestLimits.MAX_TRANSACTIONS_PER_CHAIN) {
       throw new IllegalArgumentException(
           "a leg has 1 to %d transactions, not %d"
-              .formatted(RequestLimits.MAX_TRANSACTIONS_PER_CHAIN, transactions.size()));
+              .formatted(RequestLimits.MAX_TRANSACTIONS_PER_CHAIN, count));
     }
-    if (transactions.stream().mapToLong(Bytes::size).sum() > RequestLimits.MAX_BYTES) {
+    var contents = Stream.concat(transactions.stream(), calls.stream().map(Call::data));
+    if (contents.mapToLong(Bytes::size).sum() > RequestLimits.MAX_BYTES) {
       throw new IllegalArgumentException(
           "a leg has at most " + RequestLimits.MAX_BYTES + " bytes of transactions");
     }
     if (inbox.size() > MAX_MESSAGES) {
       throw new IllegalArgumentException("at most " + MAX_MESSAGES + " messages are put");
     }
+  }
+
+  /** Asks about a leg of signed transactions. */
+  public SimulateLegRequest(List<Bytes> transactions, List<MailboxMessage> inbox) {
+    this(transactions, List.of(), inbox);
+  }
+
+  /** Asks about a leg of unsigned calls. */
+  public static SimulateLegRequest unsigned(List<Call> calls, List<MailboxMessage> inbox) {
+    return new SimulateLegRequest(List.of(), calls, inbox);
   }
 }

@@ -43,8 +43,8 @@ public final class SimulationJson {
     return JSON.valueToTree(question);
   }
 
-  public static JsonNode write(SimulationResult result) {
-    return JSON.readTree(JSON.writerFor(SimulationResult.class).writeValueAsString(result));
+  public static JsonNode write(SimulatedLeg answer) {
+    return JSON.valueToTree(answer);
   }
 
   /**
@@ -61,8 +61,8 @@ public final class SimulationJson {
    *
    * @throws IllegalArgumentException if it is malformed
    */
-  public static SimulationResult answer(JsonNode json) {
-    return read(json, SimulationResult.class);
+  public static SimulatedLeg answer(JsonNode json) {
+    return read(json, SimulatedLeg.class);
   }
 
   private static <T> T read(JsonNode json, Class<T> type) {
