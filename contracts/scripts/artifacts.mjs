@@ -12,11 +12,11 @@ function compiled() {
   return new Map(contracts.flatMap(artifactOf));
 }
 
-/** Each source file holds one contract of its own name. An interface has no bytecode, and so no artifact. */
+/** Each source file holds one contract of its own name. Interfaces and internal libraries get no artifact. */
 function artifactOf(contract) {
   const output = readFileSync(join(root, `target/out/${contract}.sol/${contract}.json`), 'utf8');
-  const { abi, bytecode, metadata, storageLayout } = JSON.parse(output);
-  if (bytecode.object === '0x') return [];
+  const { abi, bytecode, metadata, methodIdentifiers, storageLayout } = JSON.parse(output);
+  if (bytecode.object === '0x' || Object.keys(methodIdentifiers).length === 0) return [];
   const artifact = {
     contract,
     compiler: metadata.compiler.version,

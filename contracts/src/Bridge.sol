@@ -51,8 +51,7 @@ contract Bridge {
     }
 
     /// @notice Mints what the other chain burnt, and says so. Anyone may call it.
-    /// @dev A message can be read twice, but its acknowledgement can be written only once. That prevents a
-    /// second mint of one transfer.
+    /// @dev The mailbox gives out a message only once, so one transfer cannot mint twice.
     function receiveTokens(uint256 sourceChain, uint256 sessionId)
         external
         returns (address to, uint256 amount)

@@ -19,6 +19,9 @@ interface IMailbox {
         bytes writtenBefore
     );
 
+    /// @notice The running xT has read the message with this key before.
+    error MessageAlreadyRead(bytes32 key);
+
     /// @notice A message with this key was already written by this xT.
     error MessageExists(bytes32 key);
 
@@ -45,7 +48,7 @@ interface IMailbox {
         bytes data
     );
 
-    /// @notice A message was read for the first time; it is folded into the inbox root of its sender chain.
+    /// @notice A message was read; it is folded into the inbox root of its sender chain.
     event MessageConsumed(
         bytes32 indexed key,
         uint256 indexed chainMessageSender,
@@ -60,7 +63,7 @@ interface IMailbox {
     event CoordinatorChanged(address indexed previous, address indexed current);
 
     /// @notice Reads a message addressed to the caller, or reverts with MessageNotFound.
-    /// @dev The first read consumes the message; later reads return it again and change nothing.
+    /// @dev A read consumes the message: a second one reverts with MessageAlreadyRead. Never catch a failed read.
     function read(
         uint256 chainMessageSender,
         address sender,

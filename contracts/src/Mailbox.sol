@@ -2,13 +2,14 @@
 pragma solidity ^0.8.37;
 
 import {IMailbox} from "./IMailbox.sol";
+import {Inbox} from "./Inbox.sol";
 
 /// @title Messages of cross-chain transactions (xTs), in and out of one rollup.
 /// @notice Sits at the same address on every rollup. The xTs of a block stand at its top: for each of them
 /// begin() by the coordinator, then its legs; after the last leg one end(). Applications can read and write
 /// there and nowhere else, so that no other transaction touches the roots.
 /// @dev The order of the state variables must not change: EIP-1186 proofs address the slots by number.
-/// Append, never reorder. README.md documents the layout, XtMailbox.json carries it, a test proves it.
+/// Append, never reorder. README.md documents the layout, Mailbox.json carries it, a test proves it.
 contract Mailbox is IMailbox {
     /// @notice A message from another chain, as the coordinator delivers it.
     struct Message {
@@ -20,10 +21,8 @@ contract Mailbox is IMailbox {
         bytes data;
     }
 
-    struct Delivery {
-        bytes32 key;
-        bytes data;
-    }
+    /// @notice The messages of one xT exceed what the mailbox can hold. A sequencer refuses such an xT earlier.
+    error DeliveryTooLarge(uint256 size);
 
     /// @notice begin() was called in another block than the one that it was built for.
     error WrongBlock(uint256 named, uint256 current);
@@ -41,8 +40,12 @@ contract Mailbox is IMailbox {
     /// Storage slot 0, the next 6 bytes.
     uint48 private _openBlock;
 
-    /// @dev How many entries of _inbox belong to the running xT. Storage slot 0, the next 3 bytes.
-    uint24 private _delivered;
+    /// @dev How many bytes of _inbox belong to the running xT. Storage slot 0, the next 2 bytes.
+    uint16 private _delivered;
+
+    /// @dev Flips at each begin(), so that begin() always changes this slot and always costs the same.
+    /// Storage slot 0, the next byte.
+    bool private _parity;
 
     /// @dev How many entries of _folded belong to the running xT. Storage slot 0, the top 3 bytes.
     uint24 private _foldedCount;
@@ -53,19 +56,20 @@ contract Mailbox is IMailbox {
     /// @notice The fold of all messages written to a chain, by its chain id. Storage slot 2.
     mapping(uint256 chainMessageRecipient => bytes32) public outboxRoot;
 
-    /// @dev The messages delivered to the running xT. The next one overwrites them: what was not read is
-    /// void, the storage does not grow, and a slot that is in use already costs a quarter of a new one.
-    /// Storage slot 3.
-    mapping(uint256 index => Delivery) private _inbox;
-
-    /// @dev The keys of the messages that the running xT has written or read. Storage slot 4.
+    /// @dev The keys of the messages that the running xT has written or read. The next xT overwrites them, so the
+    /// storage does not grow. Storage slot 3.
     mapping(uint256 index => bytes32 key) private _folded;
+
+    /// @dev The messages delivered to the running xT. Storage slots 4 to 35.
+    bytes32[32] private _inbox;
 
     /// @dev The transient slot that counts the words of the transaction's writes. The words follow it.
     uint256 private constant WRITES = 0x100000000;
 
+    /// @dev If the coordinator ever delegated its account (EIP-7702), a leg could call through that code. So only
+    /// the coordinator's own transactions count.
     modifier onlyCoordinator() {
-        require(msg.sender == coordinator, NotCoordinator(msg.sender));
+        require(msg.sender == coordinator && msg.sender == tx.origin, NotCoordinator(msg.sender));
         _;
     }
 
@@ -76,6 +80,7 @@ contract Mailbox is IMailbox {
 
     constructor(address initialCoordinator) {
         _setCoordinator(initialCoordinator);
+        Inbox.initialize(_inbox);
     }
 
     /// @notice Delivers an xT's messages and opens the mailbox for its legs, which follow. What the xT before
@@ -87,22 +92,12 @@ contract Mailbox is IMailbox {
         onlyCoordinator
     {
         require(block.number == blockNumber, WrongBlock(blockNumber, block.number));
+        bytes memory packed = _pack(messages);
+        Inbox.store(_inbox, packed);
         _openBlock = uint48(blockNumber);
-        _delivered = uint24(messages.length);
+        _delivered = uint16(packed.length);
+        _parity = !_parity;
         _foldedCount = 0;
-        for (uint256 i = 0; i < messages.length; i++) {
-            Message calldata message = messages[i];
-            Delivery storage delivery = _inbox[i];
-            delivery.key = messageKey(
-                message.chainMessageSender,
-                block.chainid,
-                message.sender,
-                message.receiver,
-                message.sessionId,
-                message.label
-            );
-            delivery.data = message.data;
-        }
         emit XtBegun(xtId);
     }
 
@@ -122,20 +117,10 @@ contract Mailbox is IMailbox {
         bytes32 key = messageKey(
             chainMessageSender, block.chainid, sender, msg.sender, sessionId, label
         );
-        uint256 count = _delivered;
-        uint256 i = 0;
-        while (i < count && _inbox[i].key != key) i++;
-        if (i == count) {
-            revert MessageNotFound(
-                chainMessageSender, block.chainid, sender, msg.sender, sessionId, label, _writesSoFar()
-            );
-        }
-        data = _inbox[i].data;
-        // The sender's chain folded this message once. Folding again here would make the roots differ for ever.
-        if (_isFirstUse(key)) {
-            inboxRoot[chainMessageSender] = _fold(inboxRoot[chainMessageSender], key, data);
-            emit MessageConsumed(key, chainMessageSender, msg.sender, sender, sessionId, label, data);
-        }
+        data = _deliveredUnder(key, chainMessageSender, sender, sessionId, label);
+        require(_isFirstUse(key), MessageAlreadyRead(key));
+        inboxRoot[chainMessageSender] = _fold(inboxRoot[chainMessageSender], key, data);
+        emit MessageConsumed(key, chainMessageSender, msg.sender, sender, sessionId, label, data);
     }
 
     /// @inheritdoc IMailbox
@@ -182,14 +167,48 @@ contract Mailbox is IMailbox {
         );
     }
 
+    function _pack(Message[] calldata messages) private view returns (bytes memory packed) {
+        uint256 size = 0;
+        for (uint256 i = 0; i < messages.length; i++) {
+            size += Inbox.ENTRY_HEAD + messages[i].data.length;
+        }
+        require(size <= Inbox.MAX_BYTES, DeliveryTooLarge(size));
+        packed = Inbox.allocate(size);
+        uint256 offset = 0;
+        for (uint256 i = 0; i < messages.length; i++) {
+            Message calldata message = messages[i];
+            bytes32 key = messageKey(
+                message.chainMessageSender,
+                block.chainid,
+                message.sender,
+                message.receiver,
+                message.sessionId,
+                message.label
+            );
+            offset = Inbox.put(packed, offset, key, message.data);
+        }
+    }
+
+    function _deliveredUnder(
+        bytes32 key,
+        uint256 chainMessageSender,
+        address sender,
+        uint256 sessionId,
+        bytes calldata label
+    ) private view returns (bytes memory) {
+        (bool found, bytes memory data) = Inbox.find(Inbox.load(_inbox, _delivered), key);
+        if (found) return data;
+        revert MessageNotFound(chainMessageSender, block.chainid, sender, msg.sender, sessionId, label, _writesSoFar());
+    }
+
     /// @dev Whether the running xT has neither written nor read this message before. An xT has few of them,
     /// and walking over slots that are in use costs less than a new slot for each.
     function _isFirstUse(bytes32 key) private returns (bool) {
         uint256 count = _foldedCount;
         for (uint256 i = 0; i < count; i++) {
-            if (_folded[i] == key) return false;
+            if (_folded[i] >> 8 == key >> 8) return false;
         }
-        _folded[count] = key;
+        _folded[count] = Inbox.overwrite(_folded[count], key);
         _foldedCount = uint24(count + 1);
         return true;
     }

@@ -114,12 +114,12 @@ final class SequencerLoop {
         plan(head, timestamp, now);
       }
       case SequencerEffect.Report(var alarm) -> {
-        log.error("{}", alarm);
+        log.error("alarm: {}", alarm.text());
         monitor.alarmed(alarm, now);
         // A restarted process takes over again, so the rollup goes on if the other one has ended.
         if (alarm instanceof SequencerAlert.Replaced) {
           serviceStop.because(
-              "The rollup has another sequencer", new IllegalStateException(alarm.toString()));
+              "The rollup has another sequencer", new IllegalStateException(alarm.text()));
         }
       }
     }

@@ -31,6 +31,7 @@ import org.springframework.validation.annotation.Validated;
  * @param coordinatorSigner an outside signer that holds it
  * @param blockTime how often the rollup makes a block, in whole seconds
  * @param feeRecipient who gets the tips; the coordinator if nobody is named
+ * @param requireTips whether a leg's tips must cover what the coordinator pays for it
  * @param nodeTimeout how long the client may take for an answer
  * @param publisher the network's HTTP address, which the sequencer asks on behalf of wallets
  * @param publisherApiKey a key with the role {@code submit}, if the network asks for one
@@ -48,6 +49,7 @@ public record SequencerProperties(
     @Valid @Nullable SignerProperties coordinatorSigner,
     @DefaultValue("1s") Duration blockTime,
     @Nullable Address feeRecipient,
+    @DefaultValue("true") boolean requireTips,
     @DefaultValue("5s") @DurationMin(nanos = 1) Duration nodeTimeout,
     @NotNull URI publisher,
     @Nullable String publisherApiKey,

@@ -48,8 +48,8 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 /** A real execution client with the project's contracts in block 1, and accounts that can pay. */
 public final class TestRollup implements AutoCloseable {
 
-  private static final Wei FEE_CAP = Wei.of(5_000_000_000L);
-  private static final Wei TIP_CAP = Wei.of(1_000_000);
+  private static final Wei FEE_CAP = Wei.of(10_000_000_000L);
+  private static final Wei TIP_CAP = Wei.of(4_000_000_000L);
 
   // The first keys of the test mnemonic, which the genesis funds.
   private static final SigningKey DEPLOYER =

@@ -195,7 +195,7 @@ class SimulationTest {
   }
 
   private static SimulationResult succeeded(MailboxAccess... accesses) {
-    return new Succeeded(List.of(accesses), 0, 21_000);
+    return new Succeeded(List.of(accesses));
   }
 
   private static SimulationResult reading(MailboxMessage wanted, SimulateLegRequest question) {

@@ -61,11 +61,12 @@ class MailboxStorageTest {
             tuple("coordinator", 0, 0),
             tuple("_openBlock", 0, 20),
             tuple("_delivered", 0, 26),
+            tuple("_parity", 0, 28),
             tuple("_foldedCount", 0, 29),
             tuple("inboxRoot", 1, 0),
             tuple("outboxRoot", 2, 0),
-            tuple("_inbox", 3, 0),
-            tuple("_folded", 4, 0));
+            tuple("_folded", 3, 0),
+            tuple("_inbox", 4, 0));
   }
 
   private static List<Tuple> layoutOf(ContractArtifact mailbox) {

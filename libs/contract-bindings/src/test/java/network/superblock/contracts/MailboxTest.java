@@ -83,11 +83,11 @@ class MailboxTest {
   }
 
   @Test
-  void aSecondReadReturnsTheMessageAndFoldsNothing() {
-    var block = succeeding(begin(XT, incoming("PONG")), read("PONG"), read("PONG"), end());
+  void aSecondReadReverts() {
+    var block = mined(begin(XT, incoming("PONG")), read("PONG"), read("PONG"), end());
 
-    assertThat(readBy(block.get(2))).isEqualTo(text("Hello"));
-    assertThat(block.get(2).logs()).isEmpty();
+    var again = "MessageAlreadyRead(key: " + MailboxKey.of(header("PONG")) + ")";
+    assertThat(refusals(block)).containsExactly("", "", again, "");
     assertThat(inboxRoot()).isEqualTo(MailboxFold.fold(Hash32.ZERO, incoming("PONG")));
   }
 
@@ -239,16 +239,6 @@ class MailboxTest {
 
     assertThat(refusals(mined(begin(XT), new Sending(APP, mailbox, write))))
         .containsExactly("", "InvalidRecipientChain(chainId: 77777)");
-  }
-
-  /** The coordinator pays for each delivery, and its gas comes out of the block's. */
-  @Test
-  void deliversIntoStorageThatIsInUseAlready() {
-    MailboxMessage[] messages = {incoming("ONE"), incoming("TWO"), incoming("THREE")};
-    var first = succeeding(begin(XT, messages), end()).getFirst().gasUsed();
-    var later = succeeding(begin(XT, messages), end()).getFirst().gasUsed();
-
-    assertThat(later).isLessThan(70_000).isLessThan(first / 2);
   }
 
   private Sending begin(XtId xt, MailboxMessage... messages) {

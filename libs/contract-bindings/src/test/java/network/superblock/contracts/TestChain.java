@@ -82,14 +82,21 @@ final class TestChain implements AutoCloseable {
 
   /** Sends a transaction that must succeed; its logs. */
   List<ContractLog> send(Address from, Address to, Bytes input) {
-    var receipt =
-        mine(
-            Map.of(
-                "from", from.toString(),
-                "to", to.toString(),
-                "data", input.toString(),
-                "gas", GAS));
-    return logs(receipt);
+    return logs(receiptOf(from, to, input));
+  }
+
+  /** Sends a transaction that must succeed; the gas in its receipt. */
+  long gasUsedBy(Address from, Address to, Bytes input) {
+    return number(receiptOf(from, to, input).required("gasUsed"));
+  }
+
+  private JsonNode receiptOf(Address from, Address to, Bytes input) {
+    return mine(
+        Map.of(
+            "from", from.toString(),
+            "to", to.toString(),
+            "data", input.toString(),
+            "gas", GAS));
   }
 
   /** Mines one block of these transactions, in this order; they may fail. */

@@ -108,7 +108,7 @@ class TwoRollupsTest {
     var later = rollups.mine(List.of(), receive);
 
     assertThat(twice.get(0).refusal()).isEmpty();
-    assertThat(twice.get(1).refusal()).startsWith("MessageExists");
+    assertThat(twice.get(1).refusal()).startsWith("MessageAlreadyRead");
     assertThat(later.getFirst().refusal()).isEqualTo(new Revert.MessageNotFound(header).text());
     assertThat(supply(b)).isEqualTo(1000);
   }

@@ -10,7 +10,6 @@ import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.rpc.Hex;
-import network.superblock.contracts.MailboxView;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -67,7 +66,7 @@ public final class BlockBuilder {
   public BlockBuilder(ExecutionClient client, CoordinatorAccount coordinator) {
     this.client = client;
     this.coordinator = coordinator;
-    this.results = new LegResultReader(new MailboxView(coordinator.chain(), coordinator.mailbox()));
+    this.results = new LegResultReader(coordinator);
   }
 
   /** Carries out an order. A failure becomes an answer, because the next block must still come. */
@@ -151,20 +150,24 @@ public final class BlockBuilder {
       peers.addAll(xt.leg().peers());
     }
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
+    var baseFee = payload.header().baseFee();
     var encoded = client.receipts(payload);
     var receipts = encoded.stream().limit(topSize).map(BlockBuilder::receipt).toList();
     if (receipts.stream().allMatch(Receipt::succeeded)) {
       var block = block(payload, encoded, client.prove(payload, coordinator.mailbox(), slots));
       return new Built(
           block,
-          order.pool() instanceof Pool.Empty ? results.of(top, List.of(), receipts) : List.of());
+          order.pool() instanceof Pool.Empty
+              ? results.of(top, List.of(), receipts, baseFee)
+              : List.of());
     }
     if (order.pool() instanceof Pool.Mempool) {
       return new Failed("a committed xT fails in block " + payload.header().ref());
     }
     // No vote uses this block, so it needs no proof. Only a trace tells why a leg failed.
     return new Built(
-        block(payload, encoded, NO_PROOF), results.of(top, client.trace(payload), receipts));
+        block(payload, encoded, NO_PROOF),
+        results.of(top, client.trace(payload), receipts, baseFee));
   }
 
   private static Receipt receipt(Bytes encoded) {

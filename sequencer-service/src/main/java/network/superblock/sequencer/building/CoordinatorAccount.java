@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.contracts.MailboxContract;
@@ -16,7 +17,8 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.libp2p.wire.LruMap;
-import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.sequencer.SequencerProperties;
@@ -29,17 +31,13 @@ import org.springframework.stereotype.Component;
 @Component
 public final class CoordinatorAccount {
 
-  private static final long GAS_OF_A_CALL = 120_000;
-  private static final long GAS_OF_A_MESSAGE = 120_000;
-  // Storing 32 bytes of a message for the first time, and sending them.
-  private static final long GAS_OF_A_WORD = 23_000;
-  private static final int WORD = 32;
   // Users choose the size of messages, and could fill the heap with large ones.
   private static final int LARGEST_KEPT = 4096;
 
   private final Signer key;
   private final ChainId chain;
   private final Address mailbox;
+  private final boolean requiresTips;
 
   /** Later trials and the block itself repeat most calls, and signing them again is slow. */
   private final Map<Transaction, Bytes> signed = Collections.synchronizedMap(new LruMap<>(1024));
@@ -48,6 +46,7 @@ public final class CoordinatorAccount {
     this.key = sequencer.coordinator();
     this.chain = chain;
     this.mailbox = sequencer.mailbox();
+    this.requiresTips = sequencer.requireTips();
   }
 
   public Address address() {
@@ -69,17 +68,31 @@ public final class CoordinatorAccount {
         && transaction.sender().equals(address());
   }
 
+  /**
+   * Refuses a leg whose tips do not cover what this account pays for it, unless the operator has
+   * switched that off. Votes and simulations must both ask.
+   *
+   * @param gasUsed the gas that each transaction of the leg used
+   */
+  public Optional<VoteRefusal> checkTips(TopXt xt, List<Long> gasUsed, BigInteger baseFee) {
+    return requiresTips
+        ? CoordinatorCost.checkTips(xt.inbox(), xt.leg().transactions(), gasUsed, new Wei(baseFee))
+        : Optional.empty();
+  }
+
   /** Signs the transactions of a block's top. */
   List<Bytes> top(BlockAttributes block, List<TopXt> xts, long nonce, BigInteger baseFee) {
     var transactions = new ArrayList<Bytes>();
     var next = nonce;
     for (var xt : xts) {
       var begin = MailboxContract.begin(block.number(), xt.leg().xt(), xt.inbox());
-      transactions.add(sign(next++, gasOf(xt.inbox()), baseFee, begin));
+      transactions.add(
+          sign(next++, limitFor(CoordinatorCost.beginGas(xt.inbox())), baseFee, begin));
       transactions.addAll(xt.leg().transactions());
     }
     if (!xts.isEmpty()) {
-      transactions.add(sign(next, GAS_OF_A_CALL, baseFee, MailboxContract.end()));
+      transactions.add(
+          sign(next, limitFor(CoordinatorCost.END_GAS), baseFee, MailboxContract.end()));
     }
     return transactions;
   }
@@ -90,13 +103,8 @@ public final class CoordinatorAccount {
     return input.size() > LARGEST_KEPT ? sign.apply(call) : signed.computeIfAbsent(call, sign);
   }
 
-  private static long gasOf(List<MailboxMessage> messages) {
-    return GAS_OF_A_CALL
-        + messages.stream()
-            .mapToLong(message -> {
-              var bytes = message.data().size() + message.header().label().size();
-              return GAS_OF_A_MESSAGE + GAS_OF_A_WORD * (bytes / WORD + 2);
-            })
-            .sum();
+  /** Unused gas costs nothing, so the limit leaves room for a chain with other gas prices. */
+  private static long limitFor(long gas) {
+    return gas + gas / 2 + 50_000;
   }
 }

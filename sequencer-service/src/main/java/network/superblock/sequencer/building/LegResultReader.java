@@ -1,12 +1,13 @@
 package network.superblock.sequencer.building;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import network.superblock.contracts.MailboxView;
 import network.superblock.contracts.Revert;
 import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.Receipt;
-import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -21,23 +22,27 @@ import network.superblock.protocol.sequencer.TopXt;
 final class LegResultReader {
 
   private final MailboxView mailbox;
+  private final CoordinatorAccount coordinator;
 
-  LegResultReader(MailboxView mailbox) {
-    this.mailbox = mailbox;
+  LegResultReader(CoordinatorAccount coordinator) {
+    this.mailbox = new MailboxView(coordinator.chain(), coordinator.mailbox());
+    this.coordinator = coordinator;
   }
 
   /** Returns one result for each xT, in order. It needs traces only if a transaction has failed. */
-  List<SimulationResult> of(List<TopXt> top, List<CallFrame> traces, List<Receipt> receipts) {
+  List<SimulationResult> of(
+      List<TopXt> top, List<CallFrame> traces, List<Receipt> receipts, BigInteger baseFee) {
     var results = new ArrayList<SimulationResult>();
     var begin = 0;
     for (var xt : top) {
-      results.add(of(xt, begin, traces, receipts));
+      results.add(of(xt, begin, traces, receipts, baseFee));
       begin += 1 + xt.leg().transactions().size();
     }
     return results;
   }
 
-  private SimulationResult of(TopXt xt, int begin, List<CallFrame> traces, List<Receipt> receipts) {
+  private SimulationResult of(
+      TopXt xt, int begin, List<CallFrame> traces, List<Receipt> receipts, BigInteger baseFee) {
     if (!receipts.get(begin).succeeded()) {
       return new Failed(refusal(VoteRefusal.Cause.MAILBOX_FAILED, traces.get(begin)));
     }
@@ -57,8 +62,15 @@ final class LegResultReader {
       written.addAll(missing.get().writesBefore());
       return new MissingMessage(missing.get().header(), written);
     }
-    var beginGas = receipts.get(begin).cumulativeGasUsed() - gasBefore(receipts, begin);
-    return new Succeeded(accessesOf(receipts.subList(begin, end)), beginGas, gasLimitOf(xt));
+    var gasUsed =
+        IntStream.range(begin + 1, end)
+            .mapToObj(
+                i -> receipts.get(i).cumulativeGasUsed() - receipts.get(i - 1).cumulativeGasUsed())
+            .toList();
+    return coordinator
+        .checkTips(xt, gasUsed, baseFee)
+        .<SimulationResult>map(Failed::new)
+        .orElseGet(() -> new Succeeded(accessesOf(receipts.subList(begin, end))));
   }
 
   private List<MailboxAccess> accessesOf(List<Receipt> receipts) {
@@ -76,14 +88,6 @@ final class LegResultReader {
       }
     }
     return written;
-  }
-
-  private static long gasLimitOf(TopXt xt) {
-    return xt.leg().transactions().stream().mapToLong(TransactionDecoder::gasLimitOf).sum();
-  }
-
-  private static long gasBefore(List<Receipt> receipts, int index) {
-    return index == 0 ? 0 : receipts.get(index - 1).cumulativeGasUsed();
   }
 
   /** A transaction that ran out of gas returns no data, so only the client can say why. */

@@ -108,12 +108,12 @@ public final class SequencerMonitor {
     var kind = alarm.getClass().getSimpleName();
     meters.counter("superblock.sequencer.alarms", "kind", kind).increment();
     synchronized (alarms) {
-      alarms.addFirst(new AlarmReport(now, kind, alarm.toString()));
+      alarms.addFirst(new AlarmReport(now, kind, alarm.text()));
       if (alarms.size() > ALARMS_KEPT) {
         alarms.removeLast();
       }
     }
-    tell("alarm", List.of(), alarm.toString(), now);
+    tell("alarm", List.of(), alarm.text(), now);
   }
 
   public SequencerReport report() {

@@ -75,9 +75,7 @@ public final class XtSimulator {
     if (questions.isEmpty()) {
       return Mono.just(SimulationReport.of(xt, machine));
     }
-    if (round > MAX_ROUNDS
-        || questions.values().stream()
-            .anyMatch(leg -> leg.exchange().delivered().size() > SimulateLegRequest.MAX_MESSAGES)) {
+    if (round > MAX_ROUNDS) {
       return fail(Kind.TOO_DEEP, "The xT exchanges more messages than a simulation allows");
     }
     return Flux.fromIterable(questions.entrySet())

@@ -81,6 +81,28 @@ public final class TransactionDecoder {
   }
 
   /**
+   * Reads only the fees, and returns the tip per gas that the transaction pays in a block with this
+   * base fee (EIP-1559). Returns 0 for other bytes, and if the fee cap is below the base fee.
+   */
+  public static Wei tipOf(Bytes raw, Wei baseFee) {
+    try {
+      var isTyped = !raw.isEmpty() && raw.get(0) >= 0;
+      var rlp = isTyped ? raw.slice(1, raw.size()) : raw;
+      var fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
+      // The one price of an older transaction is both its tip cap and its fee cap.
+      var tipCap = isTyped ? 2 : 1;
+      var feeCap = isTyped && raw.get(0) != TransactionFields.ACCESS_LIST ? 3 : tipCap;
+      if (feeCap >= fields.size()) {
+        return Wei.ZERO;
+      }
+      var room = fields.string(feeCap).toUint256().subtract(baseFee.amount());
+      return new Wei(room.min(fields.string(tipCap).toUint256()).max(BigInteger.ZERO));
+    } catch (MalformedRlpException _) {
+      return Wei.ZERO;
+    }
+  }
+
+  /**
    * Reads only the access list of a transaction of type 0 to 4. A blob transaction may come with
    * its blobs, as wallets send it (EIP-4844).
    *

@@ -1,9 +1,11 @@
 package network.superblock.protocol.scp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.groupingBy;
 import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.VoteRefusal.Cause.HEAD_MOVED;
 import static network.superblock.protocol.message.VoteRefusal.Cause.LABEL_NOT_UTF8;
+import static network.superblock.protocol.message.VoteRefusal.Cause.OVER_BUDGET;
 import static network.superblock.protocol.message.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
 
 import java.nio.ByteBuffer;
@@ -11,6 +13,7 @@ import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.VoteRefusal;
@@ -22,9 +25,6 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 /** Finds the reasons why a leg cannot commit. See docs/protocol.md, "Executing a leg". */
 final class LegChecks {
 
-  /** A message has to fit a record of the mailbox topic, envelope included. */
-  static final int LARGEST_MESSAGE = 512 * 1024;
-
   private LegChecks() {}
 
   /** Returns the refusal that {@code result} forces, if any. */
@@ -34,15 +34,23 @@ final class LegChecks {
       case Succeeded succeeded ->
           toWrites(s, succeeded.written())
               .or(() -> toSilence(s.exchange(), succeeded.written()))
-              .or(() -> toReads(s.exchange(), succeeded.consumed()))
-              .or(() -> toGas(succeeded));
+              .or(() -> toReads(s.exchange(), succeeded.consumed()));
       case MissingMessage missing ->
           toWrites(s, missing.written()).or(() -> toMiss(s, missing.header()));
     };
   }
 
   private static Optional<VoteRefusal> toWrites(Executing s, List<MailboxMessage> written) {
-    return written.stream().flatMap(message -> toWrite(s, message).stream()).findFirst();
+    return toSize(written)
+        .or(() -> written.stream().flatMap(message -> toWrite(s, message).stream()).findFirst());
+  }
+
+  /** A peer must read all that the leg writes to it, so more than a peer may get is never sent. */
+  private static Optional<VoteRefusal> toSize(List<MailboxMessage> written) {
+    var byPeer = written.stream().collect(groupingBy(message -> message.header().destination()));
+    return byPeer.values().stream().allMatch(InboxLimits::allow)
+        ? Optional.empty()
+        : refusal(OVER_BUDGET, "it writes too much, for " + InboxLimits.TEXT);
   }
 
   private static Optional<VoteRefusal> toWrite(Executing s, MailboxMessage message) {
@@ -52,9 +60,6 @@ final class LegChecks {
     }
     if (!isUtf8(header.label())) {
       return refusal(LABEL_NOT_UTF8, "it writes " + header.text());
-    }
-    if (message.data().size() + header.label().size() > LARGEST_MESSAGE) {
-      return refusal(EXECUTION_FAILED, "a message of more than " + LARGEST_MESSAGE + " bytes");
     }
     return s.exchange()
         .sentUnder(header)
@@ -90,19 +95,17 @@ final class LegChecks {
     return Optional.empty();
   }
 
-  /** The coordinator pays for the delivery, so it may not cost more than what the user pays. */
-  private static Optional<VoteRefusal> toGas(Succeeded result) {
-    return !result.consumed().isEmpty() && result.beginGas() > result.gasLimit()
-        ? refusal(EXECUTION_FAILED, "its messages cost more gas than its transactions may")
-        : Optional.empty();
-  }
-
   private static Optional<VoteRefusal> toMiss(Executing s, MailboxHeader header) {
     if (!s.leg().expects(header)) {
       return miss(EXECUTION_FAILED, header, ", which no other participant can send");
     }
     if (!isUtf8(header.label())) {
       return miss(LABEL_NOT_UTF8, header, "");
+    }
+    var wanted =
+        s.exchange().arrived().find(header).orElse(new MailboxMessage(header, Bytes.EMPTY));
+    if (!s.exchange().hasRoomFor(wanted)) {
+      return miss(OVER_BUDGET, header, ", but " + InboxLimits.TEXT);
     }
     // Refuse a miss of a delivered message, or a contract could fake misses and run for ever.
     return s.exchange().hasDelivered(header)

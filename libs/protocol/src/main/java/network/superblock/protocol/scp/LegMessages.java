@@ -3,6 +3,7 @@ package network.superblock.protocol.scp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.UnreadMessages;
@@ -38,6 +39,10 @@ public record LegMessages(
     return messages.isEmpty()
         ? this
         : new LegMessages(arrived, delivered, appended(sent, messages));
+  }
+
+  boolean hasRoomFor(MailboxMessage message) {
+    return InboxLimits.allow(appended(delivered, List.of(message)));
   }
 
   boolean hasDelivered(MailboxHeader header) {

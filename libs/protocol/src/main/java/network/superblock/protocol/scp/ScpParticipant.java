@@ -34,9 +34,14 @@ public final class ScpParticipant {
     if (!s.leg().expects(message.header())) {
       return s;
     }
-    return s instanceof AwaitingMessage waiting && waiting.awaits(message)
-        ? new Executing(s.leg(), s.exchange().delivering(message))
-        : s.with(s.exchange().keeping(message));
+    if (!(s instanceof AwaitingMessage waiting && waiting.awaits(message))) {
+      return s.with(s.exchange().keeping(message));
+    }
+    // If the message is too large, the leg misses it once more and is then refused.
+    var exchange = s.exchange();
+    return new Executing(
+        s.leg(),
+        exchange.hasRoomFor(message) ? exchange.delivering(message) : exchange.keeping(message));
   }
 
   /** Forgets the leg's result, because the state before it has changed. */

@@ -15,11 +15,8 @@ public sealed interface SimulationResult {
    * Every transaction succeeded.
    *
    * @param accesses what they did to the mailbox, in order
-   * @param beginGas the gas that the coordinator's {@code begin} used to deliver the messages
-   * @param gasLimit the sum of the gas limits that the leg's transactions were signed with
    */
-  record Succeeded(List<MailboxAccess> accesses, long beginGas, long gasLimit)
-      implements SimulationResult {
+  record Succeeded(List<MailboxAccess> accesses) implements SimulationResult {
     public Succeeded {
       accesses = List.copyOf(accesses);
     }

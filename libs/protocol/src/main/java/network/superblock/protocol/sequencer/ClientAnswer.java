@@ -2,6 +2,8 @@ package network.superblock.protocol.sequencer;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
@@ -20,6 +22,15 @@ public sealed interface ClientAnswer {
   record Built(BuiltBlock block, List<SimulationResult> results) implements ClientAnswer {
     public Built {
       results = List.copyOf(results);
+    }
+
+    /** Returns why a {@code begin} of this block failed, if one did. */
+    Optional<VoteRefusal> mailboxFailure() {
+      return results.stream()
+          .flatMap(it ->
+              it instanceof SimulationResult.Failed(var why) ? Stream.of(why) : Stream.empty())
+          .filter(why -> why.cause() == VoteRefusal.Cause.MAILBOX_FAILED)
+          .findFirst();
     }
   }
 

@@ -2,12 +2,14 @@ package network.superblock.protocol.sequencer;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
 import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
 import network.superblock.protocol.sequencer.BundleParticipation.Voted;
@@ -110,6 +112,9 @@ final class ClientScheduler {
   }
 
   private SequencerEvent trialAnswered(Build trial, ClientAnswer answer, Instant now) {
+    if (answer instanceof Built built && built.mailboxFailure().isPresent()) {
+      return mailboxFailed(trial, built.mailboxFailure().get());
+    }
     // Blocks may go on while every xT fails, for example when the coordinator has no funds.
     if (answer instanceof Failed(var why) && !hasTrialFailed) {
       effects.accept(new Report(new SequencerAlert.ClientFailed(why)));
@@ -122,8 +127,18 @@ final class ClientScheduler {
       }
       case TopRefused refused -> new TrialRefused(trial, refused);
       case Failed(var why) -> new TrialFailed(why);
-      default -> new TrialFailed(answer.toString());
+      default -> new TrialFailed("its head is not the parent of the trial block");
     };
+  }
+
+  /** No user can make {@code begin} fail, so the vote blames no xT and an operator must look. */
+  private SequencerEvent mailboxFailed(Build trial, VoteRefusal why) {
+    if (!hasTrialFailed) {
+      effects.accept(new Report(new SequencerAlert.MailboxFailed(why.detail())));
+    }
+    hasTrialFailed = true;
+    return new TrialRefused(
+        trial, new TopRefused(trial.top().getLast().leg().instance(), why, List.of()));
   }
 
   private Optional<SequencerEvent> blockAnswered(

@@ -19,6 +19,25 @@ public sealed interface SequencerAlert {
   /** The execution client did not do what it was told. */
   record ClientFailed(String detail) implements SequencerAlert {}
 
+  /** The coordinator's {@code begin} failed, so the rollup can commit no xT. */
+  record MailboxFailed(String detail) implements SequencerAlert {}
+
   /** Adopted blocks are gone, so receipts that users have read may change. */
   record BlocksReplaced(BlockRef oldHead, BlockRef newHead) implements SequencerAlert {}
+
+  /** Describes the condition in a clause, for the status, the event stream and the log. */
+  default String text() {
+    return switch (this) {
+      case Replaced(var claim) ->
+          "the process %s has taken over the rollup".formatted(claim.process());
+      case BlockRejected(var verdict) ->
+          "the block store rejected block %s for %s: %s"
+              .formatted(verdict.block().number(), verdict.reason(), verdict.detail());
+      case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;
+      case ClientFailed(var detail) -> "a call to the execution client failed: " + detail;
+      case MailboxFailed(var detail) -> "the coordinator cannot open the mailbox: " + detail;
+      case BlocksReplaced(var oldHead, var newHead) ->
+          "the head went back from block %s to block %s".formatted(oldHead, newHead);
+    };
+  }
 }

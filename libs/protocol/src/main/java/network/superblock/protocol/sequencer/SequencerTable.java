@@ -129,7 +129,8 @@ final class SequencerTable {
           awaitNextBlock();
       case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) when isOf(p, a.instance()) ->
           new BuildingLocked(voting.refuse(p, a.refusal(), a.blamed()));
-      case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) -> blameClient(p, a.toString());
+      case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) ->
+          blameClient(p, "it refuses an xT that has committed");
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
       case When(BuildingLocked(Unvoted p), Ticked _) -> blameOverdue(p, now);
 

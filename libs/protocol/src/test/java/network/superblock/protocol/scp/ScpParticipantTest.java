@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.VoteRefusal.Cause.HEAD_MOVED;
 import static network.superblock.protocol.message.VoteRefusal.Cause.LABEL_NOT_UTF8;
+import static network.superblock.protocol.message.VoteRefusal.Cause.OVER_BUDGET;
 import static network.superblock.protocol.message.VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -23,6 +25,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
+import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
@@ -171,14 +174,14 @@ class ScpParticipantTest {
   @Test
   void refusesWritesThatCannotReachAParticipant() {
     var binary = new MailboxMessage(header(A, B, Bytes.fromHex("ff")), Bytes.EMPTY);
-    var huge = new MailboxMessage(PING.header(), Bytes.of(new byte[LegChecks.LARGEST_MESSAGE + 1]));
+    var huge = new MailboxMessage(PING.header(), Bytes.of(new byte[InboxLimits.MAX_BYTES]));
     var start = started().state();
     assertRefused(
         start, missing(PONG, PING, message(A, STRANGER, "X", "01")), WRITE_TO_NON_PARTICIPANT);
     assertRefused(
         start, succeeded(new Written(message(A, A, "X", "01"))), WRITE_TO_NON_PARTICIPANT);
     assertRefused(start, succeeded(new Written(binary)), LABEL_NOT_UTF8);
-    assertRefused(start, succeeded(new Written(huge)), EXECUTION_FAILED);
+    assertRefused(start, succeeded(new Written(huge)), OVER_BUDGET);
   }
 
   @Test
@@ -195,13 +198,29 @@ class ScpParticipantTest {
   }
 
   @Test
-  void refusesMessagesThatCostMoreGasThanTheLegMayUse() {
-    // A plain payment has a lower limit than opening the mailbox costs.
-    started().when(ended(new Succeeded(List.of(), 50_000, 21_000))).endsIn(Executed.class);
+  void neverDeliversMoreBytesThanBeginCanTake() {
+    var huge = new MailboxMessage(PONG.header(), Bytes.of(new byte[InboxLimits.MAX_BYTES]));
+    var early = startedWith(UnreadMessages.EMPTY.with(huge)).state();
+    var late = started().when(missing(PONG)).when(arrival(huge)).state();
+
+    assertThat(late).satisfies(executes());
+    assertRefused(early, missing(PONG), OVER_BUDGET);
+    assertRefused(late, missing(PONG), OVER_BUDGET);
+  }
+
+  @Test
+  void neitherSendsNorDeliversMoreMessagesThanBeginCanTake() {
+    var leg = started();
+    var written = new ArrayList<MailboxMessage>(List.of(PING));
+    for (var i = 0; i < InboxLimits.MAX_MESSAGES; i++) {
+      var next = message(B, A, "M" + i, "01");
+      leg = leg.when(missing(next)).when(arrival(next));
+      written.add(message(A, B, "M" + i, "01"));
+    }
+
+    assertRefused(leg.state(), missing(PONG), OVER_BUDGET);
     assertRefused(
-        startedWith(UnreadMessages.EMPTY.with(PONG)).when(missing(PONG)).state(),
-        ended(new Succeeded(List.of(new Consumed(PONG)), 100_001, 100_000)),
-        EXECUTION_FAILED);
+        started().state(), ended(new MissingMessage(PONG.header(), written)), OVER_BUDGET);
   }
 
   private static void assertRefused(ParticipantState state, Event event, VoteRefusal.Cause cause) {
@@ -235,7 +254,7 @@ class ScpParticipantTest {
   }
 
   private static Event succeeded(MailboxAccess... accesses) {
-    return ended(new Succeeded(List.of(accesses), 0, 0));
+    return ended(new Succeeded(List.of(accesses)));
   }
 
   private static Event missing(MailboxMessage wanted, MailboxMessage... written) {

@@ -159,7 +159,7 @@ class SequencerBundlesTest {
   private void pingAndAwaitPong() {
     var done =
         new SimulationResult.Succeeded(
-            List.of(new MailboxAccess.Written(PING), new MailboxAccess.Consumed(PONG)), 0, 1);
+            List.of(new MailboxAccess.Written(PING), new MailboxAccess.Consumed(PONG)));
     rollup.client.execution =
         xt ->
             xt.inbox().isEmpty()

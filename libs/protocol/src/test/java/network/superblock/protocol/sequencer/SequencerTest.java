@@ -188,6 +188,21 @@ class SequencerTest {
   }
 
   @Test
+  void aFailedBeginBlamesNoXtAndRaisesOneAlarm() {
+    var rollup = TestRollup.inStep();
+    var why = new VoteRefusal(Cause.MAILBOX_FAILED, "out of gas");
+    rollup.client.execution = _ -> new SimulationResult.Failed(why);
+    rollup.start("x");
+    rollup.abort("x");
+    rollup.startBundle(false, "y", "z");
+
+    assertThat(rollup.lastSent(Vote.class).ballot())
+        .isEqualTo(new Vote.Ballot.Abort(why, List.of()));
+    assertThat(why.isForNow()).isTrue();
+    assertThat(rollup.alarms).containsExactly(new SequencerAlert.MailboxFailed("out of gas"));
+  }
+
+  @Test
   void votesAgainstWhileTheClientIsAway() {
     var rollup = TestRollup.inStep();
     rollup.holdClient();

@@ -27,7 +27,7 @@ import network.superblock.protocol.sequencer.ClientOrder.Pool;
  */
 final class TestClient {
 
-  static final SimulationResult SUCCESS = new SimulationResult.Succeeded(List.of(), 0, 100);
+  static final SimulationResult SUCCESS = new SimulationResult.Succeeded(List.of());
 
   private final Map<Hash32, BuiltBlock> blocks = new HashMap<>();
   private final Set<Bytes> mempool = new LinkedHashSet<>();

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.queue.RequestLimits;
 
@@ -37,9 +38,6 @@ public record SimulateLegRequest(
 
   public static final String METHOD = "superblock_simulateTransactions";
 
-  /** A leg may get at most this many messages. */
-  public static final int MAX_MESSAGES = 256;
-
   public SimulateLegRequest {
     transactions = List.copyOf(transactions);
     inbox = List.copyOf(inbox);
@@ -58,8 +56,8 @@ public record SimulateLegRequest(
       throw new IllegalArgumentException(
           "a leg has at most " + RequestLimits.MAX_BYTES + " bytes of transactions");
     }
-    if (inbox.size() > MAX_MESSAGES) {
-      throw new IllegalArgumentException("at most " + MAX_MESSAGES + " messages are put");
+    if (!InboxLimits.allow(inbox)) {
+      throw new IllegalArgumentException(InboxLimits.TEXT);
     }
   }
 

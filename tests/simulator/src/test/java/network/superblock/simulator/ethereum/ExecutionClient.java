@@ -17,7 +17,9 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.L2Block;
@@ -180,7 +182,7 @@ public final class ExecutionClient {
     }
     var xts = new ArrayList<ExecutedXt>();
     for (var i = 0; i < top.size(); i++) {
-      if (results.get(i) instanceof SimulationResult.Succeeded(var accesses, var _, var _)) {
+      if (results.get(i) instanceof SimulationResult.Succeeded(var accesses)) {
         xts.add(new ExecutedXt(top.get(i).leg().xt(), accesses));
       }
     }
@@ -192,14 +194,16 @@ public final class ExecutionClient {
       BlockExecution execution, BlockNumber number, TopXt xt, List<SimulationResult> results) {
     call(execution, new Call.Begin(number, xt.leg().xt(), xt.inbox()));
     var accesses = new ArrayList<MailboxAccess>();
-    long gasLimit = 0;
+    long gasUsed = 0;
+    var tips = Wei.ZERO;
     for (var raw : xt.leg().transactions()) {
       var transaction = transactions.read(raw);
       var refusal = execution.refusal(transaction);
       if (refusal.isPresent()) {
         return refusal;
       }
-      gasLimit += transaction.gas();
+      gasUsed += transaction.gas();
+      tips = tips.plus(transaction.tip().times(transaction.gas()));
       switch (execution.run(raw, transaction)) {
         case BlockExecution.Result.Succeeded(var more) -> accesses.addAll(more);
         case BlockExecution.Result.Missed(var header, var written) -> {
@@ -214,7 +218,10 @@ public final class ExecutionClient {
         }
       }
     }
-    results.add(new SimulationResult.Succeeded(accesses, gasOf(xt.inbox()), gasLimit));
+    results.add(
+        CoordinatorCost.checkTips(xt.inbox(), tips, gasUsed, Transaction.BASE_FEE)
+            .<SimulationResult>map(SimulationResult.Failed::new)
+            .orElseGet(() -> new SimulationResult.Succeeded(accesses)));
     return Optional.empty();
   }
 

@@ -195,7 +195,7 @@ final class XtWallets implements AutoCloseable {
 
   private static Bytes sign(SigningKey key, ChainId chain, long nonce, Address to, Bytes input) {
     return SignedTransaction.sign(
-            Transaction.call(nonce, GAS, GWEI.times(20), GWEI, to, input), key, chain)
+            Transaction.call(nonce, GAS, GWEI.times(20), GWEI.times(3), to, input), key, chain)
         .raw();
   }
 

@@ -35,7 +35,8 @@ import tools.jackson.databind.JsonNode;
 public final class ChainClient {
 
   private static final Duration INCLUSION = Duration.ofSeconds(30);
-  private static final Wei TIP = Wei.of(1_000_000_000);
+  // Even a plain payment then covers what the coordinator spends on a leg, at a base fee of 1 gwei.
+  private static final Wei TIP = Wei.of(3_000_000_000L);
   private static final Wei MAX_FEE = Wei.of(20_000_000_000L);
 
   private final JsonRpcClient rpc;

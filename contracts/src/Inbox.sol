@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+/// @title Keeps the messages of the running xT from `begin` until its legs read them.
+/// @notice Storing costs the same whatever was stored before, so no xT can raise the price of another one.
+/// Solidity's own `bytes` would clear the longer value of an earlier xT, and a slot that an earlier xT had filled
+/// with zeros would cost four times as much to fill again.
+/// @dev The messages are packed as `key (32 bytes), length (2 bytes), data`, one after the other. Up to
+/// `SLOT_BYTES` of them go into slots that every xT reuses. More become the code of a new contract, which costs
+/// about as much for each byte. `CoordinatorCost` in libs/protocol predicts the gas, so change both together.
+library Inbox {
+    uint256 internal constant SLOTS = 32;
+
+    /// @dev A slot holds 31 bytes, because `overwrite` needs the last one.
+    uint256 private constant SLOT_BYTES = SLOTS * 31;
+
+    /// @dev EIP-170's limit for code, less the STOP that makes the code harmless to call.
+    uint256 internal constant MAX_BYTES = 24_576 - 1;
+
+    uint256 internal constant ENTRY_HEAD = 34;
+
+    /// @notice The client refused to create the contract that holds large messages.
+    error NotStored();
+
+    /// @dev Pays once for the first use of each slot, so that no xT does.
+    function initialize(bytes32[SLOTS] storage slots) internal {
+        for (uint256 i = 0; i < SLOTS; i++) slots[i] = overwrite(0, 0);
+    }
+
+    /// @dev Returns what to store in place of `old`: the first 31 bytes of `word`, and a last byte that alternates
+    /// between 1 and 2. The result is never zero and never `old`, so the SSTORE has one price (EIP-2200).
+    function overwrite(bytes32 old, bytes32 word) internal pure returns (bytes32) {
+        return ((word >> 8) << 8) | bytes32(1 << (uint256(old) & 1));
+    }
+
+    /// @dev Returns room for `size` packed bytes, with a spare word behind it for `put` and `load` to run over.
+    function allocate(uint256 size) internal pure returns (bytes memory packed) {
+        packed = new bytes(size + 32);
+        assembly ("memory-safe") {
+            mstore(packed, size)
+        }
+    }
+
+    /// @dev Packs a message at `offset`, and returns the offset behind it.
+    function put(bytes memory packed, uint256 offset, bytes32 key, bytes calldata data)
+        internal
+        pure
+        returns (uint256)
+    {
+        assembly ("memory-safe") {
+            let entry := add(add(packed, 32), offset)
+            mstore(entry, key)
+            mstore(add(entry, 32), shl(240, data.length))
+            calldatacopy(add(entry, ENTRY_HEAD), data.offset, data.length)
+        }
+        return offset + ENTRY_HEAD + data.length;
+    }
+
+    /// @dev Returns the data of the first message with this key.
+    function find(bytes memory packed, bytes32 key) internal pure returns (bool found, bytes memory data) {
+        uint256 offset = 0;
+        while (offset < packed.length) {
+            uint256 length = uint256(_wordAt(packed, offset + 32)) >> 240;
+            if (_wordAt(packed, offset) == key) {
+                data = new bytes(length);
+                assembly ("memory-safe") {
+                    mcopy(add(data, 32), add(add(packed, 32), add(offset, ENTRY_HEAD)), length)
+                }
+                return (true, data);
+            }
+            offset += ENTRY_HEAD + length;
+        }
+    }
+
+    function store(bytes32[SLOTS] storage slots, bytes memory packed) internal {
+        if (packed.length > SLOT_BYTES) {
+            slots[0] = overwrite(slots[0], bytes20(_deploy(packed)));
+            return;
+        }
+        unchecked {
+            for (uint256 i = 0; i * 31 < packed.length; i++) {
+                slots[i] = overwrite(slots[i], _wordAt(packed, i * 31));
+            }
+        }
+    }
+
+    /// @param size the length of what was stored last
+    function load(bytes32[SLOTS] storage slots, uint256 size) internal view returns (bytes memory packed) {
+        packed = allocate(size);
+        if (size > SLOT_BYTES) {
+            address holder = address(bytes20(slots[0]));
+            assembly ("memory-safe") {
+                extcodecopy(holder, add(packed, 32), 1, size)
+            }
+            return packed;
+        }
+        assembly ("memory-safe") {
+            for { let i := 0 } lt(mul(i, 31), size) { i := add(i, 1) } {
+                mstore(add(add(packed, 32), mul(i, 31)), sload(add(slots.slot, i)))
+            }
+        }
+    }
+
+    function _deploy(bytes memory packed) private returns (address holder) {
+        // PUSH2 size, DUP1, PUSH1 10, PUSH0, CODECOPY, PUSH0, RETURN. The code follows: STOP, then the messages.
+        bytes memory creation = abi.encodePacked(hex"61", uint16(packed.length + 1), hex"80600a5f395ff3_00", packed);
+        assembly ("memory-safe") {
+            holder := create(0, add(creation, 32), mload(creation))
+        }
+        require(holder != address(0), NotStored());
+    }
+
+    function _wordAt(bytes memory packed, uint256 offset) private pure returns (bytes32 word) {
+        assembly ("memory-safe") {
+            word := mload(add(add(packed, 32), offset))
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package network.superblock.contracts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.InboxLimits;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Holds the predicted gas of {@code begin} and {@code end} to what a real node charges. */
+class CoordinatorCostTest {
+
+  private static final Hash32 ONES = Hash32.fromHex("ff".repeat(32));
+  private static final Address APP = Address.fromHex("ff".repeat(20));
+  private static final int MOST = InboxLimits.MAX_MESSAGES;
+  private static final int LARGEST = InboxLimits.MAX_BYTES;
+
+  @AutoClose private static final TestChain CHAIN = TestChain.start(77777);
+
+  private final Address coordinator = CHAIN.newAccount();
+  private final Address mailbox = CHAIN.deploy(coordinator, MailboxContract.creation(coordinator));
+
+  @Test
+  void beginCostsTheSameWhateverEarlierXtsDelivered() {
+    for (var own : List.of(inbox(0, 0, 0), inbox(1, 4, 96), inbox(1, 4, 2048))) {
+      var first = begin(own);
+      for (var earlier : List.of(own, inbox(1, 4, 2048), inbox(1, 4, 16_384), zeros(900))) {
+        begin(earlier);
+        assertThat(begin(own)).isEqualTo(first);
+      }
+    }
+  }
+
+  @Test
+  void thePredictionIsNeverTooLowAndCloseForEveryShapeWithinTheLimits() {
+    var shapes =
+        List.of(
+            inbox(0, 0, 0),
+            inbox(1, 0, 0),
+            inbox(1, 4, 5),
+            inbox(1, 8, 96),
+            inbox(1, 1, 958),
+            inbox(1, 1, 959),
+            inbox(29, 1, 0),
+            inbox(MOST, 1, 1),
+            inbox(1, LARGEST, 0),
+            inbox(1, 0, LARGEST),
+            inbox(MOST, LARGEST / MOST, 0),
+            inbox(MOST, 1, LARGEST / MOST - 1));
+    assertSoftly(softly -> {
+      for (var inbox : shapes) {
+        var predicted = CoordinatorCost.beginGas(inbox);
+        var input = MailboxContract.begin(CHAIN.nextBlock(), new XtId(ONES), inbox);
+        softly.assertThat(InboxLimits.allow(inbox)).isTrue();
+        softly.assertThat(begin(inbox)).isBetween(predicted * 7 / 10, predicted);
+        softly.assertThat(2 * predicted).isLessThan(1 << 24);
+        softly.assertThat(input.size()).isLessThan(TransactionDecoder.MAX_SIZE / 2);
+      }
+    });
+  }
+
+  @Test
+  void endCostsWhatIsPredicted() {
+    var begin = MailboxContract.begin(CHAIN.nextBlock(), new XtId(ONES), List.of());
+    var block = CHAIN.block(List.of(sending(begin), sending(MailboxContract.end())));
+
+    assertThat(block.getLast().gasUsed())
+        .isBetween(CoordinatorCost.END_GAS - 1_000, CoordinatorCost.END_GAS);
+  }
+
+  private TestChain.Sending sending(Bytes input) {
+    return new TestChain.Sending(coordinator, mailbox, input);
+  }
+
+  private long begin(List<MailboxMessage> inbox) {
+    var input = MailboxContract.begin(CHAIN.nextBlock(), new XtId(ONES), inbox);
+    return CHAIN.gasUsedBy(coordinator, mailbox, input);
+  }
+
+  /** Every byte is as dear as it can be. */
+  private static List<MailboxMessage> inbox(int count, int label, int data) {
+    return IntStream.range(0, count)
+        .mapToObj(_ -> new MailboxMessage(header(ones(label)), ones(data)))
+        .toList();
+  }
+
+  private static List<MailboxMessage> zeros(int data) {
+    return List.of(new MailboxMessage(header(Bytes.EMPTY), Bytes.of(new byte[data])));
+  }
+
+  private static MailboxHeader header(Bytes label) {
+    return new MailboxHeader(new ChainId(Long.MAX_VALUE), CHAIN.id(), APP, APP, ONES, label);
+  }
+
+  private static Bytes ones(int size) {
+    return Bytes.fromHex("ff".repeat(size));
+  }
+}

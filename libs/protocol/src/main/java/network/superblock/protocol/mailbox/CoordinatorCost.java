@@ -1,0 +1,101 @@
+package network.superblock.protocol.mailbox;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.message.VoteRefusal;
+
+/**
+ * Prices what the coordinator spends on one leg: its {@code begin} and one whole {@code end}. The
+ * xTs of a block share one {@code end}, but a share would make an xT's result depend on the others.
+ * See docs/protocol.md, "Tips".
+ *
+ * <p>The numbers are upper bounds for the contract {@code Mailbox} from Cancun to Osaka. They
+ * depend only on the sizes of the messages, so a user who signs again owes the same.
+ */
+public final class CoordinatorCost {
+
+  /** The gas that {@code end} uses at most. */
+  public static final long END_GAS = 28_000;
+
+  private static final long BEGIN_GAS = 30_000;
+  private static final long MESSAGE_GAS = 5_500;
+  // A label is only call data, for which EIP-7623 charges up to 40 gas a byte.
+  private static final long LABEL_BYTE_GAS = 40;
+  private static final long DATA_BYTE_GAS = 18;
+
+  // These mirror Inbox.sol, which stores few bytes in slots and more as a contract's code.
+  private static final int ENTRY_HEAD = 34;
+  private static final int SLOT_SIZE = 31;
+  private static final int SLOTS = 32;
+  private static final long SLOT_GAS = 5_400;
+  private static final long CREATE_GAS = 38_500;
+  private static final long CODE_BYTE_GAS = 201;
+
+  private CoordinatorCost() {}
+
+  /** Returns the gas that {@code begin} uses at most to deliver these messages. */
+  public static long beginGas(List<MailboxMessage> inbox) {
+    var labels = inbox.stream().mapToLong(message -> message.header().label().size()).sum();
+    var data = inbox.stream().mapToLong(message -> message.data().size()).sum();
+    var packed = (long) ENTRY_HEAD * inbox.size() + data;
+    var slots = Math.ceilDiv(packed, SLOT_SIZE);
+    var storing = slots <= SLOTS ? SLOT_GAS * slots : CREATE_GAS + CODE_BYTE_GAS * packed;
+    return BEGIN_GAS
+        + MESSAGE_GAS * inbox.size()
+        + LABEL_BYTE_GAS * labels
+        + DATA_BYTE_GAS * data
+        + storing;
+  }
+
+  /** Returns what a leg that reads these messages must pay in tips, in total. */
+  public static Wei of(List<MailboxMessage> inbox, Wei baseFee) {
+    return baseFee.times(beginGas(inbox) + END_GAS);
+  }
+
+  /**
+   * Returns the lowest tip per gas that is enough if every transaction of the leg pays it. Each fee
+   * cap must be at least the base fee plus this tip.
+   *
+   * @param gasUsed the least gas that the leg's transactions will use together, after refunds
+   * @param baseFee the highest base fee at which the leg should still commit
+   */
+  public static Wei sufficientTip(List<MailboxMessage> inbox, long gasUsed, Wei baseFee) {
+    var gas = BigInteger.valueOf(gasUsed);
+    return new Wei(of(inbox, baseFee).amount().add(gas).subtract(BigInteger.ONE).divide(gas));
+  }
+
+  /**
+   * Refuses a leg whose tips do not cover the coordinator's cost.
+   *
+   * @param transactions the leg's signed transactions, which have all succeeded
+   * @param gasUsed the gas that each of them used, as in its receipt
+   * @param baseFee the base fee of their block
+   */
+  public static Optional<VoteRefusal> checkTips(
+      List<MailboxMessage> inbox, List<Bytes> transactions, List<Long> gasUsed, Wei baseFee) {
+    var paid = Wei.ZERO;
+    for (var i = 0; i < transactions.size(); i++) {
+      paid =
+          paid.plus(TransactionDecoder.tipOf(transactions.get(i), baseFee).times(gasUsed.get(i)));
+    }
+    return checkTips(inbox, paid, gasUsed.stream().mapToLong(gas -> gas).sum(), baseFee);
+  }
+
+  /** Refuses a leg that used {@code gasUsed} and {@code paid} less in tips than it must. */
+  public static Optional<VoteRefusal> checkTips(
+      List<MailboxMessage> inbox, Wei paid, long gasUsed, Wei baseFee) {
+    var missing = of(inbox, baseFee).amount().subtract(paid.amount());
+    if (missing.signum() <= 0) {
+      return Optional.empty();
+    }
+    var advice =
+        "at a base fee of %s wei the leg needs a tip of %s wei per gas"
+            .formatted(baseFee, sufficientTip(inbox, gasUsed, baseFee));
+    return Optional.of(
+        new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, advice).withMissingTip(new Wei(missing)));
+  }
+}
