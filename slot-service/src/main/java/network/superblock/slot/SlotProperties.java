@@ -13,7 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxConcurrentInstances how many bundles may be voted on at a time
  * @param maxBundleSize how many xTs one bundle holds at most
  * @param reserveAfter how old a blocked offer becomes before it reserves its chains
- * @param maxWaiting how many offers of a slot wait for their turn at most
+ * @param maxWaiting how many offers of a slot wait for their turn at most; the queue's window for
+ *     each of its three lanes must fit
  * @param sealGrace how long before a slot's seal no xT starts any more
  * @param maxUnsettled above how many unsettled xTs none starts for the rollups that can't settle
  * @param settleAfter how old the last superblock becomes before one is built without an xT
@@ -28,7 +29,7 @@ public record SlotProperties(
     @DefaultValue("64") int maxConcurrentInstances,
     @DefaultValue("256") int maxBundleSize,
     @DefaultValue("30s") Duration reserveAfter,
-    @DefaultValue("1024") int maxWaiting,
+    @DefaultValue("3072") int maxWaiting,
     @DefaultValue("250ms") Duration sealGrace,
     @DefaultValue("20000") int maxUnsettled,
     @DefaultValue("10m") Duration settleAfter,

@@ -33,6 +33,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
@@ -115,7 +116,9 @@ final class Participants {
                 new TransactionRequest(B, List.of(Bytes.of(offers, (byte) 2)))));
     var expiry = Instant.parse("2100-01-01T00:00:00Z");
     network.send(
-        QUEUE, Topic.XT, new XtOffer(slot, 0, xt, xt.id(), 0, Instant.EPOCH, expiry, List.of()));
+        QUEUE,
+        Topic.XT,
+        new XtOffer(slot, 0, xt, xt.id(), 0, Instant.EPOCH, expiry, List.of(), Lane.ESTABLISHED));
     return xt;
   }
 

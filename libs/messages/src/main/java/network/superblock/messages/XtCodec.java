@@ -9,6 +9,7 @@ import static network.superblock.messages.Scalars.xtId;
 
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
@@ -66,6 +67,7 @@ final class XtCodec {
         .setQueuedAt(write(offer.queuedAt()))
         .setExpiresAt(write(offer.expiresAt()))
         .addAllSigners(offer.signers().stream().map(Scalars::write).toList())
+        .setLane(RollupV1.XtOffer.Lane.valueOf(offer.lane().name()))
         .build();
   }
 
@@ -78,7 +80,11 @@ final class XtCodec {
         in.getRank(),
         instant(in.hasQueuedAt(), in.getQueuedAt(), "queued_at"),
         instant(in.hasExpiresAt(), in.getExpiresAt(), "expires_at"),
-        in.getSignersList().stream().map(signer -> Scalars.address(signer, "signers")).toList());
+        in.getSignersList().stream().map(signer -> Scalars.address(signer, "signers")).toList(),
+        // A lane of a later version gets the least trust.
+        in.getLane() == RollupV1.XtOffer.Lane.UNRECOGNIZED
+            ? Lane.NEWCOMER
+            : Lane.valueOf(in.getLane().name()));
   }
 
   static RollupV1.XtWithdrawal toWire(XtWithdrawal withdrawal) {

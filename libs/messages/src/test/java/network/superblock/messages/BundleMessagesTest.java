@@ -20,6 +20,7 @@ import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.StartSc;
@@ -64,7 +65,8 @@ class BundleMessagesTest {
             0,
             Instant.EPOCH,
             Instant.EPOCH,
-            List.of(message.message().header().sender())));
+            List.of(message.message().header().sender()),
+            Lane.ESTABLISHED));
   }
 
   @ParameterizedTest

@@ -43,6 +43,7 @@ import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -159,7 +160,16 @@ public final class Samples {
     var queuedAt = Instant.parse("2026-01-02T03:04:05.000000006Z");
     all.put(
         "xt_offer",
-        new XtOffer(SLOT, 2, XT, XT.id(), -2, queuedAt, queuedAt.plusSeconds(30), List.of()));
+        new XtOffer(
+            SLOT,
+            2,
+            XT,
+            XT.id(),
+            -2,
+            queuedAt,
+            queuedAt.plusSeconds(30),
+            List.of(),
+            Lane.NEWCOMER));
     all.put("xt_withdrawal", new XtWithdrawal(SLOT, XT.id()));
     all.put("preconf_commitment", new PreconfirmationRecord.Commitment(A, Bytes.of(new byte[382])));
     all.put(

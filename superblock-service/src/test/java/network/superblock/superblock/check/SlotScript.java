@@ -12,6 +12,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord;
@@ -84,7 +85,8 @@ public final class SlotScript {
             0,
             SCHEDULE.genesis(),
             publisher.cutover(),
-            List.of()));
+            List.of(),
+            Lane.ESTABLISHED));
     publisher.voteFor(xt.id(), List.of(A, B));
     var there = hash("to " + B + " up to " + publisher.slot());
     var back = hash("to " + A + " up to " + publisher.slot());

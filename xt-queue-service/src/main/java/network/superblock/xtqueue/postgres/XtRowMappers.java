@@ -17,6 +17,7 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
@@ -79,7 +80,8 @@ class XtRowMappers {
             get(row, "rank", Long.class),
             get(row, "queued_at", Instant.class),
             get(row, "expires_at", Instant.class),
-            Stream.of(get(row, "signers", ByteBuffer[].class)).map(XtRowMappers::address).toList());
+            Stream.of(get(row, "signers", ByteBuffer[].class)).map(XtRowMappers::address).toList(),
+            Lane.ESTABLISHED);
     return new MarkedOffer(offer, get(row, "queued", Boolean.class));
   }
 

@@ -36,6 +36,19 @@ public sealed interface Decision {
     public Abort {
       blamed = List.copyOf(blamed);
     }
+
+    /** Says whether the xT that ran alone, or the blamed ones, wasted the rollups' time. */
+    public boolean isCausedByAnXt() {
+      return !reason.mayRunAgain()
+          || isForNonceGap()
+          || (reason instanceof AbortReason.TimedOut(var silent) && silent.isEmpty());
+    }
+
+    /** The queue offers no xT with a nonce gap, so its signer has made the gap afterwards. */
+    public boolean isForNonceGap() {
+      return reason instanceof AbortReason.VotedDown(_, var refusal)
+          && refusal.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH;
+    }
   }
 
   record CountedVote(VoteNumber number, Vote.Ballot.Commit ballot) {}

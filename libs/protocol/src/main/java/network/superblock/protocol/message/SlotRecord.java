@@ -84,6 +84,14 @@ public sealed interface SlotRecord extends ProtocolMessage {
     public boolean putsOff() {
       return xts.size() > 1 && !decision.isCommit();
     }
+
+    /** Lists the xTs that have wasted the instance's time through their own fault. */
+    public List<XtId> culprits() {
+      if (!(decision instanceof Decision.Abort abort) || !abort.isCausedByAnXt()) {
+        return List.of();
+      }
+      return putsOff() ? abort.blamed() : xts;
+    }
   }
 
   /**

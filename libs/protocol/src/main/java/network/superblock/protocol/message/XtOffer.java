@@ -17,6 +17,7 @@ import network.superblock.protocol.XtId;
  * @param queuedAt when the xT first entered the queue
  * @param expiresAt it must not start after this time
  * @param signers the wallets that signed it: their later xTs must not overtake it
+ * @param lane how far the queue trusts it
  */
 public record XtOffer(
     Slot slot,
@@ -26,7 +27,8 @@ public record XtOffer(
     long rank,
     Instant queuedAt,
     Instant expiresAt,
-    List<Address> signers)
+    List<Address> signers,
+    Lane lane)
     implements ProtocolMessage {
 
   /** Orders by rank, then by id. */

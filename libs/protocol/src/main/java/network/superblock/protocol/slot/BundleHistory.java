@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
@@ -18,6 +20,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.VoteRefusal;
@@ -50,9 +53,14 @@ final class BundleHistory {
     }
   }
 
+  /** Each lane has its own limit, so that failing newcomers do not shrink the others' bundles. */
+  private record Group(Set<ChainId> chains, Lane lane) {}
+
+  private record Run(Lane lane, Instant startedAt) {}
+
   private final SlotRules rules;
-  private final SequencedMap<Set<ChainId>, BundleLimit> limits = new LinkedHashMap<>();
-  private final Map<InstanceId, Instant> starts = new HashMap<>();
+  private final SequencedMap<Group, BundleLimit> limits = new LinkedHashMap<>();
+  private final Map<InstanceId, Run> starts = new HashMap<>();
   private final SequencedSet<XtId> conflicted = new LinkedHashSet<>();
 
   /** For each rollup whose draft was found full, the last bundle of that draft. */
@@ -63,14 +71,28 @@ final class BundleHistory {
   }
 
   /** Returns the largest bundle for these rollups that is likely to be decided before the seal. */
-  int limitOf(Set<ChainId> group, Slot slot, Instant now) {
-    var known = limits.getOrDefault(group, BundleLimit.UNKNOWN);
+  int limitOf(Set<ChainId> chains, Lane lane, Slot slot, Instant now) {
+    var known = known(new Group(chains, lane));
     var limit = Math.min(known.limit(), rules.maxBundleSize());
     if (!known.timePerXt().isPositive()) {
       return limit;
     }
     var left = Duration.between(now, rules.schedule().cutoverOf(slot).minus(rules.sealGrace()));
     return Math.clamp(left.dividedBy(known.timePerXt()), 1, limit);
+  }
+
+  /** A lane starts with the limit of the lane below, from which its signers have come. */
+  private BundleLimit known(Group group) {
+    var known = limits.get(group);
+    if (known != null) {
+      return known;
+    }
+    return Stream.of(Lane.values())
+        .filter(lane -> lane.isBelow(group.lane()))
+        .map(lane -> limits.getOrDefault(new Group(group.chains(), lane), BundleLimit.UNKNOWN))
+        .filter(below -> below.limit() > FIRST_SIZE)
+        .max(Comparator.comparingInt(BundleLimit::limit))
+        .orElse(BundleLimit.UNKNOWN);
   }
 
   /** Whether the rollup has no room for xTs until its next block. */
@@ -83,23 +105,24 @@ final class BundleHistory {
     return conflicted.contains(xt);
   }
 
-  void started(InstanceId instance, Instant now) {
-    starts.put(instance, now);
+  void started(InstanceId instance, Lane lane, Instant now) {
+    starts.put(instance, new Run(lane, now));
   }
 
   void decided(StartSc start, Decision decision, LedgerState ledger, Instant now) {
-    var startedAt = starts.remove(start.instance());
+    var run = starts.remove(start.instance());
     noteConflicts(start.bundle(), decision);
-    if (startedAt == null || notesFullDraft(decision, ledger) || start.bundle().inTurn()) {
+    if (run == null || notesFullDraft(decision, ledger) || start.bundle().inTurn()) {
       return;
     }
-    var group = start.bundle().chains();
-    var known = limits.getOrDefault(group, BundleLimit.UNKNOWN);
+    var group = new Group(start.bundle().chains(), run.lane());
+    var known = known(group);
     var size = start.bundle().size();
     limits.putLast(
         group,
         switch (decision) {
-          case Decision.Commit _ -> afterCommit(known, size, Duration.between(startedAt, now), now);
+          case Decision.Commit _ ->
+              afterCommit(known, size, Duration.between(run.startedAt(), now), now);
           case Decision.Abort abort -> afterAbort(known, size, abort, now);
         });
     if (limits.size() > GROUPS_KEPT) {

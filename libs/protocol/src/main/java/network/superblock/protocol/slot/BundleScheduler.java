@@ -15,6 +15,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
@@ -46,17 +47,28 @@ final class BundleScheduler {
 
   private record WalletOnChain(ChainId chain, Address signer) {}
 
+  /** A bundle to start, and the lane of its xTs. */
+  record Start(Bundle bundle, Lane lane) {}
+
   private final SlotRules rules;
   private final BundleHistory pastBundles;
+  private final LaneShares shares;
+  private boolean hasPausedOffers;
 
-  BundleScheduler(SlotRules rules, BundleHistory pastBundles) {
+  BundleScheduler(SlotRules rules, BundleHistory pastBundles, LaneShares shares) {
     this.rules = rules;
     this.pastBundles = pastBundles;
+    this.shares = shares;
+  }
+
+  /** Says whether a lane's pause kept an offer back the last time. No timer ends a pause. */
+  boolean hasPausedOffers() {
+    return hasPausedOffers;
   }
 
   /** Returns the bundles to start, in this order. */
-  List<Bundle> startable(Building s, Instant now) {
-    var starting = new ArrayList<Bundle>();
+  List<Start> startable(Building s, Instant now) {
+    var starting = new ArrayList<Start>();
     var taken = new TreeSet<>(s.busyChains());
     // A rollup with a full draft only counts as busy, so old xTs keep reserving their chains.
     s.ledger()
@@ -72,7 +84,7 @@ final class BundleScheduler {
     for (var instance : s.running().values()) {
       room -= instance.start().bundle().size();
     }
-    var offers = readyOffers(s.openSlot(), now);
+    var offers = inOrderOfLanes(readyOffers(s.openSlot(), now), now);
     var passedOver = new HashSet<WalletOnChain>();
     for (var i = 0; i < offers.size() && room > 0; i++) {
       if (s.running().size() + starting.size() >= rules.maxConcurrentInstances()) {
@@ -82,8 +94,9 @@ final class BundleScheduler {
       var chains = offer.xt().chains();
       if (Collections.disjoint(taken, chains)
           && Collections.disjoint(passedOver, accountsOf(offer))) {
-        starting.add(fill(offers.subList(i, offers.size()), passedOver, s.openSlot(), now));
-        room -= starting.getLast().size();
+        var bundle = fill(offers.subList(i, offers.size()), passedOver, s.openSlot(), now);
+        starting.add(new Start(bundle, shares.laneOf(offer)));
+        room -= bundle.size();
         taken.addAll(chains);
       } else {
         passedOver.addAll(accountsOf(offer));
@@ -93,6 +106,39 @@ final class BundleScheduler {
       }
     }
     return starting;
+  }
+
+  /**
+   * Leaves out the offers of paused lanes, and moves newcomers to the front, so that they get their
+   * share at once. No offer overtakes one of its wallet, or one that reserves its chains.
+   */
+  private List<XtOffer> inOrderOfLanes(List<XtOffer> byRank, Instant now) {
+    var isPaused = shares.pausedAmong(byRank, now);
+    hasPausedOffers = byRank.stream().anyMatch(isPaused);
+    if (!hasPausedOffers && byRank.stream().noneMatch(offer -> offer.lane() == Lane.NEWCOMER)) {
+      return byRank;
+    }
+    var front = new ArrayList<XtOffer>();
+    var rest = new ArrayList<XtOffer>();
+    var paused = new HashSet<WalletOnChain>();
+    var inRest = new HashSet<WalletOnChain>();
+    var isReserved = false;
+    for (var offer : byRank) {
+      var accounts = accountsOf(offer);
+      if (isPaused.test(offer) || !Collections.disjoint(paused, accounts)) {
+        paused.addAll(accounts);
+      } else if (offer.lane() == Lane.NEWCOMER
+          && !isReserved
+          && Collections.disjoint(inRest, accounts)) {
+        front.add(offer);
+      } else {
+        rest.add(offer);
+        inRest.addAll(accounts);
+        isReserved |= isReserving(offer, now);
+      }
+    }
+    front.addAll(rest);
+    return front;
   }
 
   /** The bundle's own fields and its rollups' ids take room in the record too. */
@@ -133,13 +179,14 @@ final class BundleScheduler {
       return Bundle.of(first.xt());
     }
     var chains = first.xt().chains();
+    var lane = shares.laneOf(first);
     // A retried bundle takes no xT with fewer put-offs, and halves with each further retry.
     // Otherwise a stream of bad xTs could make it fail for ever.
     var putOffs = history.putOffsOf(first);
     var largest =
         mode == Mode.IN_TURN
             ? Math.min(TURNS, rules.maxBundleSize())
-            : pastBundles.limitOf(chains, openSlot.slot(), now);
+            : pastBundles.limitOf(chains, lane, openSlot.slot(), now);
     var limit = Math.max(1, largest >> Math.clamp(putOffs - 1, 0, 10));
     var xts = new ArrayList<XtRequest>();
     var passedOver = new HashSet<>(earlier);
@@ -150,6 +197,7 @@ final class BundleScheduler {
       }
       var named = offer.xt().chains();
       if (named.equals(chains)
+          && shares.laneOf(offer) == lane
           && modeOf(offer, history) == mode
           && history.putOffsOf(offer) >= putOffs
           && Collections.disjoint(passedOver, accountsOf(offer))) {

@@ -49,12 +49,14 @@ final class SlotProtocol {
 
   private final SlotRules rules;
   private final BundleHistory pastBundles;
+  private final LaneShares shares;
   private final BundleScheduler scheduler;
 
   SlotProtocol(SlotRules rules) {
     this.rules = rules;
     this.pastBundles = new BundleHistory(rules);
-    this.scheduler = new BundleScheduler(rules, pastBundles);
+    this.shares = new LaneShares(rules);
+    this.scheduler = new BundleScheduler(rules, pastBundles, shares);
   }
 
   private record When(SlotState state, SlotEvent event) {}
@@ -106,7 +108,8 @@ final class SlotProtocol {
     };
   }
 
-  private static Step<SlotState, SlotRecord> open(StartingSlot s, SlotDue e) {
+  private Step<SlotState, SlotRecord> open(StartingSlot s, SlotDue e) {
+    shares.slotOpened();
     var registered = s.ledger().registered(e.rollups().anchors());
     return switch (registered.superblocks()) {
       case Superblocks.Valid _ -> write(Step.to(s), new StartSlot(opening(registered, e)));
@@ -144,9 +147,10 @@ final class SlotProtocol {
       case Building s -> {
         var next = step;
         var instance = s.openSlot().nextInstance();
-        for (var bundle : scheduler.startable(s, now)) {
-          next = write(next, new StartSc(instance, bundle));
-          pastBundles.started(instance, now);
+        for (var start : scheduler.startable(s, now)) {
+          next = write(next, new StartSc(instance, start.bundle()));
+          pastBundles.started(instance, start.lane(), now);
+          shares.started(instance, start.lane(), now);
           instance = new InstanceId(instance.slot(), instance.sequence().next());
         }
         yield next;
@@ -194,7 +198,10 @@ final class SlotProtocol {
       Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
     var instance = ((InSlot) step.state()).instance(id);
     pastBundles.decided(instance.start(), decision, step.state().ledger(), now);
-    return write(step, new Decided(id, instance.voting().xts(), decision));
+    var end = new Decided(id, instance.voting().xts(), decision);
+    var offers = ((InSlot) step.state()).openSlot().offers();
+    shares.decided(end, instance.start().bundle().chains(), offers, now);
+    return write(step, end);
   }
 
   /** Seals the slot, in which no instance runs any more. */
@@ -235,7 +242,8 @@ final class SlotProtocol {
     Step<SlotState, SlotRecord> step = isLast ? close(Step.to(next)) : Step.to(next);
     return s instanceof InSlot before
             && next instanceof InSlot after
-            && !scheduler.isReady(before.openSlot(), block.chain(), now)
+            && (!scheduler.isReady(before.openSlot(), block.chain(), now)
+                || scheduler.hasPausedOffers())
             && scheduler.isReady(after.openSlot(), block.chain(), now)
         ? startOrSeal(step, now)
         : step;

@@ -11,6 +11,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
@@ -31,7 +32,7 @@ class OfferPlannerTest {
               .map(chain -> new TransactionRequest(chain, List.of(Bytes.fromHex("aa"))))
               .toList());
   private static final XtOffer OFFER =
-      new XtOffer(SLOT, 0, XT, XT.id(), 1, NOW, NOW.plusSeconds(60), List.of());
+      new XtOffer(SLOT, 0, XT, XT.id(), 1, NOW, NOW.plusSeconds(60), List.of(), Lane.ESTABLISHED);
 
   private final StoreOfOneXt store = new StoreOfOneXt();
   private OfferPlanner planner = new OfferPlanner(RULES, store);

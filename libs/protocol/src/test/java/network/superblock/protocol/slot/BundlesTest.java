@@ -13,6 +13,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.Vote;
@@ -206,7 +207,15 @@ class BundlesTest {
   private XtRequest offer(XtRequest xt, Address... signers) {
     leader.when(
         new XtOffer(
-            Fixtures.SLOT, 0, xt, xt.id(), rank++, leader.now(), Instant.MAX, List.of(signers)));
+            Fixtures.SLOT,
+            0,
+            xt,
+            xt.id(),
+            rank++,
+            leader.now(),
+            Instant.MAX,
+            List.of(signers),
+            Lane.ESTABLISHED));
     return xt;
   }
 

@@ -35,6 +35,7 @@ import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.StartSc;
@@ -106,7 +107,16 @@ final class Fixtures {
   }
 
   static XtOffer offer(Slot slot, XtRequest xt, int attempt, long rank, Instant queuedAt) {
-    return new XtOffer(slot, attempt, xt, xt.id(), rank, queuedAt, SCHEDULE.endOf(slot), List.of());
+    return new XtOffer(
+        slot,
+        attempt,
+        xt,
+        xt.id(),
+        rank,
+        queuedAt,
+        SCHEDULE.endOf(slot),
+        List.of(),
+        Lane.ESTABLISHED);
   }
 
   static InstanceId instance(Slot slot, int sequence) {

@@ -20,6 +20,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.Inclusion;
@@ -225,7 +226,8 @@ final class MemoryQueueStore implements OfferPlanner.Store {
             row.rank,
             row.queuedAt,
             xt.constraints().expiresAt(),
-            List.of());
+            List.of(),
+            Lane.ESTABLISHED);
     return new MarkedOffer(offer, xt.status() instanceof XtStatus.Queued);
   }
 

@@ -32,6 +32,7 @@ import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
@@ -153,7 +154,9 @@ final class ManyRollups {
 
   private void offer(Slot slot, int index) {
     var xt = new XtRequest(List.of(leg(index), leg(index + 1)));
-    hear(new XtOffer(slot, 0, xt, xt.id(), index, now, now.plusSeconds(60), List.of()));
+    hear(
+        new XtOffer(
+            slot, 0, xt, xt.id(), index, now, now.plusSeconds(60), List.of(), Lane.ESTABLISHED));
   }
 
   private void vote(StartSc start, ChainId chain, ChainId peer) {

@@ -27,6 +27,7 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.TransactionRequest;
@@ -128,7 +129,8 @@ public final class DecisionBenchmark implements Benchmark {
         .mapToObj(rank -> {
           var xt = new XtRequest(Participants.CHAINS.stream().map(DecisionBenchmark::leg).toList());
           return rollups.signed(
-              new XtOffer(slot, 0, xt, xt.id(), rank, now, now.plus(SLOT), List.of()));
+              new XtOffer(
+                  slot, 0, xt, xt.id(), rank, now, now.plus(SLOT), List.of(), Lane.ESTABLISHED));
         })
         .toList();
   }
