@@ -22,12 +22,17 @@ CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, pos
 CREATE TABLE xt (
   seq bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   id bytea NOT NULL UNIQUE,
+  -- The binding hash. A copy of an xT with other signatures has the same one, and so the same row.
+  binding bytea NOT NULL UNIQUE,
+  -- A withdrawn xT never enters the queue again. Its row stays at least until its deadline.
+  withdrawn boolean NOT NULL DEFAULT false,
   -- The canonical XTRequest. Not public before the xT is decided 1.
   request bytea NOT NULL,
   chains bigint[] NOT NULL,
   signers bytea[] NOT NULL,
   rank bigint NOT NULL,
   queued_at timestamptz NOT NULL,
+  -- The deadline of its binding.
   expires_at timestamptz NOT NULL,
   status text NOT NULL,
   attempts integer NOT NULL,
@@ -102,12 +107,13 @@ CREATE TABLE xt_signer (
   PRIMARY KEY (signer, xt)
 );
 
--- Final aborts, which cost their signers rank for a while.
+-- Final aborts, which cost their signers rank for a while. Each xT counts once, however often
+-- somebody sends it again.
 CREATE TABLE signer_abort (
   signer bytea NOT NULL,
   at timestamptz NOT NULL,
   xt bigint NOT NULL,
-  PRIMARY KEY (signer, at, xt)
+  PRIMARY KEY (signer, xt)
 );
 
 CREATE INDEX signer_abort_at ON signer_abort (at);

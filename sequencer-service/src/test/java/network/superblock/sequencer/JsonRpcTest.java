@@ -8,14 +8,25 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.ethereum.transaction.AccessListEntry;
+import network.superblock.ethereum.transaction.Authorization;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.http.HttpStatus;
@@ -53,6 +65,40 @@ class JsonRpcTest {
     fails(-32603, sequencer.call("eth_sendXTransaction", Map.of("transactions", List.of())));
     fails(-32603, sequencer.call("eth_getBlockByNumber", "finalized", false));
     fails(-32602, sequencer.call("eth_sendXTransaction", "0xzz"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ACCESS_LIST", "DYNAMIC_FEE", "SET_CODE"})
+  void refusesATransactionOfAnXt(Transaction.Type type) {
+    var key = TestRollup.ALICE;
+    var fee = Wei.of(10_000_000_000L);
+    var to = TestRollup.BOB.address();
+    var authorizations =
+        type == Transaction.Type.SET_CODE
+            ? List.of(Authorization.sign(rollup.chain(), to, 9, key))
+            : List.<Authorization>of();
+    var entry = new XtBinding(Hash32.ZERO, Instant.EPOCH).entry(rollup.mailbox());
+    var entries = List.of(entry, new AccessListEntry(to, List.of()));
+    var body =
+        new Transaction(
+            type, 0, 100_000, fee, fee, Optional.of(to), fee, Bytes.EMPTY, entries, authorizations);
+    var raw = SignedTransaction.sign(body, key, rollup.chain()).raw();
+
+    var answer = sequencer.call("eth_sendRawTransaction", raw.toString());
+
+    assertThat(answer.at("/error/message").asString()).contains("part of an xT");
+    var wrapped = RlpString.of(raw).encoded().toString();
+    assertThat(sequencer.call("eth_sendRawTransaction", wrapped).has("error")).isTrue();
+    fails(-32601, sequencer.call("eth_sendRawTransactionSync", raw.toString()));
+    assertThat(rollup.client().mempoolNonces(key.address())).isEmpty();
+  }
+
+  @Test
+  void namesWhatAWalletNeedsForTheBinding() {
+    var answer = sequencer.call("superblock_getNetwork").path("result");
+
+    assertThat(answer.path("networkId").asString()).isEqualTo(TestNetwork.ID.value());
+    assertThat(answer.path("mailbox").asString()).isEqualTo(rollup.mailbox().toString());
   }
 
   @Test

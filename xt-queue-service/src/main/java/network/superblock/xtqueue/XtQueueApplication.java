@@ -36,8 +36,9 @@ public class XtQueueApplication {
     return AccessRules.of(
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts/simulate"),
-        // An xT's id is public, so without a key anybody could withdraw it.
-        AccessRule.needs(ApiRole.SUBMIT, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),
+        // The signature is the proof. A signer may have no key, since others can submit the xT.
+        AccessRule.open(HttpMethod.POST, "/api/v1/xts/{xtId}/withdrawal"),
+        AccessRule.needs(ApiRole.OPERATE, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),
         AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/api/v1/admission/{order}"));
   }
 }

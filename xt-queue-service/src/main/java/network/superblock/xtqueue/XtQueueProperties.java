@@ -18,8 +18,6 @@ import org.springframework.validation.annotation.Validated;
  * @param abortPenalty how far back each recent abort of its signers moves an xT
  * @param maxPenalty how far back aborts can move it in all
  * @param abortMemory how long an abort counts
- * @param defaultExpiry how long an xT may wait to be started when its user does not say
- * @param maxExpiry the longest that a user may ask for
  * @param retention how long an xT that has ended is kept; beyond what a settlement rollback can
  *     reach back
  * @param maxOffers how many offers are open at a time
@@ -37,8 +35,6 @@ public record XtQueueProperties(
     @DefaultValue("2s") Duration abortPenalty,
     @DefaultValue("60s") Duration maxPenalty,
     @DefaultValue("10m") @DurationMin(nanos = 0) Duration abortMemory,
-    @DefaultValue("10m") @DurationMin(nanos = 1) Duration defaultExpiry,
-    @DefaultValue("1h") Duration maxExpiry,
     @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
     @DefaultValue("1024") int maxOffers,
     @DefaultValue("256") int maxOffersPerChain,
@@ -49,9 +45,6 @@ public record XtQueueProperties(
     var _ =
         new QueueRules(
             maxWaiting, maxPerSigner, maxAttempts, maxHeadStart, abortPenalty, maxPenalty);
-    if (maxExpiry.compareTo(defaultExpiry) < 0) {
-      throw new IllegalArgumentException("the longest expiry must not be shorter than the default");
-    }
   }
 
   public QueueRules queueRules() {

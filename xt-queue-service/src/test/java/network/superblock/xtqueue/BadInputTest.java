@@ -42,7 +42,7 @@ class BadInputTest {
             "{\"transactions\":[{\"chainId\":77777,\"rawTransactions\":[\"02\"]}]}",
             "{\"transactions\":[{\"chainId\":77777,\"rawTransactions\":[\"0x0\"]}]}",
             "{\"transactions\":[{\"chainId\":77777,\"rawTransactions\":[\"0xzz\"]}]}",
-            "{\"transactions\":[],\"expiresIn\":\"soon\"}",
+            "{\"transactions\":[],\"expiresIn\":\"PT1M\"}",
             "{\"transactions\":[],\"tip\":1}",
             "{\"transactions\":" + "[".repeat(5_000) + "]".repeat(5_000) + "}")
         .map(Arguments::of);

@@ -28,8 +28,8 @@ class LeavingTest {
 
   @Test
   void whatIsNotOfferedExpiresByItself() {
-    var xt = new Wallet(6).xt(A, C);
-    scene.submit(xt, "PT5S");
+    var xt = new Wallet(6).xt(Duration.ofSeconds(5), A, C);
+    scene.submit(xt);
     // The clock moves only once, so the leader must know by then that xTs wait. An offer shows it.
     scene.awaitOffer(scene.submitted(606));
     scene.network.clock().advance(Duration.ofSeconds(5));
@@ -38,10 +38,10 @@ class LeavingTest {
 
   @Test
   void anOfferedOneExpiresOnlyWhenTheSlotHasNotStartedIt() {
-    var xt = new Wallet(7).xt(A, B);
-    var notOffered = new Wallet(607).xt(A, C);
-    scene.submit(notOffered, "PT5S");
-    scene.submit(xt, "PT5S");
+    var xt = new Wallet(7).xt(Duration.ofSeconds(5), A, B);
+    var notOffered = new Wallet(607).xt(Duration.ofSeconds(5), A, C);
+    scene.submit(notOffered);
+    scene.submit(xt);
     scene.awaitOffer(xt.id());
     scene.network.clock().advance(Duration.ofSeconds(6));
     scene.awaitStatus(notOffered.id(), "EXPIRED");
@@ -53,17 +53,15 @@ class LeavingTest {
   }
 
   @Test
-  void oneThatComesBackTooLateExpiresAndMayBeSentAgain() {
-    var xt = new Wallet(8).xt(A, B);
-    scene.submit(xt, "PT2S");
+  void oneThatComesBackTooLateExpiresForGood() {
+    var xt = new Wallet(8).xt(Duration.ofSeconds(2), A, B);
+    scene.submit(xt);
     publisher.awaitStart(xt.id());
     publisher.timeOut();
     scene.awaitStatus(xt.id(), "EXPIRED");
 
-    scene.submit(xt, "PT5M");
-    scene.settle(xt.id());
-    assertThat(client.timeline(xt.id()))
-        .isEqualTo("QUEUED STARTED EXPIRED QUEUED STARTED COMMITTED INCLUDED SETTLED");
+    assertThat(client.submit(xt).type()).isEqualTo("bad-deadline");
+    assertThat(client.timeline(xt.id())).isEqualTo("QUEUED STARTED EXPIRED");
   }
 
   /** Long after any rollback could take it back. */
@@ -76,8 +74,8 @@ class LeavingTest {
   void expiresAndForgetsAlsoAfterTheClockWasSetBack() {
     forgetAnXtAndSetTheClockBack(84);
 
-    var xt = new Wallet(85).xt(A, C);
-    scene.submit(xt, "PT5S");
+    var xt = new Wallet(85).xt(Duration.ofSeconds(5), A, C);
+    scene.submit(xt);
     scene.awaitOffer(scene.submitted(608));
     scene.network.clock().advance(Duration.ofSeconds(5));
     scene.awaitStatus(xt.id(), "EXPIRED");
@@ -87,7 +85,7 @@ class LeavingTest {
 
   private void forgetAnXtAndSetTheClockBack(int wallet) {
     var xt = new Wallet(wallet).xt(A, C);
-    scene.submit(xt, "PT5M");
+    scene.submit(xt);
     scene.withdraw(xt.id());
     // The leader has then read the clock, so it knows if an earlier test has set it back.
     scene.nextSlot();
@@ -106,7 +104,7 @@ class LeavingTest {
   @Test
   void withdrawsWhatWaits() {
     var xt = new Wallet(9).xt(A, C);
-    scene.submit(xt, "PT5M");
+    scene.submit(xt);
     assertThat(client.delete(xt.id()).body().get("status").asString()).isEqualTo("WITHDRAWN");
     assertThat(client.delete(xt.id()).body().get("status").asString()).isEqualTo("WITHDRAWN");
     assertThat(client.xt(xt.id()).get("final").asBoolean()).isTrue();
@@ -130,11 +128,12 @@ class LeavingTest {
     assertThat(client.delete(xt).body().get("status").asString()).isEqualTo("WITHDRAWING");
     publisher.take(xt);
     scene.awaitStatus(xt, "STARTED");
-    var tooLate = client.delete(xt);
-    assertThat(tooLate.status()).isEqualTo(409);
-    assertThat(tooLate.type()).isEqualTo("not-queued");
+    assertThat(client.delete(xt).status()).isEqualTo(202);
     publisher.votesFor(xt);
     publisher.makeBlocks();
     scene.awaitStatus(xt, "INCLUDED");
+    var tooLate = client.delete(xt);
+    assertThat(tooLate.status()).isEqualTo(409);
+    assertThat(tooLate.type()).isEqualTo("not-queued");
   }
 }

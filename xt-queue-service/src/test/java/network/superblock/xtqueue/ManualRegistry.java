@@ -41,6 +41,7 @@ final class ManualRegistry {
   }
 
   ServiceBuilder queueWithoutHaltSwitch(TestNetwork network, String replica) {
+    Wallet.follow(network);
     return network
         .service(XtQueueApplication.class, new Sender.Publisher(Role.XT_QUEUE_SERVICE, replica))
         .withDatabase()
@@ -48,6 +49,9 @@ final class ManualRegistry {
         // These run on the machine's clock, so a slow machine must not reach them.
         .withBean(Timeouts.class, new Timeouts(TestNetwork.PATIENCE, TestNetwork.PATIENCE))
         .withBean(RollupDirectory.class, chain -> ROLLUPS.getOrDefault(chain, Registration.UNKNOWN))
+        .withBean(
+            RollupMailboxes.class,
+            chain -> Optional.of(TestNetwork.MAILBOX).filter(_ -> ROLLUPS.containsKey(chain)))
         .withBean(SequencerEndpoints.class, chain -> Optional.ofNullable(sequencers.get(chain)));
   }
 }

@@ -14,7 +14,6 @@ import network.superblock.messages.Sender;
 import network.superblock.protocol.XtId;
 import network.superblock.testkit.CutLine;
 import network.superblock.testkit.ManualPublisher;
-import network.superblock.testkit.TestL1;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,12 +30,14 @@ class OutageTest {
   @Test
   void waitsAtItsStartAndLosesNothingInEachOutage() {
     try (var network = TestNetwork.startWithOwnBroker()) {
+      Wallet.follow(network);
       var l1 =
           network.startL1(
               List.of(TestPublisher.SENDER, QUEUE, TestPublisher.STORE),
               Stream.of(A, B)
                   .map(chain ->
-                      TestNetwork.rollup(chain, ManualPublisher.anchorOf(chain), TestL1.OWNER))
+                      TestNetwork.rollup(
+                          chain, ManualPublisher.anchorOf(chain), TestNetwork.MAILBOX))
                   .toList());
       var toL1 = network.lineTo(l1.url().getPort());
       var toPostgres = network.lineTo(network.database().port().number());

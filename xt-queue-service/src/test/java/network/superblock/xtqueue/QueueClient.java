@@ -44,6 +44,10 @@ final class QueueClient {
     }
   }
 
+  URI base() {
+    return base;
+  }
+
   RunningService service() {
     return new RunningService(base);
   }
@@ -53,7 +57,7 @@ final class QueueClient {
   }
 
   Answer submit(XtRequest xt) {
-    return postJson("/api/v1/xts", json(xt, "PT5M"));
+    return postJson("/api/v1/xts", json(xt));
   }
 
   /** Asks again while the answer is that the service is unavailable, and returns the next one. */
@@ -141,7 +145,7 @@ final class QueueClient {
     }
   }
 
-  static String json(XtRequest xt, String expiresIn) {
+  static String json(XtRequest xt) {
     var legs =
         xt.transactions().stream()
             .map(leg ->
@@ -152,7 +156,7 @@ final class QueueClient {
                             .map(raw -> "\"" + raw + "\"")
                             .collect(Collectors.joining(","))))
             .collect(Collectors.joining(","));
-    return "{\"transactions\":[%s],\"expiresIn\":\"%s\"}".formatted(legs, expiresIn);
+    return "{\"transactions\":[%s]}".formatted(legs);
   }
 
   static Bytes protobuf(XtRequest xt) {

@@ -129,17 +129,19 @@ class QueueLifecycleTest {
 
   @Test
   void anAbortedXtMayBeSentAgainAndRunsInTheSameSlot() {
-    var xt = scene.submitted(181);
+    var request = new Wallet(181).xt(Wallet.A, B);
+    var xt = request.id();
+    scene.submit(request);
     publisher.awaitStart(xt);
     publisher.votesAgainst(xt, B);
     scene.awaitStatus(xt, "ABORTED");
 
-    assertThat(scene.submitted(181)).isEqualTo(xt);
+    scene.submit(request);
     scene.settle(xt);
 
     assertThat(client.timeline(xt))
         .isEqualTo("QUEUED STARTED ABORTED QUEUED STARTED COMMITTED INCLUDED SETTLED");
-    assertThat(client.submit(new Wallet(181).xt(Wallet.A, B)).status()).isEqualTo(200);
+    assertThat(client.submit(request).status()).isEqualTo(200);
   }
 
   @ParameterizedTest
@@ -182,8 +184,8 @@ class QueueLifecycleTest {
     var first = wallet.xt(B, Wallet.C);
     var second = wallet.xt(Wallet.A, B);
     var nonces = "/api/v1/xts/nonces?chain=%s&signer=%s".formatted(B, wallet.address());
-    scene.submit(first, "PT5M");
-    scene.submit(second, "PT5M");
+    scene.submit(first);
+    scene.submit(second);
     assertThat(client.text(nonces)).isEqualTo("[1,2]");
     publisher.awaitStart(second.id());
 
@@ -220,7 +222,9 @@ class QueueLifecycleTest {
   /** From the second abort on it runs once a slot: a rollup may be away for some seconds. */
   @Test
   void attemptsRunOutButNotInAMoment() throws SQLException {
-    var xt = scene.submitted(5);
+    var request = new Wallet(5).xt(Wallet.A, B);
+    var xt = request.id();
+    scene.submit(request);
     publisher.awaitStart(xt);
     publisher.timeOut();
     publisher.awaitStart(xt);
@@ -240,7 +244,7 @@ class QueueLifecycleTest {
     assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
     assertThat(penaltiesOf(5)).isZero();
 
-    assertThat(scene.submitted(5)).isEqualTo(xt);
+    scene.submit(request);
     publisher.nextSlot();
     scene.settle(xt);
     assertThat(client.timeline(xt))
@@ -261,17 +265,7 @@ class QueueLifecycleTest {
 
   /** Counts the aborts that move the wallet's next xTs back in the queue. */
   private int penaltiesOf(int wallet) throws SQLException {
-    var database = scene.database;
-    var sql = "SELECT count(*) FROM xt_queue_service.signer_abort WHERE signer = ?";
-    try (var connection =
-            DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
-        var query = connection.prepareStatement(sql)) {
-      query.setBytes(1, new Wallet(wallet).address().bytes().toArray());
-      try (var rows = query.executeQuery()) {
-        assertThat(rows.next()).isTrue();
-        return rows.getInt(1);
-      }
-    }
+    return scene.penaltiesOf(new Wallet(wallet));
   }
 
   private SuperblockStatus finalized(Outcome.Built built) {
@@ -315,7 +309,7 @@ class QueueLifecycleTest {
   void aHigherTipDoesNotOvertakeTheWalletsEarlierNonce() {
     var wallet = new Wallet(484);
     var xts = List.of(wallet.xt(BigInteger.ONE, Wallet.A, B), wallet.xt(Wallet.A, B));
-    xts.forEach(xt -> scene.submit(xt, "PT5M"));
+    xts.forEach(xt -> scene.submit(xt));
 
     var offers = new TreeSet<>(XtOffer.BY_RANK);
     await()

@@ -6,6 +6,8 @@ import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.protocol.XtId;
@@ -39,6 +41,7 @@ final class QueueScene {
     if (shared == null || shared.network.isClosed()) {
       shared = new QueueScene();
     }
+    Wallet.follow(shared.network);
     return shared;
   }
 
@@ -68,12 +71,12 @@ final class QueueScene {
 
   XtId submitted(int wallet) {
     var xt = new Wallet(wallet).xt(A, B);
-    submit(xt, "PT5M");
+    submit(xt);
     return xt.id();
   }
 
-  void submit(XtRequest xt, String expiresIn) {
-    var answer = client.postJson("/api/v1/xts", QueueClient.json(xt, expiresIn));
+  void submit(XtRequest xt) {
+    var answer = client.postJson("/api/v1/xts", QueueClient.json(xt));
     assertThat(answer.status()).as(answer.response().body()).isEqualTo(202);
   }
 
@@ -114,5 +117,19 @@ final class QueueScene {
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .findFirst()
         .orElse(-1);
+  }
+
+  /** Counts the aborts that move the wallet's next xTs back in the queue. */
+  int penaltiesOf(Wallet wallet) throws SQLException {
+    var sql = "SELECT count(*) FROM xt_queue_service.signer_abort WHERE signer = ?";
+    try (var connection =
+            DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
+        var query = connection.prepareStatement(sql)) {
+      query.setBytes(1, wallet.address().bytes().toArray());
+      try (var rows = query.executeQuery()) {
+        assertThat(rows.next()).isTrue();
+        return rows.getInt(1);
+      }
+    }
   }
 }

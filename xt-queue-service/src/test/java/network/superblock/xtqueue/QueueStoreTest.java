@@ -24,6 +24,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
@@ -160,8 +161,8 @@ class QueueStoreTest {
         xt.chains().stream()
             .map(chain -> new XtValidation.LegNonce(chain, signer, number))
             .toList();
-    return new Passed(
-        xt, xt.id(), nonces, BigInteger.ONE, now, now.plusSeconds(600), Optional.empty());
+    var binding = new XtBinding(xt.id().hash(), Instant.ofEpochSecond(now.getEpochSecond() + 600));
+    return new Passed(xt, xt.id(), binding, nonces, BigInteger.ONE, now, Optional.empty());
   }
 
   private List<String> query(String sql) throws SQLException {

@@ -34,15 +34,15 @@ class QueueViewTest {
     assertThat(client.submitProtobuf(QueueClient.protobuf(xt)).status()).isEqualTo(200);
     assertThat(client.timeline(xt.id())).isEqualTo("QUEUED");
     scene.withdraw(xt.id());
-    assertThat(client.submit(xt).body().get("status").asString()).isEqualTo("QUEUED");
-    assertThat(client.timeline(xt.id())).isEqualTo("QUEUED WITHDRAWN QUEUED");
+    assertThat(client.submit(xt).type()).isEqualTo("withdrawn");
+    assertThat(client.timeline(xt.id())).isEqualTo("QUEUED WITHDRAWN");
   }
 
   @Test
   void listsPageByCursor() {
     var wallet = new Wallet(12);
     var xts = List.of(wallet.xt(A, C), wallet.xt(A, C), wallet.xt(A, C));
-    xts.forEach(xt -> scene.submit(xt, "PT5M"));
+    xts.forEach(xt -> scene.submit(xt));
     var path = "/api/v1/xts?limit=2&signer=" + wallet.address();
     var first = client.get(path).body();
     assertThat(first.get("items")).hasSize(2);
@@ -58,7 +58,7 @@ class QueueViewTest {
   void aStreamThatComesBackMissesNothing() {
     var wallet = new Wallet(13);
     var first = wallet.xt(A, C);
-    scene.submit(first, "PT5M");
+    scene.submit(first);
     var events = "/api/v1/xts/" + first.id() + "/events";
     String seen;
     try (var stream = new EventReader(client.stream(events, ""))) {
@@ -69,7 +69,7 @@ class QueueViewTest {
     // While nobody listens.
     scene.withdraw(first.id());
     var second = wallet.xt(A, C);
-    scene.submit(second, "PT5M");
+    scene.submit(second);
     try (var stream = new EventReader(client.stream(events, seen));
         var all = new EventReader(client.stream("/api/v1/xts/events", seen))) {
       assertThat(stream.next().name()).isEqualTo("WITHDRAWN");

@@ -10,6 +10,7 @@ import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -70,8 +71,9 @@ class RefusalTest {
         Arguments.of(AdmissionRefusal.SINGLE_CHAIN, json(leg(A, onA))),
         Arguments.of(AdmissionRefusal.CHAIN_NAMED_TWICE, json(leg(A, onA), leg(A, onA))),
         Arguments.of(AdmissionRefusal.EMPTY_LEG, json(leg(A, onA), leg(B))),
-        Arguments.of(AdmissionRefusal.UNKNOWN_CHAIN, json(leg(A, onA), own(new ChainId(5)))),
-        Arguments.of(AdmissionRefusal.INACTIVE_CHAIN, json(leg(A, onA), own(IDLE))),
+        Arguments.of(
+            AdmissionRefusal.UNKNOWN_CHAIN, QueueClient.json(WALLET.xt(A, new ChainId(5)))),
+        Arguments.of(AdmissionRefusal.INACTIVE_CHAIN, QueueClient.json(WALLET.xt(A, IDLE))),
         Arguments.of(
             AdmissionRefusal.MALFORMED_TRANSACTION,
             json(leg(A, onA), leg(B, Bytes.fromHex("dead")))),
@@ -100,9 +102,11 @@ class RefusalTest {
             json(
                 leg(A, WALLET.dynamicFee(A, PRICE, 66_000)),
                 leg(B, WALLET.dynamicFee(B, PRICE, 66_000)))),
-        Arguments.of(AdmissionRefusal.BAD_EXPIRY, expiring("PT0S")),
-        Arguments.of(AdmissionRefusal.BAD_EXPIRY, expiring("-PT1S")),
-        Arguments.of(AdmissionRefusal.BAD_EXPIRY, expiring("PT2H")));
+        Arguments.of(AdmissionRefusal.UNBOUND, json(leg(A, onA), leg(B, onB))),
+        Arguments.of(AdmissionRefusal.UNBOUND, json(leg(A, WALLET.legacy(A, PRICE)), leg(B, onB))),
+        Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("PT0S")),
+        Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("-PT1S")),
+        Arguments.of(AdmissionRefusal.BAD_DEADLINE, expiring("PT1H1S")));
   }
 
   @ParameterizedTest
@@ -162,12 +166,8 @@ class RefusalTest {
     return refusal.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  private static String expiring(String expiresIn) {
-    return QueueClient.json(WALLET.xt(A, B), expiresIn);
-  }
-
-  private static String own(ChainId chain) {
-    return leg(chain, WALLET.dynamicFee(chain, PRICE, 0));
+  private static String expiring(String lifetime) {
+    return QueueClient.json(WALLET.xt(Duration.parse(lifetime), A, B));
   }
 
   private static String leg(ChainId chain, Bytes... transactions) {

@@ -224,6 +224,6 @@ class SimulationTest {
   }
 
   private Answer simulate(XtRequest xt) {
-    return client.postJson("/api/v1/xts/simulate", QueueClient.json(xt, "PT1M"));
+    return client.postJson("/api/v1/xts/simulate", QueueClient.json(xt));
   }
 }

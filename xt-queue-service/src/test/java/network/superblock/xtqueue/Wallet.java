@@ -1,6 +1,8 @@
 package network.superblock.xtqueue;
 
 import java.math.BigInteger;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
@@ -10,8 +12,9 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.TestNetwork;
 
 /** Signs transactions as a user's own software does. */
 public final class Wallet {
@@ -32,6 +35,10 @@ public final class Wallet {
   private static final long GAS = 100_000;
   private static final BigInteger GWEI = BigInteger.TEN.pow(9);
 
+  static final Duration LIFETIME = Duration.ofMinutes(5);
+
+  private static volatile InstantSource clock = InstantSource.fixed(TestNetwork.SCHEDULE.genesis());
+
   private final SigningKey key;
   private long nonce;
 
@@ -49,17 +56,45 @@ public final class Wallet {
   }
 
   public XtRequest xt(BigInteger tip, ChainId... chains) {
-    nonce++;
-    return new XtRequest(
-        List.of(chains).stream()
-            .map(chain -> new TransactionRequest(chain, List.of(dynamicFee(chain, tip, 0))))
-            .toList());
+    return xt(LIFETIME, tip, chains);
   }
 
-  public Bytes dynamicFee(ChainId chain, BigInteger tip, int dataSize) {
+  /** Signs an xT whose deadline is this far away. */
+  public XtRequest xt(Duration lifetime, ChainId... chains) {
+    return xt(lifetime, GWEI, chains);
+  }
+
+  private XtRequest xt(Duration lifetime, BigInteger tip, ChainId... chains) {
+    nonce++;
+    var xt = builder(lifetime);
+    for (var chain : chains) {
+      xt.add(chain, key, call(tip, 0));
+    }
+    return xt.sign();
+  }
+
+  /** Starts an xT of several wallets. */
+  static XtBuilder builder(Duration lifetime) {
+    return new XtBuilder(TestNetwork.ID, TestNetwork.MAILBOX, clock.instant().plus(lifetime));
+  }
+
+  /** Makes all wallets count their deadlines from this network's clock. */
+  static void follow(TestNetwork network) {
+    clock = network.clock();
+  }
+
+  SigningKey key() {
+    return key;
+  }
+
+  Transaction call(BigInteger tip, int dataSize) {
     var data = Bytes.of(new byte[dataSize]);
-    var body = Transaction.call(nonce, GAS, new Wei(tip.add(GWEI)), new Wei(tip), TARGET, data);
-    return SignedTransaction.sign(body, key, chain).raw();
+    return Transaction.call(nonce, GAS, new Wei(tip.add(GWEI)), new Wei(tip), TARGET, data);
+  }
+
+  /** Signs a transaction that is bound to no xT. */
+  public Bytes dynamicFee(ChainId chain, BigInteger tip, int dataSize) {
+    return SignedTransaction.sign(call(tip, dataSize), key, chain).raw();
   }
 
   public Bytes legacy(ChainId chain, BigInteger price) {

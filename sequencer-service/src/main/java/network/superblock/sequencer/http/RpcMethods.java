@@ -11,8 +11,13 @@ import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
@@ -39,12 +44,20 @@ final class RpcMethods {
   private final SimulateLegRpcMethod simulations;
   private final WalletPublisherClient publisher;
   private final Set<String> extraMethods;
+  private final NetworkId network;
+  private final ChainId chain;
+  private final Address mailbox;
 
   RpcMethods(
       ExecutionClient client,
       SimulateLegRpcMethod simulations,
       WalletPublisherClient publisher,
-      SequencerProperties settings) {
+      SequencerProperties settings,
+      NetworkId network,
+      ChainId chain) {
+    this.chain = chain;
+    this.network = network;
+    this.mailbox = settings.mailbox();
     this.client = client;
     this.simulations = simulations;
     this.publisher = publisher;
@@ -59,6 +72,12 @@ final class RpcMethods {
           publisher.submit(given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
       case SimulateLegRequest.METHOD ->
           blocking(() -> simulations.answer(parsed(() -> SimulationJson.question(given.path(0)))));
+      case "superblock_getNetwork" ->
+          Mono.just(
+              NODES
+                  .objectNode()
+                  .put("networkId", network.value())
+                  .put("mailbox", mailbox.toString()));
       case "eth_accounts", "eth_requestAccounts" -> Mono.just(NODES.arrayNode());
       case "eth_getTransactionCount" ->
           given.path(1).equals(NODES.stringNode("pending"))
@@ -136,8 +155,23 @@ final class RpcMethods {
   }
 
   private JsonNode send(Bytes transaction) {
+    // A client may read encodings that we do not, so those must not pass unchecked.
+    var accessList =
+        TransactionDecoder.accessListOf(transaction)
+            .orElseThrow(() -> JsonRpcException.refused(whyUnreadable(transaction)));
+    if (XtBinding.isIn(accessList, mailbox)) {
+      throw JsonRpcException.refused(
+          "transaction is part of an xT and cannot run alone: send the whole xT");
+    }
     client.submit(transaction);
     return NODES.stringNode(Keccak256.hash(transaction).toString());
+  }
+
+  private String whyUnreadable(Bytes transaction) {
+    return new TransactionDecoder(chain).decode(transaction)
+            instanceof TransactionDecoding.Refused refused
+        ? refused.message()
+        : "transaction type not supported";
   }
 
   private static Bytes bytes(ArrayNode given) {

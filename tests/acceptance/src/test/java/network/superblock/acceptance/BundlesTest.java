@@ -18,7 +18,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,18 +82,17 @@ class BundlesTest {
     var pong = PingPongContract.pong(A, pinger, Hash32.ZERO, Bytes.EMPTY).input();
     return IntStream.range(0, count)
         .mapToObj(i ->
-            new XtRequest(
-                List.of(
-                    leg(demos.rollup(A), user, i, pinger, ping),
-                    leg(demos.rollup(B), user, i, PING_PONG, pong))))
+            demos
+                .newXt()
+                .add(A, user.signingKey(), call(demos.rollup(A), user, i, pinger, ping))
+                .add(B, user.signingKey(), call(demos.rollup(B), user, i, PING_PONG, pong))
+                .sign())
         .toList();
   }
 
-  private static TransactionRequest leg(
+  private static Transaction call(
       ChainClient rollup, DevKey user, int ahead, Address to, Bytes input) {
     var nonce = rollup.nonceOf(user.address()).add(BigInteger.valueOf(ahead));
-    return new TransactionRequest(
-        new ChainId(rollup.chainId()),
-        List.of(rollup.sign(user, nonce, Optional.of(to), input, GAS)));
+    return ChainClient.unsigned(nonce, Optional.of(to), input, GAS);
   }
 }

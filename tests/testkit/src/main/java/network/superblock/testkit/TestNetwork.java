@@ -75,6 +75,9 @@ public final class TestNetwork implements AutoCloseable {
 
   public static final NetworkId ID = new NetworkId("test");
 
+  /** The address of every mailbox, in tests that run no rollup. */
+  public static final Address MAILBOX = Address.fromHex("0x" + "4d".repeat(20));
+
   /** The hash of the superblock before the first. */
   public static final Hash32 GENESIS_HASH = Hash32.fromHex("0x" + "ab".repeat(32));
 

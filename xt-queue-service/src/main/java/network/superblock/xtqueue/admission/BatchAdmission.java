@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.AdmissionRefusal;
@@ -29,9 +30,14 @@ public final class BatchAdmission {
   /** The rank of the xT that uses the nonce before this one. */
   public record EarlierRank(ChainId chain, Address signer, long nonce, long rank) {}
 
+  /** The stored xT that has this binding hash. Copies with other signatures share its row. */
+  public record KnownXt(
+      Hash32 binding, XtId id, StatusName status, boolean failed, boolean withdrawn) {}
+
   /** The row of an xT that enters the queue. */
   public record NewXt(
       XtId id,
+      Hash32 binding,
       Bytes request,
       SortedSet<ChainId> chains,
       List<Address> signers,
@@ -43,7 +49,7 @@ public final class BatchAdmission {
   private final QueueRules rules;
   private final boolean paused;
   private final int waiting;
-  private final Map<XtId, StatusName> known;
+  private final Map<Hash32, KnownXt> known = new HashMap<>();
   private final Map<Address, SignerLoad> loads = new HashMap<>();
   private final Map<XtValidation.LegNonce, Long> earlierRanks = new HashMap<>();
   private final List<NewXt> entered = new ArrayList<>();
@@ -51,20 +57,20 @@ public final class BatchAdmission {
   /**
    * Starts from the stored state of the queue.
    *
-   * @param known the batch's xTs that are under way or committed already
+   * @param known the batch's xTs that the queue has seen before
    * @param loads one for each signer in the batch
    */
   public BatchAdmission(
       QueueRules rules,
       boolean paused,
       int waiting,
-      Map<XtId, StatusName> known,
+      List<KnownXt> known,
       List<SignerLoad> loads,
       List<EarlierRank> ranks) {
     this.rules = rules;
     this.paused = paused;
     this.waiting = waiting;
-    this.known = new HashMap<>(known);
+    known.forEach(xt -> this.known.put(xt.binding(), xt));
     loads.forEach(load -> this.loads.put(load.signer(), load));
     for (var each : ranks) {
       earlierRanks.put(
@@ -73,9 +79,13 @@ public final class BatchAdmission {
   }
 
   public AdmissionResult admit(Passed request) {
-    var status = known.get(request.id());
-    if (status != null) {
-      return new AdmissionResult.AlreadyKnown(request.id(), status);
+    var stored = known.get(request.binding().hash());
+    if (stored != null && stored.withdrawn() && stored.failed()) {
+      return new Refused(
+          AdmissionRefusal.WITHDRAWN, "A signer or an operator has withdrawn xT " + stored.id());
+    }
+    if (stored != null && !stored.failed()) {
+      return new AdmissionResult.AlreadyKnown(stored.id(), stored.status());
     }
     if (paused) {
       return new Refused(AdmissionRefusal.ADMISSION_PAUSED, "An operator has paused the admission");
@@ -96,30 +106,33 @@ public final class BatchAdmission {
             "%d xTs signed by %s wait already".formatted(rules.maxPerSigner(), load.signer()));
       }
     }
-    enter(request, signers);
-    return new AdmissionResult.Queued(request.id());
+    var id = stored == null ? request.id() : stored.id();
+    enter(id, request, signers);
+    return new AdmissionResult.Queued(id);
   }
 
   public List<NewXt> entered() {
     return entered;
   }
 
-  private void enter(Passed request, List<SignerLoad> signers) {
-    known.put(request.id(), StatusName.QUEUED);
+  private void enter(XtId id, Passed request, List<SignerLoad> signers) {
+    var binding = request.binding().hash();
+    known.put(binding, new KnownXt(binding, id, StatusName.QUEUED, false, false));
     for (var load : signers) {
       loads.put(load.signer(), new SignerLoad(load.signer(), load.waiting() + 1, load.aborts()));
     }
     var aborts = signers.stream().mapToInt(SignerLoad::aborts).max().orElse(0);
     entered.add(
         new NewXt(
-            request.id(),
+            id,
+            binding,
             MessageCodec.encodeXtRequest(request.xt()),
             request.xt().chains(),
             request.signers(),
             request.nonces(),
             rank(request, aborts),
             request.receivedAt(),
-            request.expiresAt()));
+            request.binding().deadline()));
   }
 
   /** A higher tip must not move an xT ahead of its wallet's earlier nonce. */

@@ -1,18 +1,13 @@
 package network.superblock.xtqueue.admission;
 
-import java.time.Duration;
 import java.util.List;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request as it came in, before validation.
- *
- * @param expiresIn how long it may wait to be started, in ISO 8601; absent for the default
- */
-public record XtSubmission(List<SubmittedLeg> transactions, @Nullable Duration expiresIn) {
+/** A request as it came in, before validation. */
+public record XtSubmission(List<SubmittedLeg> transactions) {
 
   /** Signed transactions for one chain, in order. */
   public record SubmittedLeg(ChainId chainId, List<Bytes> rawTransactions) {
@@ -32,7 +27,7 @@ public record XtSubmission(List<SubmittedLeg> transactions, @Nullable Duration e
   public static XtSubmission of(XtRequest xt) {
     var legs =
         xt.transactions().stream().map(leg -> new SubmittedLeg(leg.chain(), leg.transactions()));
-    return new XtSubmission(legs.toList(), null);
+    return new XtSubmission(legs.toList());
   }
 
   // JSON may leave out anything, or say null.

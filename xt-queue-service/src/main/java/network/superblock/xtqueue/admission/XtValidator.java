@@ -1,7 +1,5 @@
 package network.superblock.xtqueue.admission;
 
-import static java.util.Objects.requireNonNullElse;
-
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -11,18 +9,17 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.transaction.TransactionDecoder;
-import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
-import network.superblock.ethereum.transaction.TransactionDecoding.Malformed;
-import network.superblock.ethereum.transaction.TransactionDecoding.WrongChain;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.BindingCheck;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.XtHaltSwitch;
-import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtSubmission.SubmittedLeg;
 import org.springframework.stereotype.Component;
@@ -36,17 +33,20 @@ import reactor.core.scheduler.Schedulers;
 @Component
 public final class XtValidator {
 
-  private final XtQueueProperties rules;
+  private final NetworkId network;
+  private final RollupMailboxes mailboxes;
   private final RollupDirectory rollups;
   private final XtHaltSwitch haltSwitch;
   private final InstantSource clock;
 
   XtValidator(
-      XtQueueProperties rules,
+      NetworkId network,
+      RollupMailboxes mailboxes,
       RollupDirectory rollups,
       XtHaltSwitch haltSwitch,
       InstantSource clock) {
-    this.rules = rules;
+    this.network = network;
+    this.mailboxes = mailboxes;
     this.rollups = rollups;
     this.haltSwitch = haltSwitch;
     this.clock = clock;
@@ -66,44 +66,52 @@ public final class XtValidator {
     if (shape.isPresent()) {
       return shape.get();
     }
-    var expiresIn = requireNonNullElse(submission.expiresIn(), rules.defaultExpiry());
-    if (!expiresIn.isPositive() || expiresIn.compareTo(rules.maxExpiry()) > 0) {
-      return new Refused(
-          AdmissionRefusal.BAD_EXPIRY,
-          "expiresIn must be positive and at most %s, not %s"
-              .formatted(rules.maxExpiry(), expiresIn));
-    }
-
-    return readLegs(submission, now, now.plus(expiresIn));
+    var xt = new XtRequest(submission.transactions().stream().map(XtValidator::toRequest).toList());
+    return switch (BindingCheck.of(network, xt)) {
+      case BindingCheck.Bound bound -> checkBound(xt, bound, now);
+      case BindingCheck.Refused refused -> refusal(refused);
+    };
   }
 
-  private XtValidation readLegs(XtSubmission submission, Instant now, Instant expiresAt) {
-
+  private XtValidation checkBound(XtRequest xt, BindingCheck.Bound bound, Instant now) {
+    // The objection comes first, so that a rollup cannot become known after its mailbox was
+    // skipped.
+    var objection = objection(xt.chains()).or(() -> badDeadline(bound.binding(), now));
     var nonces = new ArrayList<XtValidation.LegNonce>();
     var tips = new TreeSet<BigInteger>();
-    for (var leg : submission.transactions()) {
-      var decoder = new TransactionDecoder(leg.chainId());
-      for (var i = 0; i < leg.rawTransactions().size(); i++) {
-        switch (decoder.decode(leg.rawTransactions().get(i))) {
-          case Decoded(var signed) -> {
-            nonces.add(new XtValidation.LegNonce(leg.chainId(), signed.sender(), signed.nonce()));
-            tips.add(signed.body().highestTip().amount());
-          }
-          case WrongChain wrong -> {
-            return new Refused(
-                AdmissionRefusal.WRONG_CHAIN,
-                place(leg, i) + " is signed for chain " + wrong.signedFor());
-          }
-          case Malformed(var message) -> {
-            return new Refused(
-                AdmissionRefusal.MALFORMED_TRANSACTION, place(leg, i) + ": " + message);
-          }
-        }
+    for (var leg : bound.legs()) {
+      var elsewhere =
+          mailboxes.mailboxOf(leg.chain()).flatMap(own -> bound.checkMailbox(leg.chain(), own));
+      if (elsewhere.isPresent()) {
+        return refusal(elsewhere.get());
+      }
+      for (var signed : leg.transactions()) {
+        nonces.add(new XtValidation.LegNonce(leg.chain(), signed.sender(), signed.nonce()));
+        tips.add(signed.body().highestTip().amount());
       }
     }
-    var xt = new XtRequest(submission.transactions().stream().map(XtValidator::toRequest).toList());
     return new XtValidation.Passed(
-        xt, xt.id(), nonces, tips.first(), now, expiresAt, objection(xt.chains()));
+        xt, xt.id(), bound.binding(), nonces, tips.first(), now, objection);
+  }
+
+  private static Refused refusal(BindingCheck.Refused refused) {
+    var reason =
+        switch (refused.fault()) {
+          case MALFORMED -> AdmissionRefusal.MALFORMED_TRANSACTION;
+          case WRONG_CHAIN -> AdmissionRefusal.WRONG_CHAIN;
+          case UNBOUND -> AdmissionRefusal.UNBOUND;
+        };
+    return new Refused(reason, refused.message());
+  }
+
+  private static Optional<Refused> badDeadline(XtBinding binding, Instant now) {
+    if (now.isBefore(binding.deadline()) && !binding.isTooFarFrom(now)) {
+      return Optional.empty();
+    }
+    return refuse(
+        AdmissionRefusal.BAD_DEADLINE,
+        "The deadline must lie within an hour after %s, but is %s"
+            .formatted(now, binding.deadline()));
   }
 
   /** Checks the number and the sizes of the legs. */
@@ -171,10 +179,6 @@ public final class XtValidator {
 
   private static Optional<Refused> refuse(AdmissionRefusal reason, String detail) {
     return Optional.of(new Refused(reason, detail));
-  }
-
-  private static String place(SubmittedLeg leg, int index) {
-    return "Transaction " + index + " of chain " + leg.chainId();
   }
 
   private static TransactionRequest toRequest(SubmittedLeg leg) {

@@ -48,9 +48,15 @@ class OpenApiProblemResponses implements OpenApiCustomizer {
       problems.add(ProblemType.EVENTS_GONE);
     }
     if (method == HttpMethod.DELETE) {
-      problems.add(XtController.NOT_QUEUED);
+      problems.add(WithdrawalController.NOT_QUEUED);
     }
-    if (method == HttpMethod.POST && path.contains("/xts")) {
+    if (path.endsWith("/withdrawal")) {
+      problems.addAll(
+          List.of(
+              WithdrawalController.NOT_QUEUED,
+              WithdrawalController.NOT_A_SIGNER,
+              ProblemType.MALFORMED_BODY));
+    } else if (method == HttpMethod.POST && path.contains("/xts")) {
       problems.addAll(
           List.of(
               ProblemType.MALFORMED_BODY,

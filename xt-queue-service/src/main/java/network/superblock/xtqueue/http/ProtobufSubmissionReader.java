@@ -52,7 +52,7 @@ final class ProtobufSubmissionReader {
                           .map(raw -> Bytes.of(raw.toByteArray()))
                           .toList()))
               .toList();
-      var submission = new XtSubmission(legs, null);
+      var submission = new XtSubmission(legs);
       return XtValidator.misshapen(submission).map(_ -> submission);
     } catch (InvalidProtocolBufferException | IllegalArgumentException | ArithmeticException e) {
       return Optional.empty();

@@ -22,7 +22,9 @@ final class RefusalProblems {
       case WRONG_CHAIN -> invalid(refusal, "A transaction is signed for another chain");
       case TOO_MANY_CHAINS -> invalid(refusal, "Too many chains");
       case TOO_MANY_TRANSACTIONS -> invalid(refusal, "Too many transactions for a chain");
-      case BAD_EXPIRY -> invalid(refusal, "The expiry is past or too far away");
+      case UNBOUND -> invalid(refusal, "A transaction is not bound to this xT");
+      case BAD_DEADLINE -> invalid(refusal, "The deadline is past or too far away");
+      case WITHDRAWN -> type(refusal, HttpStatus.CONFLICT, "The xT has been withdrawn");
       case TOO_LARGE ->
           type(refusal, HttpStatus.CONTENT_TOO_LARGE, "The transactions are too large");
       case SIGNER_LIMIT ->

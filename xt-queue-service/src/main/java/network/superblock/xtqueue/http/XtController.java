@@ -3,7 +3,6 @@ package network.superblock.xtqueue.http;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Function;
 import network.superblock.ethereum.Address;
@@ -17,14 +16,12 @@ import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtSubmission;
-import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.XtReports;
 import network.superblock.xtqueue.xt.XtReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -34,31 +31,19 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
-/** Submits, withdraws and reports xTs. Every replica gives the same answers. */
+/** Submits and reports xTs. Every replica gives the same answers. */
 @RestController
 @RequestMapping("/api/v1/xts")
 class XtController {
 
-  static final ProblemType NOT_QUEUED =
-      new ProblemType("not-queued", HttpStatus.CONFLICT, "The xT is no longer queued");
-
   private final AdmissionBatcher admissions;
-  private final QueueStore queue;
   private final XtReports reports;
   private final ReportRepository rows;
-  private final InstantSource clock;
 
-  XtController(
-      AdmissionBatcher admissions,
-      QueueStore queue,
-      XtReports reports,
-      ReportRepository rows,
-      InstantSource clock) {
+  XtController(AdmissionBatcher admissions, XtReports reports, ReportRepository rows) {
     this.admissions = admissions;
-    this.queue = queue;
     this.reports = reports;
     this.rows = rows;
-    this.clock = clock;
   }
 
   record StatusResponse(XtId xtId, StatusName status) {}
@@ -66,7 +51,8 @@ class XtController {
   @PostMapping(consumes = "application/json")
   @Operation(
       summary = "Submit a cross-chain transaction",
-      description = "An xT that has ended without being committed may be submitted again.")
+      description =
+          "An xT that has ended without being committed may be submitted again, unless it was withdrawn.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
   Mono<ResponseEntity<StatusResponse>> submit(@RequestBody XtSubmission body) {
@@ -79,24 +65,6 @@ class XtController {
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
   Mono<ResponseEntity<StatusResponse>> submitProtobuf(@RequestBody byte[] body) {
     return submit(ProtobufSubmissionReader.read(body));
-  }
-
-  @DeleteMapping("/{xtId}")
-  @Operation(
-      summary = "Take a queued xT back",
-      description =
-          "WITHDRAWN when it is; WITHDRAWING while the slot in progress may still start it.")
-  Mono<StatusResponse> withdraw(@PathVariable String xtId) {
-    var id = parse(xtId);
-    return queue
-        .withdraw(id, clock.instant())
-        .switchIfEmpty(Mono.error(() -> unknown(id)))
-        .map(status -> {
-          if (status != StatusName.WITHDRAWN && status != StatusName.WITHDRAWING) {
-            throw NOT_QUEUED.exception("It is " + status + " by now");
-          }
-          return new StatusResponse(id, status);
-        });
   }
 
   @GetMapping("/{xtId}")

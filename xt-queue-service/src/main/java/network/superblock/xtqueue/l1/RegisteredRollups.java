@@ -5,10 +5,13 @@ import java.net.URISyntaxException;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.clients.l1.RegistryReader;
+import network.superblock.contracts.RegisteredRollup;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;
+import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.SequencerEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
@@ -16,7 +19,7 @@ import org.springframework.stereotype.Component;
 /** Asks the registry as of the last final L1 block. */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
-final class RegisteredRollups implements RollupDirectory, SequencerEndpoints {
+final class RegisteredRollups implements RollupDirectory, RollupMailboxes, SequencerEndpoints {
 
   private final RegistryReader registry;
   private final SlotSchedule schedule;
@@ -36,6 +39,11 @@ final class RegisteredRollups implements RollupDirectory, SequencerEndpoints {
     }
     var slot = schedule.slotAt(clock.instant());
     return view.activeIn(slot).containsKey(chain) ? Registration.ACTIVE : Registration.INACTIVE;
+  }
+
+  @Override
+  public Optional<Address> mailboxOf(ChainId chain) {
+    return registry.finalized().rollup(chain).map(RegisteredRollup::mailbox);
   }
 
   @Override

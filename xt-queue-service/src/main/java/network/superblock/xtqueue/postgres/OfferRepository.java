@@ -24,7 +24,7 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   @Query(
       """
       SELECT id, rank, chains, queued_at FROM xt
-      WHERE offered_slot = :slot AND (:all OR status = 'WITHDRAWING')
+      WHERE offered_slot = :slot AND (:all OR withdrawn)
       """)
   Flux<WaitingXt> toWithdraw(Slot slot, boolean all);
 

@@ -43,8 +43,12 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """)
   Mono<Void> saveOpenSlot(Slot slot, JsonRows chains);
 
-  @Query(XTS + WITH_IDS + " AND status NOT IN " + XtRow.FAILED)
-  Flux<XtRow> notFailed(JsonRows ids);
+  @Query(
+      "SELECT binding, id, status, withdrawn, status IN "
+          + XtRow.FAILED
+          + " AS failed FROM xt"
+          + " WHERE binding = ANY (ARRAY(SELECT jsonb_array_elements_text(:bindings)::bytea))")
+  Flux<BatchAdmission.KnownXt> known(JsonRows bindings);
 
   @Query(
       """
@@ -71,14 +75,17 @@ interface QueueRepository extends Repository<XtRow, Long> {
   @Query(
       """
       WITH input AS (
-        SELECT * FROM jsonb_to_recordset(:xts) AS i(id bytea, request bytea, chains bigint[],
-          signers bytea[], nonces jsonb, rank bigint, queued_at timestamptz, expires_at timestamptz)
+        SELECT * FROM jsonb_to_recordset(:xts) AS i(id bytea, binding bytea, request bytea,
+          chains bigint[], signers bytea[], nonces jsonb, rank bigint, queued_at timestamptz,
+          expires_at timestamptz)
       ), entered AS (
-        INSERT INTO xt (id, request, chains, signers, rank, queued_at, expires_at, status, attempts)
-        SELECT id, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0 FROM input
+        INSERT INTO xt (id, binding, request, chains, signers, rank, queued_at, expires_at, status,
+          attempts)
+        SELECT id, binding, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0
+        FROM input
         ON CONFLICT (id) DO UPDATE SET
           status = 'QUEUED', attempts = 0, earlier_attempts = xt.earlier_attempts + xt.attempts,
-          rank = excluded.rank, queued_at = excluded.queued_at, expires_at = excluded.expires_at,
+          rank = excluded.rank, queued_at = excluded.queued_at,
           slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
           nonce_gap_on = NULL
         RETURNING seq, id, chains, signers, rank, queued_at
@@ -103,9 +110,9 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """)
   Mono<Void> enter(JsonRows xts);
 
-  /** Locks the row, because the leader marks offers without the queue's lock. */
-  @Query(XTS + "WHERE id = :id FOR UPDATE")
-  Mono<XtRow> lockXt(XtId id);
+  /** Also locks the row, because the leader marks offers without the queue's lock. */
+  @Query("UPDATE xt SET withdrawn = true WHERE id = :id RETURNING" + XtRow.COLUMNS)
+  Mono<XtRow> markWithdrawn(XtId id);
 
   @Query(
       XTS
@@ -202,12 +209,13 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """)
   Mono<Void> saveSuperblocks(JsonRows rows, Instant now);
 
-  /** Deletes the xTs that ended first, and returns how many. */
+  /** Deletes the xTs that ended first and whose deadline has passed, and returns how many. */
   @Query(
       """
       WITH old AS (
         DELETE FROM xt WHERE seq = ANY (ARRAY(
-          SELECT seq FROM xt WHERE ended_at < :before ORDER BY ended_at LIMIT :limit))
+          SELECT seq FROM xt WHERE ended_at < :before AND expires_at < :now
+          ORDER BY ended_at LIMIT :limit))
         RETURNING seq, chains, signers
       ),
       by_chain AS (DELETE FROM xt_chain WHERE (chain, xt) IN (SELECT unnest(chains), seq FROM old)),
@@ -218,7 +226,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
       UPDATE queue SET pruned_event = greatest(pruned_event, (SELECT max(id) FROM events))
       RETURNING (SELECT count(*)::int FROM old)
       """)
-  Mono<Integer> pruneXts(Instant before, int limit);
+  Mono<Integer> pruneXts(Instant before, Instant now, int limit);
 
   /** Deletes the rows that no xT needs any more. */
   @Query(

@@ -72,9 +72,7 @@ public final class QueueStore {
 
   /** Admits a batch in one transaction, and returns the answers in the order of the requests. */
   public List<AdmissionResult> admit(List<Passed> requests) {
-    var known =
-        rows.notFailed(JsonRows.of(requests, Passed::id))
-            .collectMap(XtRow::id, row -> row.columns().status());
+    var known = rows.known(JsonRows.of(requests, each -> each.binding().hash())).collectList();
     var signers = new JsonRows(requests.stream().flatMap(each -> each.signers().stream()).toList());
     var loads =
         rows.loads(signers, requests.getLast().receivedAt().minus(queue.abortMemory()))
@@ -105,10 +103,13 @@ public final class QueueStore {
     return rows.pause(paused, now).timeout(TIMEOUT);
   }
 
-  /** Withdraws an xT if it still waits. Returns its status after that; empty if it is not known. */
+  /**
+   * Withdraws an xT for good: no attempt follows the one that may be running. Returns its status
+   * after that; empty if it is not known.
+   */
   public Mono<StatusName> withdraw(XtId id, Instant now) {
     var work =
-        rows.lockXt(id)
+        rows.markWithdrawn(id)
             .flatMap(row ->
                 apply(
                     List.of(row), new XtEvent.WithdrawalRequested(row.offeredSlot() != null), now));
@@ -155,7 +156,8 @@ public final class QueueStore {
     var before = now.minus(queue.retention());
     var rest = rows.pruneRest(before, now.minus(queue.abortMemory()));
     var work =
-        rows.pruneXts(before, PORTION).delayUntil(count -> count < PORTION ? rest : Mono.empty());
+        rows.pruneXts(before, now, PORTION)
+            .delayUntil(count -> count < PORTION ? rest : Mono.empty());
     return result(locked(positions.save(lease, position).then(work)));
   }
 

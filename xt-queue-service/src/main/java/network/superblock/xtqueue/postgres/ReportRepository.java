@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.service.http.StreamEvent;
 import network.superblock.xtqueue.xt.XtReason;
@@ -22,7 +23,7 @@ import reactor.core.publisher.Mono;
 /** The queries behind the REST API and the metrics. */
 public interface ReportRepository extends Repository<ReportRepository.ReportRow, Long> {
 
-  String COLUMNS = "SELECT signers, queued_at," + XtRow.COLUMNS;
+  String COLUMNS = "SELECT binding, signers, queued_at," + XtRow.COLUMNS;
   String PAGE = " AND (:status IS NULL OR status = :status) ORDER BY seq DESC LIMIT :limit";
   String EVENTS =
       "SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt WHERE e.id > :after";
@@ -31,6 +32,7 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   record ReportRow(
       long seq,
       XtId id,
+      Hash32 binding,
       @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns columns,
       SortedSet<ChainId> chains,
       List<Address> signers,
@@ -56,10 +58,17 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
     }
   }
 
+  /** An xT and the accounts that may withdraw it. */
+  record SignedBy(XtId id, Hash32 binding, List<Address> signers) {}
+
   record Depth(long waiting, @Nullable Instant oldest) {}
 
   @Query(COLUMNS + ", request FROM xt WHERE id = :id")
   Mono<ReportRow> find(XtId id);
+
+  /** Finds an xT by its id or by its binding hash. */
+  @Query("SELECT id, binding, signers FROM xt WHERE id = :name OR binding = :name")
+  Mono<SignedBy> signersOf(Hash32 name);
 
   @Query(
       """

@@ -100,6 +100,7 @@ public final class XtReports {
             : null;
     return new XtReport(
         row.id(),
+        row.binding(),
         row.columns(),
         row.chains(),
         row.signers(),

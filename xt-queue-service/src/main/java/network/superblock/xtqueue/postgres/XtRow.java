@@ -28,12 +28,13 @@ record XtRow(
     XtId id,
     SortedSet<ChainId> chains,
     Instant expiresAt,
+    boolean withdrawn,
     XtStatusColumns columns,
     @Nullable String reason,
     @Nullable Slot offeredSlot) {
 
   static final String COLUMNS =
-      " seq, id, chains, expires_at, status, attempts, slot, sequence, superblock,"
+      " seq, id, chains, expires_at, withdrawn, status, attempts, slot, sequence, superblock,"
           + " l1_transaction, reason, offered_slot ";
 
   /** An xT in one of these statuses has ended, and no rollup has executed it. */
@@ -48,7 +49,7 @@ record XtRow(
     return new XtEntry(
         seq,
         id,
-        new XtLifecycle.XtConstraints(chains, expiresAt),
+        new XtLifecycle.XtConstraints(chains, expiresAt, withdrawn),
         status,
         Optional.ofNullable(offeredSlot));
   }

@@ -60,6 +60,7 @@ class XtRowMappers {
         id(row),
         chains(row),
         get(row, "expires_at", Instant.class),
+        get(row, "withdrawn", Boolean.class),
         columns,
         row.get("reason", String.class),
         number(row, "offered_slot", Slot::new));

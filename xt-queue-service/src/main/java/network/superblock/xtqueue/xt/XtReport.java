@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An xT as its user sees it.
  *
+ * @param bindingHash what a signer signs to withdraw it
+ * @param deadline the latest timestamp of a block that may hold it
  * @param reason why it was aborted or queued again last
  * @param blocks the accepted blocks that hold it, as far as they are known
  * @param transactions absent until the xT is decided 1: before, anyone could submit a leg alone
@@ -27,11 +29,12 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record XtReport(
     XtId xtId,
+    Hash32 bindingHash,
     @JsonUnwrapped XtStatusColumns status,
     SortedSet<ChainId> chains,
     List<Address> signers,
     Instant queuedAt,
-    Instant expiresAt,
+    Instant deadline,
     @Nullable XtReason reason,
     @Nullable List<XtBlock> blocks,
     @Nullable List<XtSubmission.SubmittedLeg> transactions,

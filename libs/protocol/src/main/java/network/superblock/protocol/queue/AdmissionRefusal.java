@@ -18,7 +18,11 @@ public enum AdmissionRefusal {
   QUEUE_FULL,
   /** One of the signers has too many xTs waiting. */
   SIGNER_LIMIT,
-  /** The request's expiry is past or too far away. */
-  BAD_EXPIRY,
+  /** Not every transaction carries the xT's binding. */
+  UNBOUND,
+  /** The binding's deadline is past or more than an hour away. */
+  BAD_DEADLINE,
+  /** A signer or an operator has withdrawn the xT. */
+  WITHDRAWN,
   ADMISSION_PAUSED
 }

@@ -44,8 +44,19 @@ public final class XtLifecycle {
     this.maxAttempts = rules.maxAttempts();
   }
 
-  /** The facts of an xT that are fixed at its admission. */
-  public record XtConstraints(SortedSet<ChainId> participants, Instant expiresAt) {}
+  /**
+   * The facts of an xT that do not come from the topics.
+   *
+   * @param expiresAt the deadline of its binding
+   * @param withdrawn whether a signer or an operator has withdrawn it, even while it was running
+   */
+  public record XtConstraints(
+      SortedSet<ChainId> participants, Instant expiresAt, boolean withdrawn) {
+
+    public XtConstraints(SortedSet<ChainId> participants, Instant expiresAt) {
+      this(participants, expiresAt, false);
+    }
+  }
 
   private record When(XtStatus status, XtEvent event) {}
 
@@ -62,11 +73,14 @@ public final class XtLifecycle {
       case When(Queued _, ExpiryPassed e) when !e.offered() && isExpired -> new Expired();
 
       case When(Started s, XtEvent.PutOff e) when e.instance().equals(s.instance()) ->
-          new Queued(s.attempts() - 1);
+          constraints.withdrawn()
+              ? new Withdrawing(s.attempts() - 1)
+              : new Queued(s.attempts() - 1);
       case When(Started s, DecidedAs e) when e.instance().equals(s.instance()) ->
           switch (e.decision()) {
             case Decision.Commit _ -> new Committed(XtBlocks.none(s.instance()));
             case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> new Aborted(reason);
+            case Decision.Abort _ when constraints.withdrawn() -> new Withdrawn();
             case Decision.Abort _ when isExpired -> new Expired();
             case Decision.Abort _ when s.attempts() >= maxAttempts -> new Exhausted(s.attempts());
             case Decision.Abort _ -> new Queued(s.attempts());

@@ -4,11 +4,11 @@ import java.util.Locale;
 
 /** A permission of an API key. Reading needs no key. */
 public enum ApiRole {
-  /** Submits, simulates and withdraws xTs. */
+  /** Submits and simulates xTs. */
   SUBMIT,
   /** Publishes preconfirmations. */
   PUBLISH,
-  /** Pauses, drains and resumes. */
+  /** Pauses, drains and resumes, and withdraws anybody's xT. */
   OPERATE,
   ADMIN;
 

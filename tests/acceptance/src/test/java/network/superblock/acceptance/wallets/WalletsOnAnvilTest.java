@@ -23,6 +23,7 @@ import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
@@ -48,12 +49,11 @@ class WalletsOnAnvilTest extends WalletsTest {
         .contains("Transaction 0 of chain 5 is signed for chain 88888");
     assertThat(refusal(leg -> leg.putArray("rawTransactions").add("0x1234")))
         .contains("Transaction 0 of chain 88888");
-    var unknown = new ChainClient(rpc(B), 5);
-    var raw =
-        unknown.sign(Accounts.user(4), BigInteger.ZERO, Optional.empty(), Bytes.EMPTY, 60_000);
-    assertThat(
-            refusal(leg -> leg.put("chainId", 5).putArray("rawTransactions").add(raw.toString())))
-        .contains("Chain 5 is not registered");
+    var key = Accounts.user(4).signingKey();
+    var body = ChainClient.unsigned(BigInteger.ZERO, Optional.empty(), Bytes.EMPTY, 60_000);
+    var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom());
+    var unknown = demos.newXt().add(A, key, body).add(new ChainId(5), key, body).sign();
+    assertThat(refusal(XtApi.body(unknown))).contains("Chain 5 is not registered");
   }
 
   @Test
@@ -169,6 +169,10 @@ class WalletsOnAnvilTest extends WalletsTest {
   private String refusal(Consumer<ObjectNode> spoilSecondLeg) {
     var xt = XtApi.body(sign(4));
     spoilSecondLeg.accept((ObjectNode) xt.at("/transactions/1"));
+    return refusal(xt);
+  }
+
+  private String refusal(JsonNode xt) {
     var error = call("eth_sendXTransaction", xt).required("error");
     assertThat(error.path("code").asInt()).isEqualTo(-32602);
     return error.path("message").asString();

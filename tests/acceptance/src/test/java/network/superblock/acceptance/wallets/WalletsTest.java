@@ -9,22 +9,22 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.TransactionRequest;
-import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.binding.XtBinding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -103,12 +103,21 @@ abstract class WalletsTest {
                   Optional.of(user.address()),
                   Bytes.EMPTY,
                   21_000);
+      var gas = 21_000 + XtBinding.ENTRY_GAS;
+      var self = Optional.of(user.address());
       var xt =
           queue.submit(
-              new XtRequest(
-                  List.of(
-                      new TransactionRequest(A, List.of(pay.apply(a, 1))),
-                      new TransactionRequest(B, List.of(pay.apply(b, 0))))));
+              new Demos(devnet.endpoints().sequencers(), new SecureRandom())
+                  .newXt()
+                  .add(
+                      A,
+                      user.signingKey(),
+                      ChainClient.unsigned(BigInteger.ONE, self, Bytes.EMPTY, gas))
+                  .add(
+                      B,
+                      user.signingKey(),
+                      ChainClient.unsigned(BigInteger.ZERO, self, Bytes.EMPTY, gas))
+                  .sign());
       await().atMost(LIMIT).until(() -> queue.report(xt).toString().contains("NONCE_TOO_HIGH"));
 
       // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.

@@ -8,16 +8,19 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import network.superblock.embedded.postgres.PostgresDatabase;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.messages.envelope.SenderKeys;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.service.kafka.TopicsAutoConfiguration;
 import network.superblock.service.lifecycle.ServiceApplication;
 import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.SequencerEndpoints;
 import network.superblock.xtqueue.XtHaltSwitch;
 import network.superblock.xtqueue.XtQueueApplication;
@@ -30,6 +33,9 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({XtQueueApplication.class, TopicsAutoConfiguration.class})
 class BenchedQueueService {
+
+  static final NetworkId NETWORK = new NetworkId("bench");
+  static final Address MAILBOX = Address.fromHex("0x" + "4d".repeat(20));
 
   private static final Sender SENDER = new Sender.Publisher(Role.XT_QUEUE_SERVICE, "bench");
   private static final SigningKey KEY =
@@ -45,7 +51,7 @@ class BenchedQueueService {
     settings.put("superblock.postgres.url", postgres(database));
     settings.put("superblock.postgres.username", database.user());
     settings.put("superblock.postgres.password", database.password());
-    settings.put("superblock.network.id", "bench");
+    settings.put("superblock.network.id", NETWORK.value());
     settings.put("superblock.network.genesis", Instant.EPOCH.toString());
     settings.put("superblock.network.genesis-hash", "0x" + "11".repeat(32));
     settings.put("superblock.identity.sender", SENDER.id());
@@ -74,6 +80,11 @@ class BenchedQueueService {
   @Bean
   RollupDirectory rollups() {
     return _ -> RollupDirectory.Registration.ACTIVE;
+  }
+
+  @Bean
+  RollupMailboxes mailboxes() {
+    return _ -> Optional.of(MAILBOX);
   }
 
   /** The benchmark has no L1 on which anybody could halt xTs. */

@@ -33,7 +33,6 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 
 /** Two hundred wallets that send xTs between two rollups. Each waits for its last decision. */
@@ -53,6 +52,7 @@ final class XtWallets implements AutoCloseable {
 
   private final ChainId a;
   private final ChainId b;
+  private final Demos demos;
   private final XtApi queue;
   private final Decisions decisions;
   private final Address numberedPing;
@@ -69,7 +69,7 @@ final class XtWallets implements AutoCloseable {
     this.b = devnet.sequencers().lastKey();
     this.queue = new XtApi(devnet.xtQueueService());
     this.decisions = new Decisions(devnet.kafka());
-    var demos = new Demos(devnet.sequencers(), new SecureRandom());
+    this.demos = new Demos(devnet.sequencers(), new SecureRandom());
     for (var chain : List.of(a, b)) {
       fund(demos.rollup(chain), chain);
     }
@@ -171,32 +171,32 @@ final class XtWallets implements AutoCloseable {
   private XtRequest request(Account wallet, Workload workload) {
     var session = AbiWord.of(wallet.nonce);
     if (workload == Workload.TRANSFER) {
-      return new XtRequest(
-          List.of(
-              leg(
-                  wallet,
-                  a,
-                  CONTRACTS.bridge(),
-                  BridgeContract.send(b, wallet.key.address(), BigInteger.ONE, session)),
-              leg(wallet, b, CONTRACTS.bridge(), BridgeContract.receiveTokens(a, session))));
+      var send = BridgeContract.send(b, wallet.key.address(), BigInteger.ONE, session);
+      var receive = BridgeContract.receiveTokens(a, session);
+      return xt(
+          wallet,
+          call(wallet.nonce, CONTRACTS.bridge(), send),
+          call(wallet.nonce, CONTRACTS.bridge(), receive));
     }
     var pong = CONTRACTS.pingPong();
     var ping = workload == Workload.CONFLICTING ? numberedPing : pong;
     var data = wallet.key.address().bytes();
-    return new XtRequest(
-        List.of(
-            leg(wallet, a, ping, PingPongContract.ping(b, pong, session, data).input()),
-            leg(wallet, b, pong, PingPongContract.pong(a, ping, session, data).input())));
+    return xt(
+        wallet,
+        call(wallet.nonce, ping, PingPongContract.ping(b, pong, session, data).input()),
+        call(wallet.nonce, pong, PingPongContract.pong(a, ping, session, data).input()));
   }
 
-  private static TransactionRequest leg(Account wallet, ChainId chain, Address to, Bytes input) {
-    return new TransactionRequest(chain, List.of(sign(wallet.key, chain, wallet.nonce, to, input)));
+  private XtRequest xt(Account wallet, Transaction onA, Transaction onB) {
+    return demos.newXt().add(a, wallet.key, onA).add(b, wallet.key, onB).sign();
   }
 
   private static Bytes sign(SigningKey key, ChainId chain, long nonce, Address to, Bytes input) {
-    return SignedTransaction.sign(
-            Transaction.call(nonce, GAS, GWEI.times(20), GWEI.times(3), to, input), key, chain)
-        .raw();
+    return SignedTransaction.sign(call(nonce, to, input), key, chain).raw();
+  }
+
+  private static Transaction call(long nonce, Address to, Bytes input) {
+    return Transaction.call(nonce, GAS, GWEI.times(20), GWEI.times(3), to, input);
   }
 
   @Override

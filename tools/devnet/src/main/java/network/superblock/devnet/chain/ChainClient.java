@@ -97,18 +97,22 @@ public final class ChainClient {
 
   /** A signed EIP-1559 transaction, not sent. */
   public Bytes sign(DevKey from, BigInteger nonce, Optional<Address> to, Bytes data, long gas) {
-    var body =
-        new Transaction(
-            Transaction.Type.DYNAMIC_FEE,
-            nonce.longValueExact(),
-            gas,
-            MAX_FEE,
-            TIP,
-            to,
-            Wei.ZERO,
-            data,
-            List.of());
+    var body = unsigned(nonce, to, data, gas);
     return SignedTransaction.sign(body, from.signingKey(), new ChainId(chainId)).raw();
+  }
+
+  /** Returns an EIP-1559 transaction with the devnet's usual fees. */
+  public static Transaction unsigned(BigInteger nonce, Optional<Address> to, Bytes data, long gas) {
+    return new Transaction(
+        Transaction.Type.DYNAMIC_FEE,
+        nonce.longValueExact(),
+        gas,
+        MAX_FEE,
+        TIP,
+        to,
+        Wei.ZERO,
+        data,
+        List.of());
   }
 
   /** Hands a signed transaction to the node; its hash. */

@@ -1,25 +1,34 @@
 package network.superblock.devnet.demo;
 
+import java.io.UncheckedIOException;
 import java.net.URI;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.service.clock.WallClock;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Signs demo xTs against the running sequencers. */
 public final class Demos {
 
   private static final long GAS = 1_000_000;
+  private static final Duration LIFETIME = Duration.ofMinutes(10);
 
   private final Map<ChainId, ChainClient> rollups = new TreeMap<>();
   private final RandomGenerator random;
+  private volatile @Nullable JsonNode network;
 
   /**
    * Connects to the sequencers when it needs them.
@@ -45,14 +54,41 @@ public final class Demos {
   /** Signs a new xT with the user's pending nonces, and does not send it. */
   public XtRequest sign(Demo demo, DevKey user, ChainId a, ChainId b) {
     var calls = new DemoCalls(a, b, user.address(), session()).of(demo);
-    return new XtRequest(List.of(sign(calls.getFirst(), user, a), sign(calls.getLast(), user, b)));
+    return newXt()
+        .add(a, user.signingKey(), unsigned(calls.getFirst(), user, a))
+        .add(b, user.signingKey(), unsigned(calls.getLast(), user, b))
+        .sign();
   }
 
-  private TransactionRequest sign(DemoCalls.Invocation call, DevKey user, ChainId chain) {
-    var rollup = rollup(chain);
-    var nonce = rollup.nonceOf(user.address());
-    var signed = rollup.sign(user, nonce, Optional.of(call.contract()), call.input(), GAS);
-    return new TransactionRequest(chain, List.of(signed));
+  /** Starts an xT for this network, with a deadline in ten minutes. Safe for many threads. */
+  public XtBuilder newXt() {
+    var known = network;
+    if (known == null) {
+      known = askNetwork();
+      network = known;
+    }
+    return new XtBuilder(
+        new NetworkId(known.get("networkId").asString()),
+        Address.fromHex(known.get("mailbox").asString()),
+        new WallClock().instant().plus(LIFETIME));
+  }
+
+  /** Asks one sequencer after the other, because some may be down. */
+  private JsonNode askNetwork() {
+    RuntimeException failure = new IllegalStateException("there is no sequencer to ask");
+    for (var rollup : rollups.values()) {
+      try {
+        return rollup.control("superblock_getNetwork");
+      } catch (UncheckedIOException e) {
+        failure = e;
+      }
+    }
+    throw failure;
+  }
+
+  private Transaction unsigned(DemoCalls.Invocation call, DevKey user, ChainId chain) {
+    var nonce = rollup(chain).nonceOf(user.address());
+    return ChainClient.unsigned(nonce, Optional.of(call.contract()), call.input(), GAS);
   }
 
   private Hash32 session() {
