@@ -4,7 +4,7 @@ const KEPT = 12;
 const EVENTS_KEPT = 40;
 
 export const STEPS = ['QUEUED', 'STARTED', 'COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'];
-const FAILURES = new Set(['ABORTED', 'EXHAUSTED', 'EXPIRED', 'WITHDRAWN']);
+const FAILURES = new Set(['ABORTED', 'EXPIRED', 'WITHDRAWN']);
 
 export const noXts = { order: [], byId: {} };
 
@@ -77,7 +77,7 @@ function placeOf(index, reached, failed, status) {
 function lastStep(xt) {
   const places = xt.events.map((each) => STEPS.indexOf(each.status));
   // A list tells no events, but only what was started is voted down.
-  return Math.max(xt.status === 'ABORTED' || xt.status === 'EXHAUSTED' ? 1 : 0, ...places);
+  return Math.max(xt.status === 'ABORTED' ? 1 : 0, ...places);
 }
 
 const LABELS = {
@@ -90,7 +90,6 @@ const LABELS = {
   PUBLISHED: 'on L1',
   FINALIZED: 'final on L1',
   ABORTED: 'aborted',
-  EXHAUSTED: 'given up after too many tries',
   EXPIRED: 'expired',
   WITHDRAWN: 'withdrawn',
 };

@@ -13,7 +13,6 @@ import org.springframework.validation.annotation.Validated;
  *
  * @param maxWaiting how many xTs wait at most
  * @param maxPerSigner how many of them one signer may have waiting
- * @param maxAttempts how often an xT is started before it ends for good
  * @param maxHeadStart how far ahead of its arrival the highest tip can move an xT
  * @param abortPenalty how far back each recent abort of its signers moves an xT
  * @param maxPenalty how far back aborts can move it in all
@@ -30,7 +29,6 @@ import org.springframework.validation.annotation.Validated;
 public record XtQueueProperties(
     @DefaultValue("100000") int maxWaiting,
     @DefaultValue("1000") int maxPerSigner,
-    @DefaultValue("5") int maxAttempts,
     @DefaultValue("60s") Duration maxHeadStart,
     @DefaultValue("2s") Duration abortPenalty,
     @DefaultValue("60s") Duration maxPenalty,
@@ -42,14 +40,11 @@ public record XtQueueProperties(
 
   public XtQueueProperties {
     var _ = new OfferRules(maxOffers, maxOffersPerChain, reserveAfter);
-    var _ =
-        new QueueRules(
-            maxWaiting, maxPerSigner, maxAttempts, maxHeadStart, abortPenalty, maxPenalty);
+    var _ = new QueueRules(maxWaiting, maxPerSigner, maxHeadStart, abortPenalty, maxPenalty);
   }
 
   public QueueRules queueRules() {
-    return new QueueRules(
-        maxWaiting, maxPerSigner, maxAttempts, maxHeadStart, abortPenalty, maxPenalty);
+    return new QueueRules(maxWaiting, maxPerSigner, maxHeadStart, abortPenalty, maxPenalty);
   }
 
   public OfferRules offerRules() {

@@ -145,7 +145,7 @@ class QueueLifecycleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"191,BLOCK_FULL", "192,NODE_UNAVAILABLE", "193,RECOVERING", "194,MESSAGE_MISSING"})
+  @CsvSource({"191,BLOCK_FULL", "192,NODE_UNAVAILABLE", "193,RECOVERING", "194,MAILBOX_FAILED"})
   void aRollupsOwnTroubleDoesNotEndAnXt(int wallet, VoteRefusal.Cause cause) throws SQLException {
     var xt = scene.submitted(wallet);
     publisher.awaitStart(xt);
@@ -219,12 +219,10 @@ class QueueLifecycleTest {
     assertThat(publisher.slot()).isEqualTo(slot);
   }
 
-  /** From the second abort on it runs once a slot: a rollup may be away for some seconds. */
+  /** Timeouts end no xT. It runs again at once, then once a slot, then ever more seldom. */
   @Test
-  void attemptsRunOutButNotInAMoment() throws SQLException {
-    var request = new Wallet(5).xt(Wallet.A, B);
-    var xt = request.id();
-    scene.submit(request);
+  void anXtThatKeepsTimingOutWaitsLongerAndStillCommits() throws SQLException {
+    var xt = scene.submitted(5);
     publisher.awaitStart(xt);
     publisher.timeOut();
     publisher.awaitStart(xt);
@@ -233,24 +231,24 @@ class QueueLifecycleTest {
     // One that came later runs first: it would hold the chains else.
     publisher.commitAll(List.of(scene.submitted(508)));
     assertThat(publisher.startsOf(xt)).isEqualTo(2);
+    for (var attempt = 3; attempt <= 5; attempt++) {
+      publisher.nextSlot();
+      publisher.awaitStart(xt);
+      publisher.timeOut();
+    }
+
     publisher.nextSlot();
-    publisher.awaitStart(xt);
-    publisher.timeOut();
-    scene.awaitStatus(xt, "EXHAUSTED");
-    assertThat(client.xt(xt).get("attempts").asInt()).isEqualTo(3);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> scene.metric("superblock_queue_events_total", "event=\"exhausted\"") > 0);
+    publisher.commitAll(List.of(scene.submitted(1508)));
+    assertThat(publisher.startsOf(xt)).as("after five attempts it skips a slot").isEqualTo(5);
+    assertThat(client.xt(xt).get("attempts").asInt()).isEqualTo(5);
     assertThat(scene.metric("superblock_queue_events_total", "event=\"requeued\"")).isPositive();
     assertThat(penaltiesOf(5)).isZero();
 
-    scene.submit(request);
     publisher.nextSlot();
     scene.settle(xt);
     assertThat(client.timeline(xt))
         .isEqualTo(
-            "QUEUED STARTED REQUEUED STARTED REQUEUED STARTED EXHAUSTED"
-                + " QUEUED STARTED COMMITTED INCLUDED SETTLED");
+            "QUEUED" + " STARTED REQUEUED".repeat(5) + " STARTED COMMITTED INCLUDED SETTLED");
   }
 
   @Test

@@ -29,7 +29,7 @@ final class QueueScene {
   private final QueueStore store;
 
   private QueueScene() {
-    var queue = registry.queue(network, "queue").set("superblock.queue.max-attempts", 3).start();
+    var queue = registry.queue(network, "queue").start();
     this.store = queue.getBean(QueueStore.class);
     this.client = new QueueClient(queue);
     client.awaitReady();

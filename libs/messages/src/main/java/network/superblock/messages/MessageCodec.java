@@ -10,6 +10,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -123,6 +124,7 @@ public final class MessageCodec {
       case PreconfirmationRecord.Commitment m -> out.setPreconfCommitment(PreconfCodec.toWire(m));
       case PreconfirmationRecord.TxList m -> out.setPreconfTxlist(PreconfCodec.toWire(m));
       case VoteWithdrawn m -> out.setVoteWithdrawn(InstanceCodec.toWire(m));
+      case IdleReport m -> out.setIdleReport(IdleReportCodec.toWire(m));
       case VoteReleased m -> out.setVoteReleased(InstanceCodec.toWire(m));
       case SequencerClaim m -> out.setSequencerClaim(SlotCodec.toWire(m));
       case AdoptCandidate m -> out.setAdoptCandidate(InstanceCodec.toWire(m));
@@ -151,6 +153,7 @@ public final class MessageCodec {
       case PRECONF_COMMITMENT -> PreconfCodec.fromWire(in.getPreconfCommitment());
       case PRECONF_TXLIST -> PreconfCodec.fromWire(in.getPreconfTxlist());
       case VOTE_WITHDRAWN -> InstanceCodec.fromWire(in.getVoteWithdrawn());
+      case IDLE_REPORT -> IdleReportCodec.fromWire(in.getIdleReport());
       case VOTE_RELEASED -> InstanceCodec.fromWire(in.getVoteReleased());
       case SEQUENCER_CLAIM -> SlotCodec.fromWire(in.getSequencerClaim());
       case ADOPT_CANDIDATE -> InstanceCodec.fromWire(in.getAdoptCandidate());

@@ -9,6 +9,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -54,7 +55,8 @@ public enum MessageType {
   VOTE_WITHDRAWN("vote_withdrawn"),
   VOTE_RELEASED("vote_released"),
   SEQUENCER_CLAIM("sequencer_claim"),
-  ADOPT_CANDIDATE("adopt_candidate");
+  ADOPT_CANDIDATE("adopt_candidate"),
+  IDLE_REPORT("idle_report");
 
   private static final Map<String, MessageType> BY_NAME =
       Arrays.stream(values()).collect(toUnmodifiableMap(MessageType::wireName, type -> type));
@@ -96,6 +98,7 @@ public enum MessageType {
       case PreconfirmationRecord.Commitment _ -> PRECONF_COMMITMENT;
       case PreconfirmationRecord.TxList _ -> PRECONF_TXLIST;
       case VoteWithdrawn _ -> VOTE_WITHDRAWN;
+      case IdleReport _ -> IDLE_REPORT;
       case VoteReleased _ -> VOTE_RELEASED;
       case SequencerClaim _ -> SEQUENCER_CLAIM;
       case AdoptCandidate _ -> ADOPT_CANDIDATE;

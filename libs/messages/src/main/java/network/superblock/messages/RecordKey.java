@@ -9,6 +9,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -35,6 +36,7 @@ public final class RecordKey {
     return switch (message) {
       case Vote m -> of(m.from());
       case VoteWithdrawn m -> of(m.from());
+      case IdleReport m -> of(m.from());
       case CircBatch m -> of(m.destination());
       case L2Block m -> of(m.chain());
       case CandidateBlock m -> of(m.block().chain());

@@ -40,6 +40,7 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
@@ -190,6 +191,13 @@ public final class Samples {
     }
     all.put("vote-abort", vote(new Vote.Ballot.Abort(REVERTED)));
     all.put("vote_withdrawn", new VoteWithdrawn(INSTANCE, A, new VoteNumber(2)));
+    var counts = new TreeMap<>(Map.of(B, new IdleReport.Counts(1, 2)));
+    all.put(
+        "idle_report-succeeded", new IdleReport(INSTANCE, A, counts, new IdleReport.Succeeded()));
+    var party = Address.fromHex("11".repeat(20));
+    var missing = new MailboxHeader(B, A, party, party, Hash32.ZERO, Bytes.fromHex("41"));
+    var waiting = new IdleReport.Waiting(List.of(XT.id()), VoteRefusal.waitingFor(missing));
+    all.put("idle_report-waiting", new IdleReport(INSTANCE, A, counts, waiting));
   }
 
   private static Vote vote(Vote.Ballot ballot) {

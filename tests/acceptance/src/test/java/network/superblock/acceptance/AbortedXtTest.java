@@ -54,10 +54,8 @@ class AbortedXtTest {
   }
 
   @Test
-  void anXtThatWaitsForAMessageThatNobodySendsIsGivenUp() {
-    var reason = assertLeftNoTrace(unsent);
-    assertThat(reason.get("kind").asString()).as("%s", reason).isEqualTo("TIMEOUT");
-    assertThat(chainsIn(reason)).containsExactly(B.value());
+  void anXtThatWaitsForAMessageThatNobodySendsAborts() {
+    assertVotedDown(assertLeftNoTrace(unsent), B, "MESSAGE_MISSING");
   }
 
   @Test

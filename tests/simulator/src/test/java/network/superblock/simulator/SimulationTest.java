@@ -2,11 +2,7 @@ package network.superblock.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.EnumSet;
 import java.util.stream.LongStream;
-import network.superblock.simulator.coverage.Coverage;
-import network.superblock.simulator.coverage.PublisherRow;
-import network.superblock.simulator.coverage.SequencerRow;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +15,6 @@ class SimulationTest {
   private static final int FIRST_TIER_SEEDS = 300;
   private static final int SEEDS = 1_000;
 
-  /** This row is so rare that the first seeds miss it. */
-  private static final long SEED_THAT_FETCHES_A_BLOCK = 3296;
-
   @Test
   void everyHistoryIsSafeAndComesRightInTheEnd() {
     var seed = Long.getLong("seed");
@@ -30,18 +23,6 @@ class SimulationTest {
     } else {
       LongStream.rangeClosed(1, FIRST_TIER_SEEDS).forEach(s -> Simulation.run(s, Parts.SOUND));
     }
-  }
-
-  @Test
-  @Tag("acceptance")
-  void everyRowOfBothTablesIsTaken() {
-    var coverage = new Coverage();
-    LongStream.rangeClosed(1, SEEDS).forEach(s -> Simulation.run(s, coverage.of(Parts.SOUND)));
-    Simulation.run(SEED_THAT_FETCHES_A_BLOCK, coverage.of(Parts.SOUND));
-    // Only a rollup that stays away for longer than a history's faults: see AbsenceTest.
-    var rows = EnumSet.complementOf(EnumSet.of(PublisherRow.ADOPT_CANDIDATE));
-    assertThat(coverage.publisherRows().keySet()).containsAll(rows);
-    assertThat(coverage.sequencerRows()).containsOnlyKeys(SequencerRow.values());
   }
 
   @Test

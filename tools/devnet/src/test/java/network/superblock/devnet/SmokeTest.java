@@ -18,13 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class SmokeTest {
 
-  private static final String MAX_ATTEMPTS = "superblock.queue.max-attempts";
-
   @Test
   void anXtBecomesFinal(@TempDir Path data) {
-    // A slow machine may miss a vote's timer. With long blocks and many attempts, it only needs
-    // longer.
-    System.setProperty(MAX_ATTEMPTS, "100");
+    // A slow machine may miss a vote's timer. With long blocks, it only needs longer.
     var options =
         DevnetOptions.keptIn(data)
             .slot(Duration.ofSeconds(8))
@@ -40,8 +36,6 @@ class SmokeTest {
       var report = api.follow(api.submit(xt), Duration.ofMinutes(8), System.out::println);
 
       assertThat(report.get("status").asString()).as("%s", report).isEqualTo("FINALIZED");
-    } finally {
-      System.clearProperty(MAX_ATTEMPTS);
     }
   }
 }

@@ -31,8 +31,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   /**
    * Finds the best xTs of each chain that has room, among those whose rollups are all in the slot.
    *
-   * <p>After two aborts an xT runs only once a slot. Otherwise a rollup that is away for some
-   * seconds would use up all attempts.
+   * <p>After two aborts an xT runs only once a slot, and from the fifth on each wait is twice as
+   * long. Only its deadline ends it, and until then it must not keep its rollups busy.
    *
    * <p>An xT whose nonce was too high waits for the xT with the nonce before, and for at least 2,
    * 8, 32 and 128 s, since that nonce may be an ordinary transaction's. Anybody can put the
@@ -45,7 +45,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
         SELECT x.* FROM candidate c, LATERAL (
           SELECT id, rank, chains, queued_at FROM xt x
           WHERE seq = c.xt AND chains <@ (SELECT chains FROM queue) AND expires_at > :now
-            AND CASE WHEN nonce_gap_on IS NULL THEN attempts < 2 OR slot < (SELECT slot FROM queue)
+            AND CASE WHEN nonce_gap_on IS NULL
+                THEN attempts < 2 OR slot + 2 ^ greatest(attempts - 4, 0) <= (SELECT slot FROM queue)
                 ELSE offered_at + interval '0.5 s' * 4 ^ least(attempts, 4) <= :now
                   AND (offered_at + interval '128 s' <= :now OR NOT EXISTS (
                     SELECT FROM (SELECT signer, min(nonce) - 1 AS nonce FROM xt_nonce

@@ -67,7 +67,7 @@ public final class QueueStore {
     this.positions = positions;
     this.transactions = transactions;
     this.queue = queue;
-    this.lifecycle = new XtLifecycle(queue.queueRules());
+    this.lifecycle = new XtLifecycle();
   }
 
   /** Admits a batch in one transaction, and returns the answers in the order of the requests. */

@@ -38,7 +38,7 @@ record XtRow(
           + " l1_transaction, reason, offered_slot ";
 
   /** An xT in one of these statuses has ended, and no rollup has executed it. */
-  static final String FAILED = "('ABORTED', 'EXHAUSTED', 'EXPIRED', 'WITHDRAWN')";
+  static final String FAILED = "('ABORTED', 'EXPIRED', 'WITHDRAWN')";
 
   XtEntry entry(Map<InstanceId, List<Inclusion>> inclusions) {
     var blocks = new TreeMap<ChainId, BlockRef>();

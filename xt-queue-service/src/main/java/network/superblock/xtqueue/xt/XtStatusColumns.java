@@ -38,7 +38,6 @@ public record XtStatusColumns(
       case XtStatus.Published s -> settled(name, s.blocks(), s.superblock(), s.l1Transaction());
       case XtStatus.Finalized s -> settled(name, s.blocks(), s.superblock(), s.l1Transaction());
       case XtStatus.Aborted _ -> ended(name);
-      case XtStatus.Exhausted s -> tried(name, s.attempts());
       case XtStatus.Expired _ -> ended(name);
       case XtStatus.Withdrawn _ -> ended(name);
     };
@@ -85,7 +84,6 @@ public record XtStatusColumns(
       case PUBLISHED -> new XtStatus.Published(in(blocks), known(superblock), known(l1Transaction));
       case FINALIZED -> new XtStatus.Finalized(in(blocks), known(superblock), known(l1Transaction));
       case ABORTED -> new XtStatus.Aborted(known(reason).toAbortReason());
-      case EXHAUSTED -> new XtStatus.Exhausted(known(attempts));
       case EXPIRED -> new XtStatus.Expired();
       case WITHDRAWN -> new XtStatus.Withdrawn();
     };
@@ -123,7 +121,7 @@ public record XtStatusColumns(
   @JsonProperty("final")
   public boolean hasEnded() {
     return switch (status) {
-      case FINALIZED, ABORTED, EXHAUSTED, EXPIRED, WITHDRAWN -> true;
+      case FINALIZED, ABORTED, EXPIRED, WITHDRAWN -> true;
       case QUEUED, WITHDRAWING, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED -> false;
     };
   }
@@ -132,7 +130,7 @@ public record XtStatusColumns(
   public boolean wasCommitted() {
     return switch (status) {
       case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED -> true;
-      case QUEUED, WITHDRAWING, STARTED, ABORTED, EXHAUSTED, EXPIRED, WITHDRAWN -> false;
+      case QUEUED, WITHDRAWING, STARTED, ABORTED, EXPIRED, WITHDRAWN -> false;
     };
   }
 }

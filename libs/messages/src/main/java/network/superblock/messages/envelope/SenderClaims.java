@@ -12,6 +12,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -72,6 +73,7 @@ final class SenderClaims {
     return switch (message) {
       case Vote m -> Optional.of(m.from());
       case VoteWithdrawn m -> Optional.of(m.from());
+      case IdleReport m -> Optional.of(m.from());
       case CircBatch m -> Optional.of(m.source());
       case L2Block m -> Optional.of(m.chain());
       case CandidateBlock m -> Optional.of(m.block().chain());

@@ -63,7 +63,7 @@ public sealed interface Decision {
 
   sealed interface AbortReason {
 
-    /** A participant voted against it. */
+    /** A participant voted against it, or waits in a deadlock ({@code MESSAGE_MISSING}). */
     record VotedDown(ChainId chain, VoteRefusal refusal) implements AbortReason {}
 
     /** All voted for it, but what one chain sent is not what the other consumed. */
@@ -78,11 +78,23 @@ public sealed interface Decision {
     record CandidateRejected(ChainId chain, Hash32 candidate, String fault)
         implements AbortReason {}
 
-    /** The SCP timer ran out while votes or verdicts of these chains were missing. */
+    /**
+     * The SCP timer ran out.
+     *
+     * @param silent the chains whose votes or verdicts were missing; none if {@link #isOwnFault}
+     */
     record TimedOut(SortedSet<ChainId> silent) implements AbortReason {
 
       public TimedOut {
         silent = Collections.unmodifiableSortedSet(new TreeSet<>(silent));
+      }
+
+      /**
+       * Says whether the xT ran alone, all its rollups were answering, and it used up the time with
+       * round after round of messages. A slow or absent part of the network never makes this true.
+       */
+      public boolean isOwnFault() {
+        return silent.isEmpty();
       }
     }
 

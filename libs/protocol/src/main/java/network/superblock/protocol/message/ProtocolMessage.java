@@ -6,6 +6,7 @@ public sealed interface ProtocolMessage
         BlockVerdict,
         CandidateBlock,
         CircBatch,
+        IdleReport,
         L2Block,
         PreconfirmationRecord,
         SequencerClaim,

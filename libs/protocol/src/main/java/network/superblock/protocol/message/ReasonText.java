@@ -21,6 +21,8 @@ public final class ReasonText {
       case AbortReason.CandidateRejected r ->
           "the candidate block of chain %s is not valid: %s"
               .formatted(r.chain(), UntrustedText.clean(r.fault()));
+      case AbortReason.TimedOut t when t.isOwnFault() ->
+          "the time ran out while its legs were still exchanging messages";
       case AbortReason.TimedOut t ->
           "the time ran out without a counted vote from "
               + t.silent().stream().map(chain -> "chain " + chain).collect(joining(", "));

@@ -39,7 +39,7 @@ public record VoteRefusal(
     WRITE_TO_NON_PARTICIPANT,
     /** A message's label is not UTF-8 and cannot cross the wire. */
     LABEL_NOT_UTF8,
-    /** A message that the xT waits for did not come in time. */
+    /** The xT waits for a message that no leg writes, or that holds up the rest of its bundle. */
     MESSAGE_MISSING,
     /** The xT's gas limits do not fit what is left of the block. */
     BLOCK_FULL,
@@ -129,15 +129,10 @@ public record VoteRefusal(
           OVER_BUDGET,
           TIPS_TOO_LOW,
           BAD_BINDING,
-          DEADLINE_PASSED ->
+          DEADLINE_PASSED,
+          MESSAGE_MISSING ->
           false;
-      case MESSAGE_MISSING,
-          BLOCK_FULL,
-          RECOVERING,
-          NODE_UNAVAILABLE,
-          HEAD_MOVED,
-          NONCE_TOO_HIGH,
-          MAILBOX_FAILED ->
+      case BLOCK_FULL, RECOVERING, NODE_UNAVAILABLE, HEAD_MOVED, NONCE_TOO_HIGH, MAILBOX_FAILED ->
           true;
     };
   }

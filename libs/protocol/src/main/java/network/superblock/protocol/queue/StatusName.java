@@ -11,7 +11,6 @@ public enum StatusName {
   PUBLISHED,
   FINALIZED,
   ABORTED,
-  EXHAUSTED,
   EXPIRED,
   WITHDRAWN;
 
@@ -26,7 +25,6 @@ public enum StatusName {
       case XtStatus.Published _ -> PUBLISHED;
       case XtStatus.Finalized _ -> FINALIZED;
       case XtStatus.Aborted _ -> ABORTED;
-      case XtStatus.Exhausted _ -> EXHAUSTED;
       case XtStatus.Expired _ -> EXPIRED;
       case XtStatus.Withdrawn _ -> WITHDRAWN;
     };

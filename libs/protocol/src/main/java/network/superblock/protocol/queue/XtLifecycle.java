@@ -18,7 +18,6 @@ import network.superblock.protocol.queue.XtEvent.StartedAs;
 import network.superblock.protocol.queue.XtEvent.WithdrawalRequested;
 import network.superblock.protocol.queue.XtStatus.Aborted;
 import network.superblock.protocol.queue.XtStatus.Committed;
-import network.superblock.protocol.queue.XtStatus.Exhausted;
 import network.superblock.protocol.queue.XtStatus.Expired;
 import network.superblock.protocol.queue.XtStatus.Final;
 import network.superblock.protocol.queue.XtStatus.Finalized;
@@ -37,12 +36,6 @@ import network.superblock.protocol.queue.XtStatus.XtBlocks;
  * an xT".
  */
 public final class XtLifecycle {
-
-  private final int maxAttempts;
-
-  public XtLifecycle(QueueRules rules) {
-    this.maxAttempts = rules.maxAttempts();
-  }
 
   /**
    * The facts of an xT that do not come from the topics.
@@ -82,7 +75,6 @@ public final class XtLifecycle {
             case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> new Aborted(reason);
             case Decision.Abort _ when constraints.withdrawn() -> new Withdrawn();
             case Decision.Abort _ when isExpired -> new Expired();
-            case Decision.Abort _ when s.attempts() >= maxAttempts -> new Exhausted(s.attempts());
             case Decision.Abort _ -> new Queued(s.attempts());
           };
 

@@ -72,9 +72,6 @@ public sealed interface XtStatus {
   /** It was decided 0 through its own fault. */
   record Aborted(AbortReason reason) implements XtStatus {}
 
-  /** It was started as often as the queue allows, and never decided 1. */
-  record Exhausted(int attempts) implements XtStatus {}
-
   record Expired() implements XtStatus {}
 
   record Withdrawn() implements XtStatus {}

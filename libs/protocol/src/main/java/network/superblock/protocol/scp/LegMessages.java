@@ -2,11 +2,14 @@ package network.superblock.protocol.scp;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.UnreadMessages;
+import network.superblock.protocol.message.IdleReport.Counts;
 
 /**
  * The messages of one xT, as one participant sees them.
@@ -27,7 +30,21 @@ public record LegMessages(
   }
 
   LegMessages keeping(MailboxMessage message) {
-    return new LegMessages(arrived.with(message), delivered, sent);
+    return hasDelivered(message.header())
+        ? this
+        : new LegMessages(arrived.with(message), delivered, sent);
+  }
+
+  /** Adds the messages to the counts for each peer. A message that came twice counts once. */
+  public void countInto(Map<ChainId, Counts> counts) {
+    for (var message : sent) {
+      counts.merge(message.header().destination(), new Counts(1, 0), Counts::plus);
+    }
+    for (var received : List.of(arrived.messages().values(), delivered)) {
+      for (var message : received) {
+        counts.merge(message.header().source(), new Counts(0, 1), Counts::plus);
+      }
+    }
   }
 
   LegMessages delivering(MailboxMessage message) {

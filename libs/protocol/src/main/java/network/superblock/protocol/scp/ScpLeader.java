@@ -23,6 +23,7 @@ import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.Decision.CountedVote;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.Vote.Ballot;
 import network.superblock.protocol.message.VoteWithdrawn;
@@ -31,7 +32,11 @@ import network.superblock.protocol.message.VoteWithdrawn;
  * The leader's view of one undecided instance. Votes, withdrawals and verdicts come from different
  * topics, so they may arrive in any order. See docs/protocol.md, P3 to P5.
  */
-public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> participants) {
+public record ScpLeader(
+    List<XtId> xts,
+    boolean inTurn,
+    SortedMap<ChainId, Participant> participants,
+    DeadlockDetector idle) {
 
   private static final String WRONG_MESSAGES = "wrong_messages";
 
@@ -44,11 +49,22 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
     for (var chain : bundle.chains()) {
       silent.put(chain, Participant.SILENT);
     }
-    return new ScpLeader(bundle.ids(), silent);
+    return new ScpLeader(bundle.ids(), bundle.inTurn(), silent, DeadlockDetector.NO_REPORTS);
   }
 
   public ScpLeader voted(Vote vote) {
     return with(vote.from(), participant -> participant.voted(vote));
+  }
+
+  public ScpLeader reported(IdleReport report) {
+    return participants.containsKey(report.from())
+        ? new ScpLeader(xts, inTurn, participants, idle.with(report))
+        : this;
+  }
+
+  /** Says whether a block came due for some participant while its vote was open. */
+  public boolean hasLostAVote() {
+    return participants.values().stream().anyMatch(Participant::hasWithdrawn);
   }
 
   /** Says whether the withdrawal comes from a participant and was not answered yet. */
@@ -78,7 +94,10 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
       }
     }
     if (!silent().isEmpty()) {
-      return Optional.empty();
+      // An old report may still say that a leg waits, although a new head has let it succeed.
+      return participants.values().stream().noneMatch(each -> each.votes().isEmpty())
+          ? Optional.empty()
+          : idle.deadlock(participants.keySet(), xts, inTurn).map(this::withinBundle);
     }
     var commits = new TreeMap<ChainId, CountedVote>();
     participants.forEach(
@@ -89,8 +108,23 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
         .or(() -> Optional.of(new Decision.Commit(commits)));
   }
 
+  /** Returns the reason for an abort by the SCP timer (P5). */
+  public AbortReason timedOut() {
+    var isOwnFault =
+        xts.size() == 1
+            && !haveAllVoted()
+            && idle.hasSeenManyRounds()
+            && participants.entrySet().stream()
+                .allMatch(each -> each.getValue().hasVoted() || idle.hasHeardFrom(each.getKey()));
+    return new AbortReason.TimedOut(isOwnFault ? new TreeSet<>() : silent());
+  }
+
+  private boolean haveAllVoted() {
+    return participants.values().stream().allMatch(Participant::hasVoted);
+  }
+
   /** Lists the participants whose vote or verdict is missing. */
-  public SortedSet<ChainId> silent() {
+  private SortedSet<ChainId> silent() {
     return participants.entrySet().stream()
         .filter(each -> each.getValue().counted().isEmpty())
         .map(Map.Entry::getKey)
@@ -133,7 +167,7 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
     }
     var next = new TreeMap<>(participants);
     next.put(chain, change.apply(participant));
-    return new ScpLeader(xts, next);
+    return new ScpLeader(xts, inTurn, next, idle);
   }
 
   /**
@@ -156,6 +190,14 @@ public record ScpLeader(List<XtId> xts, SortedMap<ChainId, Participant> particip
             Collections.emptySortedMap(),
             Collections.emptySortedMap(),
             Collections.emptySortedMap());
+
+    private boolean hasWithdrawn() {
+      return withdrawn.isAfter(VoteNumber.NONE);
+    }
+
+    private boolean hasVoted() {
+      return hasWithdrawn() || !votes.isEmpty();
+    }
 
     private Participant voted(Vote vote) {
       return vote.number().isAfter(withdrawn)

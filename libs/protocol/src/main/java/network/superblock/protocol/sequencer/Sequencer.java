@@ -30,7 +30,8 @@ import network.superblock.protocol.sequencer.SequencerState.Waiting;
  * <p>It passes each input to one of three parts. {@link SequencerRecovery} reads the topics after a
  * start and claims the rollup. {@link SequencerTable} holds the state and the rows Q1 to Q10.
  * {@link ClientScheduler} gives the execution client its orders. The parts do not know each other:
- * the first and the last tell the table what has happened by a {@link SequencerEvent}.
+ * the first and the last tell the table what has happened by a {@link SequencerEvent}. After each
+ * input {@link IdleReporter} looks at the state, for Q11.
  */
 public final class Sequencer {
 
@@ -43,6 +44,7 @@ public final class Sequencer {
   private final SequencerRecovery recovery;
   private final SequencerTable table;
   private final ClientScheduler client;
+  private final IdleReporter idle;
   private final List<SequencerEffect> effects = new ArrayList<>();
   private Instant heardAt = Instant.MIN;
   private Optional<Instant> wakeAt = Optional.empty();
@@ -58,6 +60,7 @@ public final class Sequencer {
     this.recovery = new SequencerRecovery(rules, blocks, outstanding, effects::add);
     this.table = new SequencerTable(rules, blocks, outstanding, this::send, this::report);
     this.client = new ClientScheduler(rules.chain(), blocks, this::send, effects::add);
+    this.idle = new IdleReporter(rules.chain(), this::send);
   }
 
   /** Takes an input and returns the effects, in the order in which to carry them out. */
@@ -113,7 +116,9 @@ public final class Sequencer {
   private Optional<Instant> advance(Instant now) {
     table.on(new Ticked(), now);
     client.advance(table.state(), outstanding, now);
-    return Stream.concat(table.alarms(), client.alarms())
+    idle.advance(table.state(), now);
+    return Stream.of(table.alarms(), client.alarms(), idle.alarms())
+        .flatMap(alarms -> alarms)
         .filter(alarm -> alarm.isAfter(now))
         .min(Instant::compareTo);
   }

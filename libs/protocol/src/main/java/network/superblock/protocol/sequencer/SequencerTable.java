@@ -68,6 +68,7 @@ final class SequencerTable {
   private final Consumer<SequencerAlert> alerts;
   private final XtVoting voting;
   private final EarlyMessages early = new EarlyMessages();
+  private final VoteMargin margin = new VoteMargin();
   private SequencerState state = new Waiting(WaitReason.READING);
   private Optional<SlotOpening> opening = Optional.empty();
 
@@ -137,7 +138,7 @@ final class SequencerTable {
       // Q5
       case When(BuildingLocked(Voted p), SlotRecordRead(Decided r))
           when isOf(p, r.instance()) && r.decision().isCommit() ->
-          addToDraft(p, r);
+          addToDraft(p, r, now);
       case When(BuildingLocked(var p), SlotRecordRead(Decided r)) when isOf(p, r.instance()) ->
           end(r);
       case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) -> owe(r);
@@ -268,8 +269,8 @@ final class SequencerTable {
     var results = executed.built().results();
     var ofBundle = results.subList(results.size() - unvoted.legs().top().size(), results.size());
     var next = voting.executed(unvoted, ofBundle);
-    if (!(next instanceof Unvoted done)
-        || !blocks.next().isDueAfter(now.plus(SequencerRules.VOTE_MARGIN))) {
+    var needed = margin.before(results.size(), results.size() - ofBundle.size());
+    if (!(next instanceof Unvoted done) || !blocks.next().isDueAfter(now.plus(needed))) {
       return new BuildingLocked(next);
     }
     var digests = done.legs().digests();
@@ -278,6 +279,7 @@ final class SequencerTable {
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
     blocks.know(candidate);
+    margin.voted(results.size(), now);
     return new BuildingLocked(voting.vote(done, digests.get(), candidate));
   }
 
@@ -301,7 +303,8 @@ final class SequencerTable {
     return new BuildingLocked(voting.refuse(unvoted, why, overdue));
   }
 
-  private SequencerState addToDraft(Voted voted, Decided decided) {
+  private SequencerState addToDraft(Voted voted, Decided decided, Instant now) {
+    margin.committed(now);
     blocks.next().commit(voted.legs().top());
     return end(decided);
   }

@@ -22,7 +22,6 @@ import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.RollupLedger;
-import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.VoteRefusal;
 
 /**
@@ -39,17 +38,34 @@ final class BundleHistory {
   /** A group's size limit does not grow for this long after a larger bundle overfilled a block. */
   private static final Duration GROWTH_PAUSE = Duration.ofSeconds(30);
 
+  /** It does not grow for this long after a lost vote, since each probe may cost a whole block. */
+  private static final Duration LOSS_PAUSE = Duration.ofSeconds(6);
+
+  /** After a lost vote it grows in small steps for this long, like TCP's congestion window. */
+  private static final Duration CAUTION = Duration.ofSeconds(30);
+
   /**
    * Holds the size limit of a group of rollups and the speed of its last large bundle.
    *
+   * @param cautiousUntil until when the limit grows only in small steps
    * @param committed the size of its last large bundle that committed
    * @param timePerXt how long each xT of that bundle took
    */
-  private record BundleLimit(int limit, Instant growsFrom, int committed, Duration timePerXt) {
-    static final BundleLimit UNKNOWN = new BundleLimit(FIRST_SIZE, Instant.MIN, 0, Duration.ZERO);
+  private record BundleLimit(
+      int limit, Instant growsFrom, Instant cautiousUntil, int committed, Duration timePerXt) {
+    static final BundleLimit UNKNOWN =
+        new BundleLimit(FIRST_SIZE, Instant.MIN, Instant.MIN, 0, Duration.ZERO);
 
     BundleLimit limitedTo(int next) {
-      return new BundleLimit(next, growsFrom, committed, timePerXt);
+      return new BundleLimit(next, growsFrom, cautiousUntil, committed, timePerXt);
+    }
+
+    BundleLimit pausedUntil(Instant time) {
+      return new BundleLimit(limit, time, cautiousUntil, committed, timePerXt);
+    }
+
+    BundleLimit cautiousFrom(Instant now) {
+      return new BundleLimit(limit, growsFrom, now.plus(CAUTION), committed, timePerXt);
     }
   }
 
@@ -62,6 +78,9 @@ final class BundleHistory {
   private final SequencedMap<Group, BundleLimit> limits = new LinkedHashMap<>();
   private final Map<InstanceId, Run> starts = new HashMap<>();
   private final SequencedSet<XtId> conflicted = new LinkedHashSet<>();
+
+  /** The xTs that have failed alone for a reason that may be their own, and may run again. */
+  private final SequencedSet<XtId> suspects = new LinkedHashSet<>();
 
   /** For each rollup whose draft was found full, the last bundle of that draft. */
   private final Map<ChainId, InstanceId> fullDrafts = new HashMap<>();
@@ -105,24 +124,43 @@ final class BundleHistory {
     return conflicted.contains(xt);
   }
 
+  /** Whether the xT would probably spoil a bundle. An overload or an outage makes no suspect. */
+  boolean isSuspect(XtId xt) {
+    return suspects.contains(xt);
+  }
+
   void started(InstanceId instance, Lane lane, Instant now) {
     starts.put(instance, new Run(lane, now));
   }
 
-  void decided(StartSc start, Decision decision, LedgerState ledger, Instant now) {
+  void decided(SlotState.Instance instance, Decision decision, LedgerState ledger, Instant now) {
+    var start = instance.start();
     var run = starts.remove(start.instance());
     noteConflicts(start.bundle(), decision);
+    noteSuspect(start.bundle(), decision);
     if (run == null || notesFullDraft(decision, ledger) || start.bundle().inTurn()) {
       return;
     }
     var group = new Group(start.bundle().chains(), run.lane());
     var known = known(group);
     var size = start.bundle().size();
+    var took = Duration.between(run.startedAt(), now);
+    // A bundle that is quick or far below the limit lost its vote by starting late in a block.
+    var isTooLarge =
+        instance.voting().hasLostAVote()
+            && took.compareTo(rules.schedule().scpTimer().dividedBy(2)) >= 0
+            && 2 * size > Math.min(known.limit(), rules.maxBundleSize());
+    if (isTooLarge) {
+      known = known.cautiousFrom(now);
+    }
     limits.putLast(
         group,
         switch (decision) {
-          case Decision.Commit _ ->
-              afterCommit(known, size, Duration.between(run.startedAt(), now), now);
+          case Decision.Commit _ when isTooLarge ->
+              known
+                  .limitedTo(Math.max(1, size - Math.ceilDiv(size, 8)))
+                  .pausedUntil(now.plus(LOSS_PAUSE));
+          case Decision.Commit _ -> afterCommit(known, size, took, now);
           case Decision.Abort abort -> afterAbort(known, size, abort, now);
         });
     if (limits.size() > GROUPS_KEPT) {
@@ -148,6 +186,27 @@ final class BundleHistory {
     }
   }
 
+  private void noteSuspect(Bundle bundle, Decision decision) {
+    if (bundle.size() == 1
+        && decision instanceof Decision.Abort(var reason, _)
+        && reason.mayRunAgain()
+        && mayBeOwnFault(reason)) {
+      suspects.addLast(bundle.firstId());
+    }
+    if (suspects.size() > CONFLICTS_KEPT) {
+      suspects.removeFirst();
+    }
+  }
+
+  private static boolean mayBeOwnFault(AbortReason reason) {
+    return switch (reason) {
+      case AbortReason.VotedDown(_, var why) -> why.cause() != VoteRefusal.Cause.RECOVERING;
+      case AbortReason.TimedOut timeout -> timeout.isOwnFault();
+      case AbortReason.MailboxMismatch _, AbortReason.CandidateRejected _ -> true;
+      case AbortReason.CutOff _, AbortReason.LeaderChanged _ -> false;
+    };
+  }
+
   private boolean notesFullDraft(Decision decision, LedgerState ledger) {
     if (!(decision instanceof Decision.Abort(AbortReason.VotedDown(var chain, var why), _))
         || why.cause() != VoteRefusal.Cause.BLOCK_FULL) {
@@ -164,7 +223,8 @@ final class BundleHistory {
     var timer = rules.schedule().scpTimer();
     var limit = Math.min(known.limit(), rules.maxBundleSize());
     if (took.compareTo(timer.dividedBy(2)) < 0 && !now.isBefore(known.growsFrom())) {
-      limit = Math.max(limit, size + Math.ceilDiv(size, 2));
+      var step = Math.ceilDiv(size, now.isBefore(known.cautiousUntil()) ? 16 : 2);
+      limit = Math.max(limit, size + step);
     }
     if (took.compareTo(timer.multipliedBy(3).dividedBy(4)) > 0 && size > 1) {
       limit = Math.max(size * 3 / 4, limit / 2);
@@ -173,7 +233,8 @@ final class BundleHistory {
     if (size < FIRST_SIZE) {
       return known.limitedTo(limit);
     }
-    return new BundleLimit(limit, known.growsFrom(), size, took.dividedBy(size));
+    return new BundleLimit(
+        limit, known.growsFrom(), known.cautiousUntil(), size, took.dividedBy(size));
   }
 
   private static BundleLimit afterAbort(
@@ -186,7 +247,7 @@ final class BundleHistory {
         && why.cause() == VoteRefusal.Cause.BLOCK_FULL
         && committed >= size / 2
         && committed < size) {
-      return new BundleLimit(committed, now.plus(GROWTH_PAUSE), committed, known.timePerXt());
+      return known.limitedTo(committed).pausedUntil(now.plus(GROWTH_PAUSE));
     }
     // Halving also finds an xT that spoils bundles without being blamed: in the end it runs alone.
     return known.limitedTo(size / 2);

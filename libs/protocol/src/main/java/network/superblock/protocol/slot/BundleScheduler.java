@@ -215,7 +215,9 @@ final class BundleScheduler {
     if (pastBundles.hasConflicted(offer.id())) {
       return Mode.IN_TURN;
     }
-    return history.runsAlone(offer) ? Mode.ALONE : Mode.TOGETHER;
+    return history.isBlamed(offer) || pastBundles.isSuspect(offer.id())
+        ? Mode.ALONE
+        : Mode.TOGETHER;
   }
 
   /** Whether xTs may start with the rollup. */

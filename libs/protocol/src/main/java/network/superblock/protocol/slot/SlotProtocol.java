@@ -14,6 +14,7 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
@@ -75,6 +76,8 @@ final class SlotProtocol {
       // P3
       case When(InSlot s, Received(Vote vote)) when s.running().containsKey(vote.instance()) ->
           count(s, vote.instance(), voting -> voting.voted(vote), now);
+      case When(InSlot s, Received(IdleReport e)) when s.running().containsKey(e.instance()) ->
+          count(s, e.instance(), voting -> voting.reported(e), now);
       case When(InSlot s, Received(CandidateAccepted e))
           when s.running().containsKey(e.instance()) ->
           count(s, e.instance(), voting -> voting.accepted(e), now);
@@ -160,7 +163,9 @@ final class SlotProtocol {
     };
   }
 
-  /** Applies a vote or verdict to an instance, and decides it if nothing else is missing. */
+  /**
+   * Applies a vote, report or verdict to an instance, and decides it if nothing else is missing.
+   */
   private Step<SlotState, SlotRecord> count(
       InSlot s, InstanceId id, UnaryOperator<ScpLeader> reading, Instant now) {
     var next = s.with(id, reading);
@@ -182,8 +187,7 @@ final class SlotProtocol {
   }
 
   private Step<SlotState, SlotRecord> timeOut(InSlot s, InstanceId id, Instant now) {
-    var reason = new AbortReason.TimedOut(s.instance(id).voting().silent());
-    return decide(Step.to(s), id, Decision.abort(reason), now);
+    return decide(Step.to(s), id, Decision.abort(s.instance(id).voting().timedOut()), now);
   }
 
   private Step<SlotState, SlotRecord> abortRunning(InSlot s, AbortReason reason, Instant now) {
@@ -197,7 +201,7 @@ final class SlotProtocol {
   private Step<SlotState, SlotRecord> decide(
       Step<SlotState, SlotRecord> step, InstanceId id, Decision decision, Instant now) {
     var instance = ((InSlot) step.state()).instance(id);
-    pastBundles.decided(instance.start(), decision, step.state().ledger(), now);
+    pastBundles.decided(instance, decision, step.state().ledger(), now);
     var end = new Decided(id, instance.voting().xts(), decision);
     var offers = ((InSlot) step.state()).openSlot().offers();
     shares.decided(end, instance.start().bundle().chains(), offers, now);

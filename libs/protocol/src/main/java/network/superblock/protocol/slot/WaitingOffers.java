@@ -60,9 +60,8 @@ public record WaitingOffers(
         byId, firstAttempts, decisions, raised(putOffs, xts), blamed.plusAll(culprits));
   }
 
-  /** An xT runs alone if it was blamed in this slot, or has failed an earlier attempt. */
-  boolean runsAlone(XtOffer offer) {
-    return offer.attempt() > 0 || blamed.contains(offer.id());
+  boolean isBlamed(XtOffer offer) {
+    return blamed.contains(offer.id());
   }
 
   int putOffsOf(XtOffer offer) {

@@ -2,7 +2,6 @@ package network.superblock.protocol.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,8 +59,7 @@ class XtEventApplierTest {
               .toList());
   private static final BlockRef BLOCK = new BlockRef(new BlockNumber(7), AbiWord.of(12));
   private static final SuperblockNumber SUPERBLOCK = new SuperblockNumber(1);
-  private static final XtLifecycle LIFECYCLE =
-      new XtLifecycle(new QueueRules(10, 10, 3, Duration.ZERO, Duration.ZERO, Duration.ZERO));
+  private static final XtLifecycle LIFECYCLE = new XtLifecycle();
 
   private final Map<XtId, XtEntry> entries = new HashMap<>();
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();

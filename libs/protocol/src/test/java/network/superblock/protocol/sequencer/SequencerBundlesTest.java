@@ -17,6 +17,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CircMessage;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
@@ -57,6 +58,37 @@ class SequencerBundlesTest {
 
     answer(Y);
     assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X, Y);
+  }
+
+  @Test
+  void reportsOnceThatItIsIdleAndCountsARepeatedMessageOnce() {
+    pingBothAndAnswer(X);
+    answer(X);
+    rollup.advance(IdleReporter.PATIENCE.minusMillis(1));
+    assertThat(rollup.sent).as("a short wait").noneMatch(IdleReport.class::isInstance);
+
+    rollup.advance(Duration.ofMillis(100));
+    rollup.blockDue();
+    rollup.advance(Duration.ofMillis(100));
+
+    assertThat(rollup.sent).filteredOn(IdleReport.class::isInstance).hasSize(1);
+    var report = rollup.lastSent(IdleReport.class);
+    assertThat(report.towards(TestRollup.PEER)).isEqualTo(new IdleReport.Counts(2, 1));
+    assertThat(report.legs())
+        .isEqualTo(new IdleReport.Waiting(List.of(Y), VoteRefusal.waitingFor(PONG.header())));
+  }
+
+  @Test
+  void behindADraftItCastsNoVoteThatWouldHaveToBeWithdrawn() {
+    rollup.start("slow");
+    rollup.advance(Duration.ofMillis(600));
+    rollup.commit("slow");
+
+    rollup.start("next");
+    assertThat(rollup.lastSent(Vote.class).instance()).isEqualTo(rollup.instanceOf("slow"));
+
+    rollup.blockDue();
+    assertThat(rollup.lastSent(Vote.class).instance()).isEqualTo(rollup.instanceOf("next"));
   }
 
   @Test
@@ -131,7 +163,8 @@ class SequencerBundlesTest {
 
     rollup.blockDue();
 
-    assertThat(rollup.sent).hasExactlyElementsOfTypes(CircBatch.class, L2Block.class);
+    assertThat(rollup.sent)
+        .hasExactlyElementsOfTypes(CircBatch.class, IdleReport.class, L2Block.class);
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
@@ -219,7 +220,9 @@ class SequencerTest {
     rollup.start("x");
     assertThat(rollup.sent).isEmpty();
     rollup.blockDue();
-    assertThat(rollup.sent).hasSize(3).first().isInstanceOf(L2Block.class);
+    assertThat(rollup.sent)
+        .hasExactlyElementsOfTypes(
+            IdleReport.class, L2Block.class, CandidateBlock.class, Vote.class);
     assertThat(rollup.lastSent(CandidateBlock.class).block().number().value()).isEqualTo(2);
   }
 

@@ -152,6 +152,39 @@ class BundlesTest {
   }
 
   @Test
+  void aBundleThatLosesAVoteShrinksAndThenGrowsInSmallSteps() {
+    offerMany(90);
+    assertThat(commit()).hasSize(16);
+
+    leader.at(leader.now().plusMillis(1500)).when(Fixtures.withdraws(running.instance(), A, 1));
+    assertThat(commit(2)).hasSize(14);
+    assertThat(commit()).as("after a fast commit").hasSize(14);
+    IntStream.range(0, 40).forEach(i -> offer(xt("more " + i, A, B)));
+    for (var i = 0; i < 3; i++) {
+      leader.at(leader.now().plusMillis(2000));
+      commit();
+    }
+    assertThat(commit()).as("after the pause").hasSize(15);
+  }
+
+  @Test
+  void anXtThatTimedOutAloneRunsInABundleAgainButNotOneThatWasVotedDown() {
+    var slow = running.bundle().xts().getFirst();
+    var early = offer(xt("early", A, B));
+    leader.when(new SlotEvent.VotingTimedOut(running.instance()));
+    next();
+    var others = offerMany(2);
+    offerAgain(slow);
+    assertThat(refuse(new VoteRefusal(VoteRefusal.Cause.NONCE_TOO_HIGH, ""), List.of()))
+        .containsExactly(others.get(0), others.get(1), slow);
+
+    offerAgain(early);
+    offer(xt("later", A, B));
+
+    assertThat(commit()).containsExactly(early);
+  }
+
+  @Test
   void aRetryTakesNoNewcomer() {
     var xts = offerMany(3);
     commit();
@@ -219,13 +252,21 @@ class BundlesTest {
     return xt;
   }
 
+  private void offerAgain(XtRequest xt) {
+    leader.when(Fixtures.offer(Fixtures.SLOT, xt, 1, rank++, leader.now()));
+  }
+
   /** Commits the running bundle and returns the next one. */
   private List<XtRequest> commit() {
+    return commit(1);
+  }
+
+  private List<XtRequest> commit(int vote) {
     var first = running.bundle().xts().getFirst();
     for (var chain : first.chains()) {
       leader
-          .when(votesFor(running.instance(), first, chain, 1))
-          .when(accepts(running.instance(), chain, 1));
+          .when(votesFor(running.instance(), first, chain, vote))
+          .when(accepts(running.instance(), chain, vote));
     }
     assertThat(leader.written(Decided.class).xts()).isEqualTo(running.bundle().ids());
     return next();

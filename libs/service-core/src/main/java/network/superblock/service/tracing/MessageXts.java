@@ -10,6 +10,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -66,6 +67,7 @@ final class MessageXts {
       case SuperblockStatus status -> recall(status.hash());
       // These messages name only an instance, or concern no xT.
       case VoteWithdrawn _,
+          IdleReport _,
           VoteReleased _,
           AdoptCandidate _,
           SlotClosed _,

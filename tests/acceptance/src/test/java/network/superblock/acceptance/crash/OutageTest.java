@@ -194,7 +194,7 @@ class OutageTest {
     network.submitWhenTheQueueIsBack(xt);
     Await.within(TestDevnet.LIMIT)
         .alias("xTs go on")
-        .failFast("the xT is exhausted", () -> network.hasBeen(xt.id(), "EXHAUSTED"))
+        .failFast("the xT is aborted", () -> network.hasBeen(xt.id(), "ABORTED"))
         .until(() -> network.hasBeen(xt.id(), "COMMITTED"));
     assertThat(Duration.ofNanos(System.nanoTime() - began))
         .as(

@@ -5,6 +5,7 @@ import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.slot.PublisherEffect;
 
 /** The rows of docs/protocol.md, "The publisher", told apart by the records that they write. */
@@ -15,6 +16,7 @@ public enum PublisherRow {
   P2_START_IN_TURN,
   P3_COMMIT,
   P3_VOTED_DOWN,
+  P3_DEADLOCK,
   P3_MISMATCH,
   P3_CANDIDATE_REJECTED,
   P4_RELEASE,
@@ -57,6 +59,10 @@ public enum PublisherRow {
       case Decision.Commit _ -> P3_COMMIT;
       case Decision.Abort(var reason, _) ->
           switch (reason) {
+            case AbortReason.VotedDown(_, var why)
+                when why.missingMessage().isPresent()
+                    && why.cause() == VoteRefusal.Cause.MESSAGE_MISSING ->
+                P3_DEADLOCK;
             case AbortReason.VotedDown _ -> P3_VOTED_DOWN;
             case AbortReason.MailboxMismatch _ -> P3_MISMATCH;
             case AbortReason.CandidateRejected _ -> P3_CANDIDATE_REJECTED;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.Opens;
@@ -47,6 +48,7 @@ public enum SequencerRow {
   Q8_KEPT_BACK,
   Q8_DECIDED_AFTER_ALL,
   Q9_REJECTED,
+  Q11_IDLE,
   SUBMISSION,
   REPLACED_BY_ANOTHER_PROCESS;
 
@@ -117,6 +119,7 @@ public enum SequencerRow {
   private static List<SequencerRow> of(ProtocolMessage message) {
     return switch (message) {
       case BlockRequest _ -> List.of(Q1_FETCH_BLOCK);
+      case IdleReport _ -> List.of(Q11_IDLE);
       case VoteWithdrawn _ -> List.of(Q7_WITHDRAW);
       case Vote vote ->
           switch (vote.ballot()) {

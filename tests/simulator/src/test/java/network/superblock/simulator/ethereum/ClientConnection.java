@@ -23,6 +23,7 @@ public final class ClientConnection {
   private final Dice dice;
   private final ExecutionClient client;
   private long slowness;
+  private Pace pace = Pace.USUAL;
   private long awayUntil;
   private Optional<Call> next = Optional.empty();
   private boolean isBusy;
@@ -46,6 +47,11 @@ public final class ClientConnection {
   public void becomeSlowerFor(long duration, long millis) {
     slowness = millis;
     clock.after(duration, () -> slowness = 0);
+  }
+
+  /** From now on the client builds blocks at this pace. */
+  public void workAt(Pace slower) {
+    pace = slower;
   }
 
   public void recover() {
@@ -81,8 +87,14 @@ public final class ClientConnection {
 
   private void begin() {
     isBusy = next.isPresent();
-    next.ifPresent(call -> clock.after(dice.between(3, 10) + slowness, () -> finish(call)));
+    next.ifPresent(call -> clock.after(millisFor(call.order), () -> finish(call)));
     next = Optional.empty();
+  }
+
+  private long millisFor(ClientOrder order) {
+    var building =
+        order instanceof ClientOrder.Build build ? pace.millisFor(build.top().size()) : 0;
+    return dice.between(3, 10) + slowness + building;
   }
 
   private void finish(Call call) {

@@ -28,7 +28,6 @@ import network.superblock.protocol.queue.OfferPlanner;
 import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.OpenSlot;
-import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.SuperblockEntry;
 import network.superblock.protocol.queue.XtEntry;
@@ -69,20 +68,21 @@ final class MemoryQueueStore implements OfferPlanner.Store {
       return entry.status() instanceof XtStatus.Queued && entry.offeredIn().isEmpty();
     }
 
+    boolean hasWaitedIn(Slot open) {
+      return attempts < 2
+          || open.value() - lastStartedIn.value() >= 1L << Math.max(0, attempts - 4);
+    }
+
     boolean isExpiredAt(Instant now) {
       return !now.isBefore(entry.constraints().expiresAt());
     }
   }
 
-  private final XtLifecycle lifecycle;
+  private final XtLifecycle lifecycle = new XtLifecycle();
   private final Map<XtId, Row> xts = new LinkedHashMap<>();
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();
   private final List<Inclusion> inclusions = new ArrayList<>();
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
-
-  MemoryQueueStore(QueueRules rules) {
-    this.lifecycle = new XtLifecycle(rules);
-  }
 
   OpenSlot openSlot() {
     return openSlot;
@@ -153,7 +153,7 @@ final class MemoryQueueStore implements OfferPlanner.Store {
         xts.values().stream()
             .filter(row -> row.isCandidate() && !row.isExpiredAt(now))
             .filter(row -> openSlot.chains().containsAll(row.chains()))
-            .filter(row -> row.attempts < 2 || row.lastStartedIn.compareTo(openSlot.slot()) < 0)
+            .filter(row -> row.hasWaitedIn(openSlot.slot()))
             .sorted(BY_RANK)
             .toList();
     return chains.stream()

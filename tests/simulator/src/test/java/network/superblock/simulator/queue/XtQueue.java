@@ -31,17 +31,18 @@ import network.superblock.simulator.kafka.Topics;
 public final class XtQueue {
 
   private static final QueueRules RULES = QueueRules.DEFAULT;
-  private static final OfferRules OFFER_RULES = new OfferRules(48, 24, Duration.ofSeconds(9));
   private static final int TICK_MILLIS = 1_000;
 
   private final Topics topics;
-  private final MemoryQueueStore store = new MemoryQueueStore(RULES);
+  private final OfferRules offerRules;
+  private final MemoryQueueStore store = new MemoryQueueStore();
   private final Map<Partition<?>, Long> positions = new HashMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
   private Optional<Leader> leader = Optional.empty();
 
-  public XtQueue(Topics topics) {
+  public XtQueue(Topics topics, OfferRules offerRules) {
     this.topics = topics;
+    this.offerRules = offerRules;
   }
 
   /** Lets a new process take the store over, which deposes the one before. */
@@ -78,7 +79,7 @@ public final class XtQueue {
   private final class Leader {
 
     private final RunningProcess process;
-    private final OfferPlanner offers = new OfferPlanner(OFFER_RULES, store);
+    private final OfferPlanner offers = new OfferPlanner(offerRules, store);
 
     Leader(RunningProcess process) {
       this.process = process;

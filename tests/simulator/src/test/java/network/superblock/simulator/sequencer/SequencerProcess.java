@@ -13,6 +13,7 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
@@ -229,7 +230,7 @@ public final class SequencerProcess {
   private void send(Term term, ProtocolMessage message) {
     var partition =
         switch (message) {
-          case Vote _, VoteWithdrawn _ -> topics.votes().of(chain);
+          case Vote _, VoteWithdrawn _, IdleReport _ -> topics.votes().of(chain);
           case L2Block _, CandidateBlock _, BlockRequest _ -> topics.blocks().of(chain);
           case CircBatch circ -> topics.mailbox().of(circ.destination());
           default -> throw new IllegalArgumentException("no sequencer sends " + message);

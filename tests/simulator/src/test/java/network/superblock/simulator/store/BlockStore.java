@@ -30,6 +30,7 @@ import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.Pace;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Signed;
 import network.superblock.simulator.kafka.Topics;
@@ -96,6 +97,11 @@ public final class BlockStore {
             }
           });
     }
+  }
+
+  /** From now on the verifying clients execute blocks at this pace. */
+  public void workAt(Pace slower) {
+    verifyingClient.workAt(slower);
   }
 
   /** Goes on in a new process. */

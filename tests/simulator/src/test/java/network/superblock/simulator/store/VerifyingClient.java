@@ -6,16 +6,22 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.Pace;
 
 /** A second execution client of a rollup, which nobody but the block store uses. */
 final class VerifyingClient {
 
   private final Blocks blocks;
   private final Dice dice;
+  private Pace pace = Pace.USUAL;
 
   VerifyingClient(Blocks blocks, Dice dice) {
     this.blocks = blocks;
     this.dice = dice;
+  }
+
+  void workAt(Pace slower) {
+    pace = slower;
   }
 
   /** Executes a block; the answer comes a little later. */
@@ -24,6 +30,7 @@ final class VerifyingClient {
         blocks.of(block.hash()).isSound()
             ? new ChainInput.FoundValid(block.hash())
             : new ChainInput.FoundInvalid(block.hash(), "invalid merkle root");
-    caller.after(dice.between(5, 20), () -> answer.accept(result));
+    var millis = dice.between(5, 20) + pace.millisFor(block.includedXts().size());
+    caller.after(millis, () -> answer.accept(result));
   }
 }

@@ -72,7 +72,6 @@ final class FinalChecks {
   static boolean hasEnded(XtStatus status) {
     return isSettled(status)
         || status instanceof XtStatus.Aborted
-        || status instanceof XtStatus.Exhausted
         || status instanceof XtStatus.Expired
         || status instanceof XtStatus.Withdrawn;
   }

@@ -41,8 +41,8 @@ final class Scene {
   private final List<Consumer<Object>> watchers = new ArrayList<>();
   private int faults;
 
-  private Scene(long seed, int downtime) {
-    this.world = new World(Plan.quiet(seed, 3), Parts.SOUND);
+  private Scene(Parts parts, long seed, int downtime) {
+    this.world = new World(Plan.quiet(seed, 3), parts);
     this.downtime = downtime;
     this.xt = world.users().request(XtKind.PING_PONG, List.of(A, B));
     var topics = world.stage().topics();
@@ -70,8 +70,13 @@ final class Scene {
 
   /** Plays a fault that lasts so many milliseconds, and looks at what came of it. */
   static void playFor(int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
+    playWith(Parts.SOUND, downtime, fault, outcome);
+  }
+
+  /** As {@link #playFor}, with parts that somebody watches. */
+  static void playWith(Parts parts, int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
     for (var seed = 1; seed <= SEEDS; seed++) {
-      var scene = new Scene(seed, downtime);
+      var scene = new Scene(parts, seed, downtime);
       fault.accept(scene);
       scene.world.run();
       assertThat(scene.faults).as("the fault has happened, seed %d", seed).isPositive();

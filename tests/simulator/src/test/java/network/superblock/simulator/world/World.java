@@ -14,7 +14,6 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.Slot;
-import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.leadership.LeadershipRules;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
@@ -23,7 +22,6 @@ import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.protocol.slot.Publisher;
-import network.superblock.protocol.slot.SlotRules;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.Parts;
 import network.superblock.simulator.Plan;
@@ -70,6 +68,7 @@ public final class World {
   private final Invariants invariants;
   private final List<Service> replicas = new ArrayList<>();
   private final List<Rollup> rollups = new ArrayList<>();
+  private final BlockStore blockStore;
   private final Service store;
   private final Service queue;
   private final Service superblocks;
@@ -84,12 +83,16 @@ public final class World {
   private boolean isCalm;
 
   public World(Plan plan, Parts parts) {
+    this(plan, parts, Settings.SMALL);
+  }
+
+  World(Plan plan, Parts parts, Settings settings) {
     this.plan = plan;
     this.parts = parts;
     this.dice = new Dice(plan.seed() + 1);
-    this.stage = stageOf(plan, dice);
+    this.stage = stageOf(plan, settings, dice);
     this.invariants = new Invariants(stage.topics(), stage.blocks(), stage.genesis().hash());
-    var blockStore =
+    this.blockStore =
         new BlockStore(
             stage.topics(),
             stage.chains(),
@@ -98,7 +101,7 @@ public final class World {
             stage.blocks(),
             dice.split());
     this.store = service(blockStore::startIn);
-    this.xts = new XtQueue(stage.topics());
+    this.xts = new XtQueue(stage.topics(), settings.offers());
     this.queue = service(xts::startIn);
     this.l1 = new L1(stage.genesis().hash());
     this.settlement = new SuperblockPublisher(stage.topics(), l1, stage.genesis());
@@ -107,7 +110,7 @@ public final class World {
       replicas.add(replica(name));
     }
     for (var chain : stage.chains()) {
-      rollups.add(rollup(chain));
+      rollups.add(rollup(chain, settings));
     }
     this.users = new Users(this, dice.split());
     this.accidents = new Accidents(this, dice.split());
@@ -265,8 +268,8 @@ public final class World {
     });
   }
 
-  private Rollup rollup(ChainId chain) {
-    var blockTime = Duration.ofSeconds(dice.chance(0.2) ? 2 : 1);
+  private Rollup rollup(ChainId chain, Settings settings) {
+    var blockTime = Duration.ofSeconds(dice.chance(settings.slowBlocks()) ? 2 : 1);
     var blockClock = new BlockClock(blockTime, ExecutionClient.COORDINATOR);
     var genesis = stage.blocks().put(ExecutedBlock.genesis(chain, START));
     registry.register(chain, genesis.ref());
@@ -309,7 +312,7 @@ public final class World {
     return all;
   }
 
-  private static Stage stageOf(Plan plan, Dice dice) {
+  private static Stage stageOf(Plan plan, Settings settings, Dice dice) {
     var clock = new VirtualClock(START);
     var kafka = new Kafka(clock, dice.split(), plan.weather());
     var chains = new ArrayList<ChainId>();
@@ -317,26 +320,12 @@ public final class World {
       chains.add(new ChainId(i + 1));
     }
     var verified = new TreeSet<>(chains);
-    verified.removeIf(_ -> dice.chance(0.3));
-    var schedule =
-        new SlotSchedule(
-            GENESIS, Duration.ofSeconds(3), Duration.ofSeconds(2), Duration.ofMillis(800));
-    var rules =
-        new SlotRules(
-            schedule,
-            /* sealGrace= */ Duration.ofMillis(250),
-            plan.maxConcurrentInstances(),
-            /* maxBundleSize= */ 16,
-            /* reserveAfter= */ Duration.ofSeconds(5),
-            /* maxWaiting= */ 64,
-            /* maxUnsettled= */ 1_000,
-            /* settleAfter= */ Duration.ofSeconds(12),
-            /* patience= */ 4);
+    verified.removeIf(_ -> dice.chance(settings.unverified()));
     return new Stage(
         clock,
         kafka,
         Topics.of(kafka, chains),
-        rules,
+        settings.rules(GENESIS, plan.maxConcurrentInstances()),
         Ledger.genesis(Hash32.of(Keccak256.hash("genesis superblock".getBytes(UTF_8)))),
         chains,
         verified,
@@ -404,6 +393,10 @@ public final class World {
 
   Service store() {
     return store;
+  }
+
+  BlockStore blockStore() {
+    return blockStore;
   }
 
   Service queue() {

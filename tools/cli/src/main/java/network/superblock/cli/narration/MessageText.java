@@ -13,6 +13,7 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -62,6 +63,13 @@ public final class MessageText {
       case VoteWithdrawn m ->
           "slot %s   %s withdraws its vote on instance %s"
               .formatted(m.instance().slot(), m.from(), m.instance());
+      case IdleReport m ->
+          "slot %s   %s %s in instance %s"
+              .formatted(
+                  m.instance().slot(),
+                  m.from(),
+                  m.legs() instanceof IdleReport.Waiting ? "waits for a message" : "is done",
+                  m.instance());
       case SequencerClaim m ->
           "%s is the sequencer of %s, term %s".formatted(m.process(), m.chain(), m.term());
       case CircBatch m -> message(m);

@@ -11,8 +11,7 @@ public enum Demo {
   BRIDGE("A burns 5 tokens, B mints them and confirms it to A"),
   BRIDGE_NO_FUNDS("the user bridges too many tokens, so the xT aborts"),
   RELAY("A and B pass a message back and forth in four hops"),
-  RECEIVE_WITHOUT_SEND(
-      "B waits for a message that A never writes, so the network retries and gives up"),
+  RECEIVE_WITHOUT_SEND("B waits for a message that A never writes, so the xT aborts"),
   UNREAD_WRITE("A writes a message that B does not read, so the xT aborts"),
   OUT_OF_ORDER("B reads A's messages in another order, so the xT aborts"),
   NON_PARTICIPANT("A writes to a chain outside the xT, so the xT aborts");
@@ -30,8 +29,8 @@ public enum Demo {
   public String end() {
     return switch (this) {
       case PINGPONG, BRIDGE, RELAY -> "FINALIZED";
-      case RECEIVE_WITHOUT_SEND -> "EXHAUSTED";
-      case BRIDGE_NO_FUNDS, UNREAD_WRITE, OUT_OF_ORDER, NON_PARTICIPANT -> "ABORTED";
+      case BRIDGE_NO_FUNDS, RECEIVE_WITHOUT_SEND, UNREAD_WRITE, OUT_OF_ORDER, NON_PARTICIPANT ->
+          "ABORTED";
     };
   }
 

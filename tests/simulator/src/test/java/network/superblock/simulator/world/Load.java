@@ -1,0 +1,82 @@
+package network.superblock.simulator.world;
+
+import static network.superblock.simulator.world.Scene.A;
+import static network.superblock.simulator.world.Scene.B;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.simulator.Parts;
+import network.superblock.simulator.Plan;
+import network.superblock.simulator.ethereum.Pace;
+import network.superblock.simulator.kafka.Weather;
+
+/** Steady streams of xTs between two rollups, in a network with the shipped settings. */
+final class Load {
+
+  /** The streams flow for three slots, after one in which the network starts. */
+  private static final int SECONDS = 36;
+
+  /** In the first of them the leader learns the size of a bundle. */
+  private static final int MEASURED_SECONDS = 24;
+
+  private static final Duration GRACE = Duration.ofSeconds(12);
+
+  private final World world;
+  private final List<Decided> decisions = new ArrayList<>();
+
+  /** Each record takes up to {@code kafkaMillis} to the brokers, and again to its reader. */
+  Load(long seed, Pace clients, Pace verifyingClients, int kafkaMillis) {
+    world = new World(Plan.quiet(seed, 2), Parts.SOUND, Settings.SHIPPED);
+    world.rollups().forEach(rollup -> rollup.connection().workAt(clients));
+    world.blockStore().workAt(verifyingClients);
+    world.stage().kafka().become(new Weather(kafkaMillis / 2, kafkaMillis, 0, 0, 0));
+    world
+        .stage()
+        .topics()
+        .slot()
+        .watch(entry -> {
+          if (entry.record() instanceof Decided decided && isMeasuring()) {
+            decisions.add(decided);
+          }
+        });
+  }
+
+  /** Adds a stream of so many xTs a second. Those that still wait when it ends soon expire. */
+  Load offering(XtKind kind, double perSecond) {
+    var clock = world.stage().clock();
+    var end = world.endOfFaults();
+    for (var i = 0; i < perSecond * SECONDS; i++) {
+      var at = end.minusSeconds(SECONDS).plusMillis((long) (i * 1_000 / perSecond));
+      clock.at(at, () -> submit(kind, at, end.plus(GRACE)));
+    }
+    return this;
+  }
+
+  private boolean isMeasuring() {
+    var from = world.endOfFaults().minusSeconds(MEASURED_SECONDS);
+    return !world.isCalm() && !world.stage().clock().now().isBefore(from);
+  }
+
+  private void submit(XtKind kind, Instant now, Instant deadline) {
+    var xt = world.users().request(kind, List.of(A, B));
+    world.users().submit(xt, Duration.between(now, deadline));
+  }
+
+  /** Runs the network with all its invariants, and returns the commits a second under load. */
+  double run() {
+    world.run();
+    var commits = decisions.stream().filter(decided -> decided.decision().isCommit());
+    return commits.mapToInt(decided -> decided.xts().size()).sum() / (double) MEASURED_SECONDS;
+  }
+
+  List<Decided> decisions() {
+    return decisions;
+  }
+
+  World world() {
+    return world;
+  }
+}

@@ -1,0 +1,79 @@
+package network.superblock.simulator.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.DoubleStream;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.queue.XtStatus;
+import network.superblock.simulator.ethereum.Pace;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** See docs/protocol.md, "Overload" and "Deadlock". Every run also checks all invariants. */
+class OverloadTest {
+
+  /** The capacity is the largest bundle that such a machine commits within one block of 1 s. */
+  @Tag("acceptance")
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a slow block store, 30, 5, 100, 30, 30, 11",
+    "a block store that needs most of a block time, 20, 2, 350, 15, 20, 6",
+    "slow Kafka, 40, 8, 100, 10, 80, 12",
+    "slow clients, 60, 8, 200, 10, 40, 12",
+  })
+  void threeTimesTheCapacityCommitsNearlyAsMuchAsThePeak(
+      String machine,
+      int build,
+      int perLeg,
+      int verify,
+      int verifyPerLeg,
+      int kafka,
+      int capacity) {
+    var commits =
+        DoubleStream.of(0.7, 1, 3)
+            .map(share ->
+                new Load(1, new Pace(build, perLeg), new Pace(verify, verifyPerLeg), kafka)
+                    .offering(XtKind.BRIDGE, share * capacity)
+                    .run())
+            .toArray();
+
+    var peak = DoubleStream.of(commits).max().orElseThrow();
+    assertThat(commits[2]).as(machine).isGreaterThanOrEqualTo(0.8 * peak);
+    assertThat(commits[2]).as(machine).isGreaterThanOrEqualTo(0.65 * capacity);
+  }
+
+  @Test
+  void aStarvedNetworkStopsTimingOutAndEndsNoXtBeforeItsDeadline() {
+    var load = new Load(1, new Pace(20, 2), new Pace(350, 15), 20).offering(XtKind.BRIDGE, 12);
+
+    assertThat(load.run()).isGreaterThan(3.9);
+
+    assertNoTimeouts(load);
+    assertThat(load.world().xts().statuses().values())
+        .allMatch(status -> FinalChecks.isSettled(status) || status instanceof XtStatus.Expired);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEADLOCK", "NEVER_SENT"})
+  void xtsThatWaitInVainAbortAtOnceAndStarveNobody(XtKind stuck) {
+    var load =
+        new Load(1, Pace.USUAL, Pace.USUAL, 4).offering(XtKind.PING_PONG, 3).offering(stuck, 2);
+
+    assertThat(load.run()).isGreaterThan(2.9);
+
+    assertNoTimeouts(load);
+    var statuses = load.world().xts().statuses();
+    assertThat(load.world().users().kinds())
+        .allSatisfy((xt, kind) ->
+            assertThat(statuses.get(xt) instanceof XtStatus.Aborted).isEqualTo(kind == stuck));
+  }
+
+  private static void assertNoTimeouts(Load load) {
+    assertThat(load.decisions())
+        .noneMatch(end -> end.decision() instanceof Decision.Abort(AbortReason.TimedOut _, _));
+  }
+}
