@@ -24,8 +24,9 @@ l1:
 
 # The chart runs a sequencer for each rollup that has no sequencerUrl.
 #   "901": { mailbox: "0x...", engine: "http://geth:8551", verifier: "http://second-geth:8551" }
+# A second geth takes users' calls off the first: secondClient: { node: "http://rpc:8545", engine: "http://rpc:8551" }
 #   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://third-geth:8551" }
-rollups: {} # -- By chain id: `mailbox` and `engine`, or `sequencerUrl`; and `verifier`
+rollups: {} # -- By chain id: `mailbox`, `engine` and `secondClient`, or `sequencerUrl`; and `verifier`
 
 # Each pod gets only the entries that it needs. The release's notes list them.
 keys:

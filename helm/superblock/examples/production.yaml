@@ -12,6 +12,7 @@ rollups:
   "901":
     mailbox: "0x2000000000000000000000000000000000000001"
     engine: http://rollup-901.example.org:8551
+    secondClient: { node: "http://rpc-901.example.org:8545", engine: "http://rpc-901.example.org:8551" }
     verifier: http://verifier-901.example.org:8551
   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://verifier-902.example.org:8551" }
 keys:

@@ -33,6 +33,9 @@ superblock:
     engine: {{ quote . }}
     jwt-secret-file: /etc/superblock/keys/{{ $name }}.jwt
     {{- end }}
+    {{- with .secondClient }}
+    second-client: {{ toJson . }}
+    {{- end }}
   {{- end }}
   {{- if .network }}
   identity:

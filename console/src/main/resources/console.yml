@@ -18,7 +18,6 @@ spring:
     httpclient:
       connect-timeout: 2000
       response-timeout: 30s
-      websocket.max-frame-payload-length: 5242880
 springdoc:
   swagger-ui:
     url: /api/v1/openapi.json

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.service.http.ProblemType;
-import network.superblock.service.jsonrpc.JsonRpcSockets;
 import org.springframework.cloud.gateway.filter.GatewayFilter;
 import org.springframework.cloud.gateway.filter.headers.HttpHeadersFilter;
 import org.springframework.cloud.gateway.route.RouteLocator;
@@ -18,6 +17,9 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import reactor.core.publisher.Mono;
 import reactor.netty.channel.AbortedException;
 import reactor.netty.http.client.HttpClient;
 
@@ -25,7 +27,7 @@ import reactor.netty.http.client.HttpClient;
 @Configuration(proxyBeanMethods = false)
 class Routes {
 
-  private static final String FORWARDED_FOR = "X-Forwarded-For";
+  static final String FORWARDED_FOR = "X-Forwarded-For";
   private static final List<String> CREDENTIALS = List.of("Authorization", "Cookie");
   private static final ProblemType UNREACHABLE =
       new ProblemType(
@@ -58,12 +60,12 @@ class Routes {
         continue;
       }
       var rpc = "/rpc/" + service.chainId();
-      var probe = probeBeforeUpgrade(client, url);
+      var sockets = relaySockets(client, url);
       routes.route(
           rpc,
           r ->
               r.path(rpc)
-                  .filters(f -> f.setPath("/").filter(away).filter(secrets).filter(probe))
+                  .filters(f -> f.setPath("/").filter(away).filter(secrets).filter(sockets))
                   .uri(url));
     }
     var demos = properties.demos();
@@ -84,6 +86,19 @@ class Routes {
     };
   }
 
+  /** The gateway would relay a WebSocket to any service itself, without our limits. */
+  @Bean
+  WebFilter socketsOnlyForJsonRpc() {
+    return (exchange, chain) ->
+        isSocket(exchange) && !exchange.getRequest().getPath().value().startsWith("/rpc/")
+            ? Mono.error(ProblemType.BAD_REQUEST.exception("Only /rpc/{chainId} has a WebSocket"))
+            : chain.filter(exchange);
+  }
+
+  private static boolean isSocket(ServerWebExchange exchange) {
+    return "websocket".equalsIgnoreCase(exchange.getRequest().getHeaders().getUpgrade());
+  }
+
   private static GatewayFilter unreachable(String name) {
     var advice = name + " does not answer. Try again, or run 'superblock doctor'.";
     return (exchange, chain) ->
@@ -94,8 +109,9 @@ class Routes {
                 _ -> UNREACHABLE.exception(advice));
   }
 
-  /** The gateway accepts a WebSocket before it calls the service, which is too late for a 503. */
-  private static GatewayFilter probeBeforeUpgrade(HttpClient client, URI service) {
+  /** It probes the service first, because after the upgrade it is too late for a 503. */
+  private static GatewayFilter relaySockets(HttpClient client, URI service) {
+    var relay = new WebSocketRelay(client, service);
     var probe =
         client
             .responseTimeout(Duration.ofSeconds(30))
@@ -104,8 +120,8 @@ class Routes {
             .response()
             .onErrorMap(IOException::new);
     return (exchange, chain) ->
-        "websocket".equalsIgnoreCase(exchange.getRequest().getHeaders().getUpgrade())
-            ? probe.then(chain.filter(exchange).subscribeOn(JsonRpcSockets.eventLoopOf(exchange)))
+        isSocket(exchange)
+            ? probe.then(Mono.defer(() -> relay.relay(exchange, forwardedFor(exchange))))
             : chain.filter(exchange);
   }
 
@@ -123,15 +139,19 @@ class Routes {
   @Bean
   HttpHeadersFilter callerHeaders() {
     return (input, exchange) -> {
-      var request = exchange.getRequest();
-      var hops = new ArrayList<>(request.getHeaders().getOrEmpty(FORWARDED_FOR));
-      var peer = request.getRemoteAddress();
-      hops.add(peer == null ? "unknown" : peer.getAddress().getHostAddress());
       var headers = HttpHeaders.copyOf(input);
-      headers.set(FORWARDED_FOR, String.join(",", hops));
+      headers.set(FORWARDED_FOR, forwardedFor(exchange));
       headers.remove(HttpHeaders.ORIGIN);
       return headers;
     };
+  }
+
+  private static String forwardedFor(ServerWebExchange exchange) {
+    var request = exchange.getRequest();
+    var hops = new ArrayList<>(request.getHeaders().getOrEmpty(FORWARDED_FOR));
+    var peer = request.getRemoteAddress();
+    hops.add(peer == null ? "unknown" : peer.getAddress().getHostAddress());
+    return String.join(",", hops);
   }
 
   @Bean

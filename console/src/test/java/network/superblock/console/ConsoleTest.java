@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import jakarta.validation.Validation;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -47,6 +49,8 @@ import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.reactive.handler.SimpleUrlHandlerMapping;
 import org.springframework.web.reactive.socket.WebSocketHandler;
+import org.springframework.web.reactive.socket.WebSocketMessage;
+import org.springframework.web.reactive.socket.WebSocketSession;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -57,6 +61,7 @@ import reactor.netty.http.client.WebsocketClientSpec;
 class ConsoleTest {
 
   private static final String AWAY = "http://127.0.0.1:1";
+  private static final int FRAMES = 20;
   private static final String KEY = "sbk_key";
   private static final String DAPP = "https://dapp.example";
   private static final Map<String, String> SETTINGS =
@@ -108,8 +113,21 @@ class ConsoleTest {
               session.send(
                   session
                       .receive()
-                      .map(in -> session.textMessage(in.getPayloadAsText().repeat(100_000))));
+                      .map(WebSocketMessage::getPayloadAsText)
+                      .concatMap(text ->
+                          Flux.range(0, FRAMES).map(i -> frame(session, i, text.repeat(100_000)))));
       return new SimpleUrlHandlerMapping(Map.of("/", echo), 0);
+    }
+
+    /** A sequencer cuts a large answer into frames in the same way. */
+    private static WebSocketMessage frame(WebSocketSession session, int index, String text) {
+      var isLast = index == FRAMES - 1;
+      return new WebSocketMessage(
+          WebSocketMessage.Type.TEXT,
+          session.bufferFactory().wrap(new byte[0]),
+          index == 0
+              ? new TextWebSocketFrame(isLast, 0, text)
+              : new ContinuationWebSocketFrame(isLast, 0, text));
     }
 
     @Bean
@@ -264,8 +282,8 @@ class ConsoleTest {
 
   @Test
   void forwardsLargeWebSocketMessagesFromAnyPage() {
-
-    assertThat(echoed("/rpc/77777")).isEqualTo("ask".repeat(100_000));
+    assertThat(echoed("/rpc/77777").length()).isEqualTo(FRAMES * 300_000).isGreaterThan(5 << 20);
+    assertThatThrownBy(() -> echoed("/api/v1/xts")).hasMessageContaining("400");
     assertThatThrownBy(() -> echoed("/rpc/5")).hasMessageContaining("503");
   }
 
@@ -290,7 +308,9 @@ class ConsoleTest {
         .websocket(WebsocketClientSpec.builder().maxFramePayloadLength(1 << 20).build())
         .uri(base + path)
         .handle((in, out) ->
-            out.sendString(Mono.just("ask")).then().thenMany(in.receive().asString().take(1)))
+            out.sendString(Mono.just("ask"))
+                .then()
+                .thenMany(in.aggregateFrames(8 << 20).receive().asString().take(1)))
         .next()
         .blockOptional()
         .orElseThrow();

@@ -34,7 +34,7 @@ import org.springframework.validation.annotation.Validated;
  * @param requireTips whether a leg's tips must cover what the coordinator pays for it
  * @param nodeTimeout how long the client may take for an answer
  * @param publisher the network's HTTP address, which the sequencer asks on behalf of wallets
- * @param publisherApiKey a key with the role {@code submit}, if the network asks for one
+ * @param secondClient executes users' calls and simulations in place of {@code node}
  * @param extraMethods more methods of the client that users may call, such as {@code txpool_status}
  */
 @Validated
@@ -52,10 +52,24 @@ public record SequencerProperties(
     @DefaultValue("true") boolean requireTips,
     @DefaultValue("5s") @DurationMin(nanos = 1) Duration nodeTimeout,
     @NotNull URI publisher,
-    @Nullable String publisherApiKey,
+    @Valid @Nullable SecondClientProperties secondClient,
     @DefaultValue Set<String> extraMethods) {
 
+  /**
+   * A second geth of the rollup. The sequencer gives it the blocks.
+   *
+   * @param node its JSON-RPC over HTTP
+   * @param engine its Engine API
+   * @param jwtSecretFile the secret for that API, unless it is the first client's
+   */
+  public record SecondClientProperties(
+      @NotNull URI node, @NotNull URI engine, @Nullable Path jwtSecretFile) {}
+
   public SequencerProperties {
+    if (secondClient != null && (engine == null || engine.equals(secondClient.engine()))) {
+      throw new IllegalArgumentException(
+          "superblock.sequencer.second-client needs two different clients with an Engine API");
+    }
     if ((engine == null) != (jwtSecretFile == null)) {
       throw new IllegalArgumentException(
           "superblock.sequencer.engine and jwt-secret-file belong together");

@@ -31,7 +31,7 @@ import org.springframework.http.HttpMethod;
 class SequencerServiceConfiguration {
 
   /** This fits a full block with its call traces. */
-  private static final long LARGEST_ANSWER = 64 << 20;
+  static final long LARGEST_ANSWER = 64 << 20;
 
   @Bean
   ChainId chain(Sender sender) {

@@ -29,6 +29,7 @@ import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockHeader;
@@ -106,6 +107,12 @@ public final class TestRollup implements AutoCloseable {
 
   private static Genesis genesis(long chain, InstantSource clock) {
     return Genesis.of(chain).at(clock.instant().truncatedTo(SECONDS).minusSeconds(1));
+  }
+
+  /** Starts another geth with this rollup's genesis and no further block. */
+  Geth secondGeth() {
+    var start = client.block(new BlockNumber(0)).orElseThrow().timestamp();
+    return Geth.start(GethOptions.of(Genesis.of(chain.value()).at(start)));
   }
 
   public ChainId chain() {

@@ -14,6 +14,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.simulation.XtSimulator;
 import org.jspecify.annotations.Nullable;
 
 /** One queue at work and its publisher. Tests share them, and each begins in a new slot. */
@@ -26,11 +27,13 @@ final class QueueScene {
   final PostgresDatabase database = network.database();
   final QueueClient client;
   final TestPublisher publisher;
+  final XtSimulator simulator;
   private final QueueStore store;
 
   private QueueScene() {
     var queue = registry.queue(network, "queue").start();
     this.store = queue.getBean(QueueStore.class);
+    this.simulator = queue.getBean(XtSimulator.class);
     this.client = new QueueClient(queue);
     client.awaitReady();
     this.publisher = network.closing(new TestPublisher(network));

@@ -10,9 +10,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulationJson;
@@ -25,6 +27,7 @@ final class ScriptedSequencer implements AutoCloseable {
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private final HttpServer server;
+  private volatile String token = "";
   private volatile Function<SimulateLegRequest, String> script =
       _ -> error(-32601, "no such method");
 
@@ -50,6 +53,10 @@ final class ScriptedSequencer implements AutoCloseable {
                 + SimulationJson.write(new SimulatedLeg(simulation.apply(question), List.of()));
   }
 
+  Optional<QueueToken> lastToken() {
+    return QueueToken.parse(token);
+  }
+
   void answers(String rest) {
     script = _ -> rest;
   }
@@ -60,6 +67,7 @@ final class ScriptedSequencer implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
+      token = String.valueOf(exchange.getRequestHeaders().getFirst(QueueToken.HEADER));
       var request = JSON.readTree(exchange.getRequestBody().readAllBytes());
       var answer =
           "{\"jsonrpc\":\"2.0\",\"id\":%s,%s}".formatted(request.get("id"), answer(request));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.util.List;
@@ -26,13 +27,20 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
+import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.QueueClient.Answer;
+import network.superblock.xtqueue.simulation.SimulationException;
 import network.superblock.xtqueue.xt.XtReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.Disposables;
+import reactor.core.publisher.Mono;
 
 /** The sequencers' answers are scripted here; their own tests have real nodes behind them. */
 @Timeout(240)
@@ -124,6 +132,68 @@ class SimulationTest {
     assertThat(XtReason.fromJson(reason.toString()))
         .extracting(XtReason::toAbortReason)
         .isEqualTo(new AbortReason.VotedDown(A, refusal));
+  }
+
+  @Test
+  void blamesTheRollupThatFailedAndNotOneThatWaitedForIt() {
+    onA.simulates(question -> reading(message(B, A, 1), question));
+    onB.simulates(_ -> new Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no funds")));
+
+    var body = simulate(wallet.xt(A, B)).body();
+
+    assertThat(body.at("/reason/chains/0").asLong()).isEqualTo(B.value());
+    assertThat(body.at("/reason/cause").asString()).isEqualTo("EXECUTION_FAILED");
+  }
+
+  @Test
+  void blamesTheEndOfALineOfWaitingRollups() {
+    try (var onC = new ScriptedSequencer()) {
+      scene.registry.sequencers.put(Wallet.C, onC.endpoint());
+      onA.simulates(question -> reading(message(B, A, 1), question));
+      onB.simulates(question -> reading(message(Wallet.C, B, 1), question));
+      onC.simulates(_ -> succeeded());
+
+      var body = simulate(wallet.xt(A, B, Wallet.C)).body();
+
+      assertThat(body.at("/reason/chains/0").asLong()).isEqualTo(B.value());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {"BLOCK_FULL", "RECOVERING", "NODE_UNAVAILABLE", "HEAD_MOVED", "MAILBOX_FAILED"})
+  void aRollupsOwnFailureIsAnErrorAndNoPrediction(VoteRefusal.Cause cause) {
+    onA.simulates(question -> reading(message(B, A, 1), question));
+    onB.simulates(_ -> new Failed(new VoteRefusal(cause, "")));
+
+    var answer = simulate(wallet.xt(A, B));
+
+    assertThat(answer.type()).isEqualTo("sequencer-declined");
+    assertThat(answer.body().get("detail").asString()).contains(B.toString());
+  }
+
+  @Test
+  void oneUserTakesNeitherAllPlacesNorThoseOfTheQueue() {
+    onA.simulates(_ -> succeeded());
+    onB.simulates(_ -> succeeded());
+    var xt = wallet.xt(A, B);
+    var simulator = scene.simulator;
+    var held = Disposables.composite();
+    try {
+      for (var user : List.of("hog", "other hog")) {
+        assertThat(simulator.simulate(user, Mono.just(xt)).block()).isNotNull();
+        IntStream.range(0, 8)
+            .forEach(_ -> held.add(simulator.simulate(user, Mono.never()).subscribe()));
+        assertThatThrownBy(() -> simulator.simulate(user, Mono.just(xt)).block())
+            .isInstanceOf(SimulationException.class);
+      }
+      assertThat(simulate(xt).type()).isEqualTo("simulation-busy");
+
+      assertThat(simulator.beforeOffer(xt).blockOptional().orElseThrow().wouldCommit()).isTrue();
+      assertThat(onA.lastToken().map(QueueToken::purpose)).contains(SimulationPurpose.OFFER);
+    } finally {
+      held.dispose();
+    }
   }
 
   @Test

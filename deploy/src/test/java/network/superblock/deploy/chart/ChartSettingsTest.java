@@ -41,6 +41,7 @@ class ChartSettingsTest {
     "sequencer-901, superblock.identity.sender, sequencer/901",
     "sequencer-901, superblock.sequencer.node, http://secret/sequencer-901.node-url",
     "sequencer-901, superblock.sequencer.engine, http://rollup-901.example.org:8551",
+    "sequencer-901, superblock.sequencer.second-client.node, http://rpc-901.example.org:8545",
     "sequencer-901, superblock.sequencer.block-time, 2s",
     "xt-queue-service, superblock.postgres.password, http://secret/password",
     "xt-queue-service, spring.flyway.password, http://secret/migrator-password",

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -41,16 +42,21 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class JsonRpcClient {
 
+  /** The answer to a user's call has at most this many bytes. */
+  public static final int LARGEST_FORWARDED = 25_000_000;
+
+  /** Only one answer to a user that is larger than this is read at a time. */
+  private static final int SMALL_FORWARDED = 256 << 10;
+
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final MediaType JSON_TYPE = MediaType.get("application/json");
   private static final int UNAUTHORIZED = 401;
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
   private static final long DEFAULT_MAX_RESPONSE = 64 << 20;
 
-  // The pool holds a connection for each user whose call a sequencer passes on at the same time.
   private static final OkHttpClient SHARED =
       new OkHttpClient.Builder()
-          .connectionPool(new ConnectionPool(64, 1, TimeUnit.MINUTES))
+          .connectionPool(newPool())
           .addNetworkInterceptor(JsonRpcClient::withoutDelay)
           .followRedirects(false)
           .readTimeout(Duration.ZERO)
@@ -62,6 +68,7 @@ public final class JsonRpcClient {
   private final HttpUrl url;
   private final long maxResponse;
   private final CallGuard guard;
+  private final Semaphore largeForwarded = new Semaphore(1, true);
   private final AtomicLong ids = new AtomicLong();
 
   private record Envelope(String jsonrpc, long id, String method, List<?> params) {}
@@ -93,13 +100,31 @@ public final class JsonRpcClient {
    */
   public JsonRpcClient(
       URI url, Duration timeout, long maxResponse, CallGuard guard, Interceptor... interceptors) {
-    var builder = SHARED.newBuilder().callTimeout(timeout);
-    builder.interceptors().addAll(List.of(interceptors));
-    this.http = builder.build();
-    this.withoutRetry = builder.retryOnConnectionFailure(false).build();
-    this.url = HttpUrl.get(url.toString());
+    this(http(timeout, interceptors), HttpUrl.get(url.toString()), maxResponse, guard);
+  }
+
+  private JsonRpcClient(OkHttpClient http, HttpUrl url, long maxResponse, CallGuard guard) {
+    this.http = http;
+    this.withoutRetry = http.newBuilder().retryOnConnectionFailure(false).build();
+    this.url = url;
     this.maxResponse = maxResponse;
     this.guard = guard;
+  }
+
+  private static OkHttpClient http(Duration timeout, Interceptor... interceptors) {
+    var builder = SHARED.newBuilder().callTimeout(timeout);
+    builder.interceptors().addAll(List.of(interceptors));
+    return builder.build();
+  }
+
+  private static ConnectionPool newPool() {
+    return new ConnectionPool(64, 1, TimeUnit.MINUTES);
+  }
+
+  /** Returns a client of the same node that shares no connection with any other client. */
+  public JsonRpcClient withOwnConnections() {
+    return new JsonRpcClient(
+        http.newBuilder().connectionPool(newPool()).build(), url, maxResponse, guard);
   }
 
   /** Makes a client for a tool or a test: {@link CallGuard#NONE}, and 30 s for each call. */
@@ -143,9 +168,41 @@ public final class JsonRpcClient {
     return guard.call(Kind.ONCE, method, () -> exchange(withoutRetry, method, params));
   }
 
-  /** Passes a user's call on. The user chooses the method's name, so it labels no metric. */
+  /**
+   * Passes a user's call on. The user chooses the method's name, so it labels no metric.
+   *
+   * @throws JsonRpcException also if the answer is larger than {@link #LARGEST_FORWARDED}
+   */
   public JsonNode forward(String method, Object... params) {
-    return guard.call(Kind.FORWARDED, method, () -> exchange(http, method, params));
+    var request = request(Call.of(method, params));
+    return guard.call(
+        Kind.FORWARDED,
+        method,
+        () -> {
+          try (var response = send(http, request)) {
+            return result(request, forwardedBody(method, response));
+          }
+        });
+  }
+
+  /** A parsed answer takes several times its bytes, so large ones wait for each other. */
+  private JsonNode forwardedBody(String method, okhttp3.Response response) throws IOException {
+    var source = requireNonNull(response.body()).source();
+    if (!source.request(SMALL_FORWARDED)) {
+      return body(method, response);
+    }
+    // The call's timeout ends each holder's read, so this wait ends too.
+    largeForwarded.acquireUninterruptibly();
+    try {
+      var limit = Math.min(maxResponse, LARGEST_FORWARDED);
+      if (source.request(limit + 1)) {
+        throw JsonRpcException.limitExceeded(
+            "the answer has more than " + limit + " bytes; ask for less");
+      }
+      return body(method, response);
+    } finally {
+      largeForwarded.release();
+    }
   }
 
   /**
@@ -171,30 +228,38 @@ public final class JsonRpcClient {
   }
 
   private JsonNode post(OkHttpClient client, String what, Object content) throws IOException {
+    try (var response = send(client, content)) {
+      return body(what, response);
+    }
+  }
+
+  private okhttp3.Response send(OkHttpClient client, Object content) throws IOException {
     var request =
         new okhttp3.Request.Builder()
             .url(url)
             // Geth would compress each answer, which takes longer than sending it.
             .header("Accept-Encoding", "identity")
             .post(RequestBody.create(JSON.writeValueAsBytes(content), JSON_TYPE));
-    try (var response = client.newCall(request.build()).execute()) {
-      var source = requireNonNull(response.body()).source();
-      if (source.request(maxResponse + 1)) {
-        throw malformed(what, "too many bytes");
-      }
-      if (response.code() == UNAUTHORIZED) {
-        throw new UnauthorizedException(source.readUtf8().strip());
-      }
-      var body = parse(source.readByteArray());
-      // Some nodes send their own error with a status of 4xx.
-      if (!response.isSuccessful() && (response.code() >= 500 || !body.path("error").isObject())) {
-        throw new IOException("HTTP status " + response.code());
-      }
-      if (body.isMissingNode()) {
-        throw malformed(what, "no JSON");
-      }
-      return body;
+    return client.newCall(request.build()).execute();
+  }
+
+  private JsonNode body(String what, okhttp3.Response response) throws IOException {
+    var source = requireNonNull(response.body()).source();
+    if (source.request(maxResponse + 1)) {
+      throw malformed(what, "too many bytes");
     }
+    if (response.code() == UNAUTHORIZED) {
+      throw new UnauthorizedException(source.readUtf8().strip());
+    }
+    var body = parse(source.readByteArray());
+    // Some nodes send their own error with a status of 4xx.
+    if (!response.isSuccessful() && (response.code() >= 500 || !body.path("error").isObject())) {
+      throw new IOException("HTTP status " + response.code());
+    }
+    if (body.isMissingNode()) {
+      throw malformed(what, "no JSON");
+    }
+    return body;
   }
 
   /** OkHttp writes a large request in pieces, and TCP would hold the last one back for 40 ms. */

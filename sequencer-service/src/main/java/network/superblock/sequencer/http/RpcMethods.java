@@ -3,15 +3,14 @@ package network.superblock.sequencer.http;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.rpc.Hex;
-import network.superblock.clients.jsonrpc.JsonRpcThreads;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
@@ -19,6 +18,8 @@ import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.sequencer.SequencerProperties;
+import network.superblock.sequencer.calls.PublicCalls;
+import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import org.springframework.stereotype.Component;
@@ -40,7 +41,7 @@ final class RpcMethods {
   private static final Pattern PUBLIC =
       Pattern.compile("(eth|net|web3)_(?!sign|send|resend|submit)\\w+");
 
-  private final ExecutionClient client;
+  private final PublicCalls calls;
   private final SimulateLegRpcMethod simulations;
   private final WalletPublisherClient publisher;
   private final Set<String> extraMethods;
@@ -49,7 +50,7 @@ final class RpcMethods {
   private final Address mailbox;
 
   RpcMethods(
-      ExecutionClient client,
+      PublicCalls calls,
       SimulateLegRpcMethod simulations,
       WalletPublisherClient publisher,
       SequencerProperties settings,
@@ -58,20 +59,20 @@ final class RpcMethods {
     this.chain = chain;
     this.network = network;
     this.mailbox = settings.mailbox();
-    this.client = client;
+    this.calls = calls;
     this.simulations = simulations;
     this.publisher = publisher;
     this.extraMethods = settings.extraMethods();
   }
 
   /** Gives the result of a call, or fails with a {@link JsonRpcException}. */
-  Mono<JsonNode> call(String method, ArrayNode given) {
+  Mono<JsonNode> call(Caller caller, String method, ArrayNode given) {
     return switch (method) {
-      case "eth_sendRawTransaction" -> blocking(() -> send(bytes(given)));
+      case "eth_sendRawTransaction" -> calls.read(caller, client -> send(client, bytes(given)));
       case "eth_sendXTransaction" ->
-          publisher.submit(given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
-      case SimulateLegRequest.METHOD ->
-          blocking(() -> simulations.answer(parsed(() -> SimulationJson.question(given.path(0)))));
+          publisher.submit(
+              caller, given.path(0).isObject() ? given.get(0) : bytes(given).toArray());
+      case SimulateLegRequest.METHOD -> simulate(caller, given.path(0));
       case "superblock_getNetwork" ->
           Mono.just(
               NODES
@@ -81,15 +82,24 @@ final class RpcMethods {
       case "eth_accounts", "eth_requestAccounts" -> Mono.just(NODES.arrayNode());
       case "eth_getTransactionCount" ->
           given.path(1).equals(NODES.stringNode("pending"))
-              ? pendingNonce(given)
-              : forward(method, given);
+              ? pendingNonce(caller, given)
+              : forward(caller, method, given);
       case "eth_fillTransaction" ->
-          fillNonce(given.path(0)).then(Mono.defer(() -> forward(method, given)));
-      default -> forward(method, given);
+          fillNonce(caller, given.path(0)).then(Mono.defer(() -> forward(caller, method, given)));
+      default -> forward(caller, method, given);
     };
   }
 
-  private Mono<JsonNode> forward(String method, ArrayNode given) {
+  private Mono<JsonNode> simulate(Caller caller, JsonNode question) {
+    if (!caller.maySubmit()) {
+      throw JsonRpcException.refused(
+          "a simulation needs an API key with the role submit; use POST /api/v1/xts/simulate");
+    }
+    return calls.execute(
+        caller, () -> simulations.answer(parsed(() -> SimulationJson.question(question))));
+  }
+
+  private Mono<JsonNode> forward(Caller caller, String method, ArrayNode given) {
     if (!PUBLIC.matcher(method).matches() && !extraMethods.contains(method)) {
       throw JsonRpcException.methodNotFound(method);
     }
@@ -101,13 +111,14 @@ final class RpcMethods {
     // The client knows nothing of L1, so replace the tags. No other value looks like a tag.
     var text = Mono.just(given.toString());
     for (var tag : SETTLED_TAGS) {
-      text = text.flatMap(json -> resolve(tag, json));
+      text = text.flatMap(json -> resolve(caller, tag, json));
     }
     return text.map(JsonMapper.shared()::readTree)
-        .flatMap(resolved -> blocking(() -> client.read(method, resolved.values().toArray())));
+        .cast(ArrayNode.class)
+        .flatMap(resolved -> calls.forward(caller, method, resolved));
   }
 
-  private Mono<String> resolve(String tag, String json) {
+  private Mono<String> resolve(Caller caller, String tag, String json) {
     var quoted = Pattern.compile("(?i)(?<=\")" + tag + "(?=\")").matcher(json);
     if (!quoted.find()) {
       return Mono.just(json);
@@ -115,34 +126,39 @@ final class RpcMethods {
     return publisher
         .settledHead(tag)
         // A rollup that was cut off for long may have another block at that height.
-        .filterWhen(head ->
-            blocking(() ->
-                client.block(head.number()).filter(own -> own.ref().equals(head)).isPresent()))
+        .filterWhen(head -> calls.read(caller, client -> holds(client, head)))
         .map(head -> quoted.replaceAll(Hex.of(head.number().value())))
         .switchIfEmpty(Mono.error(() -> JsonRpcException.refused(tag + " block not found")));
   }
 
+  private static boolean holds(ExecutionClient client, BlockRef block) {
+    var own = client.read("eth_getBlockByNumber", Hex.of(block.number().value()), false);
+    return own.path("hash").asString("").equals(block.hash().toString());
+  }
+
   /** Returns the first nonce, from the client's on, that no xT leg or waiting transaction uses. */
-  private Mono<JsonNode> pendingNonce(ArrayNode given) {
+  private Mono<JsonNode> pendingNonce(Caller caller, ArrayNode given) {
     var account = parsed(() -> new Address(bytes(given)));
-    return forward("eth_getTransactionCount", given)
+    return forward(caller, "eth_getTransactionCount", given)
         .map(Hex::quantity)
         .zipWhen(first -> publisher.nonces(account, first))
-        .flatMap(known -> blocking(() -> firstFree(account, known.getT1(), known.getT2())));
+        .flatMap(known ->
+            calls.read(caller, client -> firstFree(client, account, known.getT1(), known.getT2())));
   }
 
   /** viem takes its nonce from this method, and the client would not count the legs of xTs. */
-  private Mono<?> fillNonce(JsonNode given) {
+  private Mono<?> fillNonce(Caller caller, JsonNode given) {
     if (!(given instanceof ObjectNode call)
         || call.hasNonNull("nonce")
         || !call.hasNonNull("from")) {
       return Mono.empty();
     }
-    return pendingNonce(NODES.arrayNode().add(call.get("from")).add("pending"))
+    return pendingNonce(caller, NODES.arrayNode().add(call.get("from")).add("pending"))
         .map(nonce -> call.set("nonce", nonce));
   }
 
-  private JsonNode firstFree(Address account, long first, List<Long> legs) {
+  private static JsonNode firstFree(
+      ExecutionClient client, Address account, long first, List<Long> legs) {
     var taken = new HashSet<>(legs);
     if (!legs.isEmpty()) {
       taken.addAll(client.mempoolNonces(account));
@@ -154,7 +170,7 @@ final class RpcMethods {
     return NODES.stringNode(Hex.of(nonce));
   }
 
-  private JsonNode send(Bytes transaction) {
+  private JsonNode send(ExecutionClient client, Bytes transaction) {
     // A client may read encodings that we do not, so those must not pass unchecked.
     var accessList =
         TransactionDecoder.accessListOf(transaction)
@@ -188,9 +204,5 @@ final class RpcMethods {
     } catch (IllegalArgumentException e) {
       throw JsonRpcException.invalidParams("invalid argument 0: " + e.getMessage());
     }
-  }
-
-  private static <T> Mono<T> blocking(Callable<T> call) {
-    return Mono.fromCallable(call).subscribeOn(JsonRpcThreads.SCHEDULER);
   }
 }

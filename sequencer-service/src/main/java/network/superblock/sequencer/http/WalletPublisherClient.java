@@ -7,6 +7,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.sequencer.SequencerProperties;
+import network.superblock.service.security.Caller;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Component;
 import org.springframework.web.reactive.function.client.ClientResponse;
@@ -27,16 +28,15 @@ final class WalletPublisherClient {
   private final ChainId chain;
 
   WalletPublisherClient(WebClient.Builder http, SequencerProperties settings, ChainId chain) {
-    var key = settings.publisherApiKey();
-    if (key != null) {
-      http.defaultHeaders(headers -> headers.setBearerAuth(key));
-    }
     this.http = http.baseUrl(settings.publisher().toString()).build();
     this.chain = chain;
   }
 
-  /** Submits an xT, given as JSON or as the bytes of an XTRequest, and gives its id. */
-  Mono<JsonNode> submit(Object xt) {
+  /**
+   * Submits an xT, given as JSON or as the bytes of an XTRequest, and gives its id. The sequencer
+   * has no key of its own, so the queue checks the caller's.
+   */
+  Mono<JsonNode> submit(Caller caller, Object xt) {
     // JSON-RPC writes numbers in hex, the REST API does not.
     if (xt instanceof JsonNode json) {
       for (var leg : json.path("transactions")) {
@@ -48,6 +48,7 @@ final class WalletPublisherClient {
     }
     return http.post()
         .uri("/api/v1/xts")
+        .headers(headers -> headers.addAll(caller.identity()))
         .header(
             "Content-Type", xt instanceof byte[] ? "application/x-protobuf" : "application/json")
         .bodyValue(xt)
@@ -88,6 +89,9 @@ final class WalletPublisherClient {
           var detail = problem.path("detail").asString("the publisher refuses the xT");
           return switch (response.statusCode().value()) {
             case 400, 413, 422 -> JsonRpcException.invalidParams(detail);
+            case 401, 403 ->
+                JsonRpcException.refused(
+                    detail + ". The console keeps keys from sequencers, so use POST /api/v1/xts");
             case 429, 503 -> JsonRpcException.limitExceeded(detail);
             default -> JsonRpcException.refused(detail);
           };

@@ -2,6 +2,7 @@ package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.service.security.Caller;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtSubmission;
@@ -14,6 +15,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
 /** Predicts whether a request would commit. */
@@ -37,9 +39,9 @@ class SimulationController {
       description =
           "It is run on the rollups' heads as they are, with its messages exchanged, and"
               + " forgotten. What happens later may still change the answer.")
-  Mono<SimulationReport> simulate(@RequestBody XtSubmission body) {
+  Mono<SimulationReport> simulate(@RequestBody XtSubmission body, ServerWebExchange exchange) {
     return simulator
-        .simulate(validator.validate(body).map(this::admissible))
+        .simulate(Caller.of(exchange).name(), validator.validate(body).map(this::admissible))
         .doOnNext(report -> meters.simulated(report.wouldCommit() ? "commits" : "aborts"))
         .doOnError(SimulationException.class, e -> meters.simulated(e.kind().name()))
         .onErrorMap(
@@ -49,8 +51,8 @@ class SimulationController {
 
   @PostMapping(consumes = "application/x-protobuf")
   @Operation(summary = "Say whether an XTRequest would commit, and why not")
-  Mono<SimulationReport> simulateProtobuf(@RequestBody byte[] body) {
-    return simulate(ProtobufSubmissionReader.read(body));
+  Mono<SimulationReport> simulateProtobuf(@RequestBody byte[] body, ServerWebExchange exchange) {
+    return simulate(ProtobufSubmissionReader.read(body), exchange);
   }
 
   private XtRequest admissible(XtValidation validation) {

@@ -1,5 +1,7 @@
 package network.superblock.xtqueue.simulation;
 
+import network.superblock.ethereum.ChainId;
+
 /** A simulation ended without a prediction. */
 public final class SimulationException extends RuntimeException {
 
@@ -17,6 +19,10 @@ public final class SimulationException extends RuntimeException {
   SimulationException(Kind kind, String detail) {
     super(detail);
     this.kind = kind;
+  }
+
+  static SimulationException at(ChainId chain, Kind kind, String detail) {
+    return new SimulationException(kind, "The sequencer of chain " + chain + ": " + detail);
   }
 
   public Kind kind() {

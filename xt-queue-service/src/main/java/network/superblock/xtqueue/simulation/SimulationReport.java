@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 public record SimulationReport(
     XtId xtId, boolean wouldCommit, @Nullable XtReason reason, List<VoteReport> votes) {
 
-  /** A participant's vote. A vote against the xT has a cause and the participant's own words. */
+  /**
+   * How far a leg came. One that failed or waits has a cause and the participant's own words. One
+   * that was cut short by another's failure has neither.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record VoteReport(
       ChainId chainId,
@@ -29,13 +32,16 @@ public record SimulationReport(
   static SimulationReport of(XtRequest xt, XtSimulationStateMachine machine) {
     var reason = machine.objection().map(XtReason::of).orElse(null);
     var refusals = machine.refusals();
-    var votes = xt.chains().stream().map(chain -> vote(chain, refusals.get(chain))).toList();
+    var votes =
+        xt.chains().stream()
+            .map(chain -> vote(chain, machine.hasSucceeded(chain), refusals.get(chain)))
+            .toList();
     return new SimulationReport(xt.id(), reason == null, reason, votes);
   }
 
-  private static VoteReport vote(ChainId chain, @Nullable VoteRefusal refusal) {
+  private static VoteReport vote(ChainId chain, boolean succeeded, @Nullable VoteRefusal refusal) {
     return refusal == null
-        ? new VoteReport(chain, true, null, null)
+        ? new VoteReport(chain, succeeded, null, null)
         : new VoteReport(chain, false, refusal.cause(), refusal.detail());
   }
 }

@@ -1,6 +1,7 @@
 package network.superblock.xtqueue.simulation;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,6 +13,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
 import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.Leg;
@@ -22,6 +24,7 @@ import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.ParticipantState.Refused;
 import network.superblock.protocol.scp.ScpParticipant;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.xtqueue.simulation.SimulationException.Kind;
 
 /**
  * Simulates an xT with all its participants in memory. In each round the caller has every sequencer
@@ -80,13 +83,15 @@ final class XtSimulationStateMachine {
    * Why the xT would be aborted; empty if it would commit.
    *
    * @throws IllegalStateException while there are questions
+   * @throws SimulationException if a rollup could not try its leg, and no other leg has failed
    */
   Optional<AbortReason> objection() {
     if (!questions().isEmpty()) {
       throw new IllegalStateException("it is not over");
     }
-    for (var each : refusals().entrySet()) {
-      return Optional.of(new AbortReason.VotedDown(each.getKey(), each.getValue()));
+    var culprit = culprit();
+    if (culprit.isPresent()) {
+      return culprit;
     }
     for (var one : participants.entrySet()) {
       for (var other : participants.tailMap(one.getKey()).entrySet()) {
@@ -100,8 +105,48 @@ final class XtSimulationStateMachine {
     return Optional.empty();
   }
 
-  /** Lists the votes against the xT. A message that was not sent by now is missing for good. */
-  public SortedMap<ChainId, VoteRefusal> refusals() {
+  /** A leg that waits is to blame only if the leg that it waits for has ended well. */
+  private Optional<AbortReason> culprit() {
+    var refusals = refusals();
+    var blamed =
+        refusals.entrySet().stream()
+            .min(Comparator.comparing(each -> blameOf(each.getKey(), each.getValue())));
+    return blamed.map(each -> {
+      var refusal = each.getValue();
+      if (blameOf(each.getKey(), refusal) == Blame.COULD_NOT_TRY) {
+        throw SimulationException.at(
+            each.getKey(), Kind.SEQUENCER_DECLINED, ReasonText.of(refusal));
+      }
+      return new AbortReason.VotedDown(each.getKey(), refusal);
+    });
+  }
+
+  /** The report names the first of these that there is. */
+  private enum Blame {
+    FAILED,
+    COULD_NOT_TRY,
+    NEEDS_AN_EARLIER_NONCE,
+    WAITS_IN_VAIN,
+    WAITS_FOR_A_WAITING_LEG
+  }
+
+  private Blame blameOf(ChainId chain, VoteRefusal refusal) {
+    if (participants.get(chain) instanceof AwaitingMessage waiting) {
+      return participants.get(waiting.missing().source()) instanceof AwaitingMessage
+          ? Blame.WAITS_FOR_A_WAITING_LEG
+          : Blame.WAITS_IN_VAIN;
+    }
+    if (refusal.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH) {
+      return Blame.NEEDS_AN_EARLIER_NONCE;
+    }
+    if (refusal.cause() == VoteRefusal.Cause.MESSAGE_MISSING) {
+      return Blame.WAITS_IN_VAIN;
+    }
+    return refusal.isForNow() ? Blame.COULD_NOT_TRY : Blame.FAILED;
+  }
+
+  /** Lists the legs that did not succeed. A message that was not sent by now never comes. */
+  SortedMap<ChainId, VoteRefusal> refusals() {
     var refusals = new TreeMap<ChainId, VoteRefusal>();
     participants.forEach((chain, state) -> {
       switch (state) {
@@ -112,6 +157,11 @@ final class XtSimulationStateMachine {
       }
     });
     return refusals;
+  }
+
+  /** Says whether a leg ran to its end and succeeded. */
+  boolean hasSucceeded(ChainId chain) {
+    return participants.get(chain) instanceof Executed;
   }
 
   private static MailboxDigest digest(ParticipantState state, ChainId peer) {

@@ -1,25 +1,19 @@
 package network.superblock.xtqueue.simulation;
 
-import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import network.superblock.clients.jsonrpc.CallGuardFactory;
-import network.superblock.clients.jsonrpc.JsonRpcThreads;
+import java.util.function.Function;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
-import network.superblock.xtqueue.SequencerEndpoints;
+import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -27,99 +21,140 @@ import reactor.core.publisher.Mono;
 
 /**
  * Predicts whether an xT would commit. It has each rollup's sequencer execute its leg, round after
- * round, and stores nothing. Safe for many threads.
+ * round, and stores nothing. A report is always about the xT: when a rollup cannot try its leg, the
+ * simulation fails with a {@link SimulationException}. Safe for many threads.
  */
 @Component
 public final class XtSimulator {
 
-  private static final int AT_A_TIME = 16;
+  /** The queue may run this many simulations before offers, and its users as many again. */
+  public static final int AT_A_TIME = 16;
+
+  private static final int PER_CALLER = 8;
   private static final int MAX_ROUNDS = 64;
   private static final Timeouts DEFAULT_TIMEOUTS =
       new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(3));
-  private static final long MAX_ANSWER = 2 << 20;
 
   /** How long a whole simulation may take, and one call to a sequencer. */
-  public record Timeouts(Duration simulation, Duration call) {}
+  public record Timeouts(Duration simulation, Duration call) {
 
-  private record Client(URI endpoint, JsonRpcClient rpc) {}
+    /** At a sequencer, users' simulations take turns with all other users' calls. */
+    private Timeouts of(SimulationPurpose purpose) {
+      return switch (purpose) {
+        case OFFER -> this;
+        case USER -> new Timeouts(simulation.multipliedBy(2), call.multipliedBy(2));
+      };
+    }
+  }
 
-  private final SequencerEndpoints endpoints;
-  private final CallGuardFactory guards;
+  private final SequencerClients sequencers;
   private final Timeouts timeouts;
-  private final Map<ChainId, Client> clients = new ConcurrentHashMap<>();
-  private final Semaphore free = new Semaphore(AT_A_TIME);
+  private final Places forOffers = new Places(AT_A_TIME);
+  private final Places forUsers = new Places(PER_CALLER);
 
-  XtSimulator(SequencerEndpoints endpoints, CallGuardFactory guards, Optional<Timeouts> timeouts) {
-    this.endpoints = endpoints;
-    this.guards = guards;
+  XtSimulator(SequencerClients sequencers, Optional<Timeouts> timeouts) {
+    this.sequencers = sequencers;
     this.timeouts = timeouts.orElse(DEFAULT_TIMEOUTS);
   }
 
   /**
-   * Simulates an xT, or fails with a {@link SimulationException}.
-   *
-   * @param validation yields the xT; it runs only if there is room for another simulation
+   * Simulates an xT that the queue is about to offer. These simulations have their own capacity,
+   * here and at the sequencers, so no user's simulation delays them.
    */
-  public Mono<SimulationReport> simulate(Mono<XtRequest> validation) {
-    var simulation =
-        validation
-            .flatMap(xt -> play(xt, new XtSimulationStateMachine(xt), 1))
-            .timeout(timeouts.simulation(), fail(Kind.TOO_SLOW, "Try again, or submit it"))
-            .doFinally(_ -> free.release());
-    return Mono.defer(
-        () -> free.tryAcquire() ? simulation : fail(Kind.BUSY, "Try again in a moment"));
+  public Mono<SimulationReport> beforeOffer(XtRequest xt) {
+    var purpose = SimulationPurpose.OFFER;
+    return forOffers.take("queue", inTime(purpose, Mono.defer(() -> report(xt, purpose))));
   }
 
-  private Mono<SimulationReport> play(XtRequest xt, XtSimulationStateMachine machine, int round) {
+  /**
+   * Simulates an xT for a user.
+   *
+   * @param caller names the user, who gets only a part of the users' capacity
+   * @param validation yields the xT; it runs only if there is room for another simulation
+   */
+  public Mono<SimulationReport> simulate(String caller, Mono<XtRequest> validation) {
+    return forUser(caller, validation.flatMap(xt -> report(xt, SimulationPurpose.USER)));
+  }
+
+  /** Runs a user's work within the capacity and the time of one simulation. */
+  <T> Mono<T> forUser(String caller, Mono<T> work) {
+    return forUsers.take(caller, inTime(SimulationPurpose.USER, work));
+  }
+
+  <T> Mono<T> ask(ChainId chain, SimulationPurpose purpose, Function<JsonRpcClient, T> calls) {
+    return sequencers.ask(chain, purpose, timeouts.of(purpose).call(), calls);
+  }
+
+  private <T> Mono<T> inTime(SimulationPurpose purpose, Mono<T> work) {
+    return work.timeout(
+        timeouts.of(purpose).simulation(), fail(Kind.TOO_SLOW, "Try again in a moment"));
+  }
+
+  private Mono<SimulationReport> report(XtRequest xt, SimulationPurpose purpose) {
+    return play(new XtSimulationStateMachine(xt), purpose, 1)
+        .map(machine -> SimulationReport.of(xt, machine));
+  }
+
+  private Mono<XtSimulationStateMachine> play(
+      XtSimulationStateMachine machine, SimulationPurpose purpose, int round) {
     var questions = machine.questions();
     if (questions.isEmpty()) {
-      return Mono.just(SimulationReport.of(xt, machine));
+      return Mono.just(machine);
     }
     if (round > MAX_ROUNDS) {
       return fail(Kind.TOO_DEEP, "The xT exchanges more messages than a simulation allows");
     }
     return Flux.fromIterable(questions.entrySet())
         // Errors are raised in chain order, so the result does not depend on who answers first.
-        .flatMapSequential(leg -> ask(leg.getKey(), leg.getValue()).materialize())
+        .flatMapSequential(leg -> execute(leg.getKey(), leg.getValue(), purpose).materialize())
         .<Map.Entry<ChainId, SimulationResult>>dematerialize()
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
         .doOnNext(answers -> machine.answered(new TreeMap<>(answers)))
-        .flatMap(_ -> play(xt, machine, round + 1));
+        .flatMap(_ -> play(machine, purpose, round + 1));
   }
 
-  private Mono<Map.Entry<ChainId, SimulationResult>> ask(ChainId chain, Executing leg) {
+  private Mono<Map.Entry<ChainId, SimulationResult>> execute(
+      ChainId chain, Executing leg, SimulationPurpose purpose) {
     var question = new SimulateLegRequest(leg.leg().transactions(), leg.exchange().delivered());
-    var who = "The sequencer of chain " + chain + ": ";
-    return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
-        .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, who + "no endpoint is registered for it"))
-        .publishOn(JsonRpcThreads.SCHEDULER)
-        .map(endpoint ->
-            client(chain, endpoint).call(SimulateLegRequest.METHOD, SimulationJson.write(question)))
-        .map(result -> Map.entry(chain, SimulationJson.answer(result).result()))
-        .onErrorResume(failure ->
-            switch (failure) {
-              case UnavailableException _ ->
-                  fail(Kind.SEQUENCER_SILENT, who + "it does not answer");
-              case JsonRpcException e -> fail(Kind.SEQUENCER_DECLINED, who + e.nodeMessage());
-              case MalformedResponseException _, IllegalArgumentException _ ->
-                  fail(Kind.SEQUENCER_DECLINED, who + "its answer cannot be read");
-              default -> Mono.error(failure);
-            });
-  }
-
-  /** A sequencer that has moved gets a new client, whose guard knows no earlier failures. */
-  private JsonRpcClient client(ChainId chain, URI endpoint) {
-    var known = clients.get(chain);
-    if (known != null && known.endpoint().equals(endpoint)) {
-      return known.rpc();
-    }
-    var guard = guards.create("sequencer-" + chain + "@" + endpoint);
-    var rpc = new JsonRpcClient(endpoint, timeouts.call(), MAX_ANSWER, guard);
-    clients.put(chain, new Client(endpoint, rpc));
-    return rpc;
+    return ask(
+        chain,
+        purpose,
+        rpc -> {
+          var answer = rpc.forward(SimulateLegRequest.METHOD, SimulationJson.write(question));
+          return Map.entry(chain, SimulationJson.answer(answer).result());
+        });
   }
 
   private static <T> Mono<T> fail(Kind kind, String detail) {
     return Mono.error(() -> new SimulationException(kind, detail));
+  }
+
+  /** Counts the running simulations of one purpose. */
+  private static final class Places {
+
+    private final int perCaller;
+    private final Map<String, Integer> taken = new HashMap<>();
+
+    Places(int perCaller) {
+      this.perCaller = perCaller;
+    }
+
+    /** The place is free again before the result is given, so the receiver can use it at once. */
+    <T> Mono<T> take(String caller, Mono<T> work) {
+      return Mono.using(() -> enter(caller), _ -> work, this::leave);
+    }
+
+    private synchronized String enter(String caller) {
+      var all = taken.values().stream().mapToInt(Integer::intValue).sum();
+      if (all >= AT_A_TIME || taken.getOrDefault(caller, 0) >= perCaller) {
+        throw new SimulationException(Kind.BUSY, "Try again in a moment");
+      }
+      taken.merge(caller, 1, Integer::sum);
+      return caller;
+    }
+
+    private synchronized void leave(String caller) {
+      taken.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
+    }
   }
 }

@@ -3,6 +3,7 @@ package network.superblock.service.http;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -22,6 +23,13 @@ import reactor.core.publisher.Mono;
 @Import({ProtocolJson.class, ProblemResponder.class, KeepAliveReads.class, EventStreams.class})
 @EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
 public class HttpAutoConfiguration {
+
+  /** The limit fits two of the largest JSON-RPC answers. */
+  @Bean
+  @ConditionalOnMissingBean
+  SlowReaders slowReaders() {
+    return new SlowReaders(64 << 20, Duration.ofSeconds(30));
+  }
 
   /** Refuses a body by its announced length, before reading it. */
   @Bean

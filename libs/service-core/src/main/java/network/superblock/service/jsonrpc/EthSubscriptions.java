@@ -6,13 +6,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.service.security.Caller;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,33 +29,32 @@ final class EthSubscriptions {
   private static final String HEADS = "newHeads";
   private static final String PENDING = "newPendingTransactions";
 
-  private final BiFunction<String, ArrayNode, Mono<JsonNode>> methods;
+  private final JsonRpcMethods methods;
+  private final Caller caller;
   private final Supplier<?> head;
-  private final Semaphore room;
   private final Set<JsonNode> ids = ConcurrentHashMap.newKeySet();
   private final Queue<Flux<JsonNode>> unstarted = new ConcurrentLinkedQueue<>();
   private boolean closed;
 
-  EthSubscriptions(
-      BiFunction<String, ArrayNode, Mono<JsonNode>> methods, Supplier<?> head, Semaphore room) {
+  EthSubscriptions(JsonRpcMethods methods, Caller caller, Supplier<?> head) {
     this.methods = methods;
+    this.caller = caller;
     this.head = head;
-    this.room = room;
   }
 
   Mono<JsonNode> call(String method, ArrayNode parameters) {
     return switch (method) {
       case "eth_subscribe" -> subscribe(parameters);
       case "eth_unsubscribe" -> Mono.just(NODES.booleanNode(remove(parameters.path(0))));
-      default -> methods.apply(method, parameters);
+      default -> methods.call(caller, method, parameters);
     };
   }
 
-  /** Gives an answer, and then the notifications of the subscriptions whose ids it holds. */
-  Flux<JsonNode> withNotifications(JsonNode answer) {
+  /** Gives the notifications of the subscriptions that were made since the last call. */
+  Flux<byte[]> newNotifications() {
     var started = List.copyOf(unstarted);
     unstarted.clear();
-    return Mono.just(answer).concatWith(Flux.merge(started));
+    return Flux.merge(started).map(JsonMapper.shared()::writeValueAsBytes);
   }
 
   synchronized void close() {
@@ -68,7 +67,7 @@ final class EthSubscriptions {
     var filter =
         switch (kind) {
           case HEADS -> ask("eth_newBlockFilter");
-          case PENDING -> methods.apply("eth_newPendingTransactionFilter", parameters);
+          case PENDING -> methods.call(caller, "eth_newPendingTransactionFilter", parameters);
           case "logs" ->
               ask(
                   "eth_newFilter",
@@ -81,7 +80,7 @@ final class EthSubscriptions {
   }
 
   private synchronized void add(JsonNode id, String kind) {
-    if (closed || ids.size() >= PER_CONNECTION || !room.tryAcquire()) {
+    if (closed || ids.size() >= PER_CONNECTION) {
       uninstall(id);
       throw JsonRpcException.limitExceeded("there are too many subscriptions");
     }
@@ -93,7 +92,6 @@ final class EthSubscriptions {
     if (!ids.remove(id)) {
       return false;
     }
-    room.release();
     uninstall(id);
     return true;
   }
@@ -110,7 +108,7 @@ final class EthSubscriptions {
         // Blocks and logs come only with a new head. The mempool is asked twice a second.
         .distinctUntilChanged(tick -> kind.equals(PENDING) ? tick / 5 : head.get())
         .onBackpressureLatest()
-        .concatMap(_ -> ask("eth_getFilterChanges", id).flatMapIterable(JsonNode::values))
+        .concatMap(_ -> ask("eth_getFilterChanges", id).flatMapIterable(JsonNode::values), 0)
         .concatMap(change -> kind.equals(HEADS) ? header(change) : Mono.just(change))
         .map(result -> notification(id, result))
         .onErrorComplete(_ -> !ids.contains(id));
@@ -129,6 +127,7 @@ final class EthSubscriptions {
   }
 
   private Mono<JsonNode> ask(String method, JsonNode... parameters) {
-    return Mono.defer(() -> methods.apply(method, NODES.arrayNode().addAll(List.of(parameters))));
+    return Mono.defer(
+        () -> methods.call(caller, method, NODES.arrayNode().addAll(List.of(parameters))));
   }
 }

@@ -1,16 +1,24 @@
 package network.superblock.service.jsonrpc;
 
-import io.github.resilience4j.ratelimiter.RateLimiter;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.service.http.ProblemType;
+import network.superblock.service.jsonrpc.RequestMemory.Lease;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.security.Caller;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.core.io.buffer.DataBufferUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.core.JacksonException;
@@ -28,7 +36,14 @@ public final class JsonRpcServer {
   private static final int LARGEST_BATCH = 100;
   private static final int PARSE_ERROR = -32700;
   private static final int INVALID_REQUEST = -32600;
+
+  /** This is geth's limit for the answers of a batch, in bytes. */
   private static final int LARGEST_ANSWER = 25_000_000;
+
+  /** A parsed value takes about this many bytes, however short its text is. */
+  private static final int BYTES_PER_VALUE = 64;
+
+  private static final Duration TIME_TO_SEND = Duration.ofSeconds(30);
 
   /** These methods use shared resources: the client's memory, or our rate at the publisher. */
   private static final Pattern COSTLY =
@@ -36,24 +51,64 @@ public final class JsonRpcServer {
 
   private static final int SURCHARGE = 9;
 
-  private final BiFunction<String, ArrayNode, Mono<JsonNode>> methods;
+  private final JsonRpcMethods methods;
+  private final RequestMemory memory;
 
-  /**
-   * Makes a server.
-   *
-   * @param methods gives the result for a method's name and parameters, or fails with a {@link
-   *     JsonRpcException}
-   */
-  public JsonRpcServer(BiFunction<String, ArrayNode, Mono<JsonNode>> methods) {
+  public JsonRpcServer(JsonRpcMethods methods) {
+    this(methods, new RequestMemory());
+  }
+
+  private JsonRpcServer(JsonRpcMethods methods, RequestMemory memory) {
     this.methods = methods;
+    this.memory = memory;
+  }
+
+  JsonRpcMethods methods() {
+    return methods;
+  }
+
+  /** Returns a server of other methods, which shares this one's memory. */
+  JsonRpcServer with(JsonRpcMethods others) {
+    return new JsonRpcServer(others, memory);
   }
 
   /**
-   * Answers a request. It never fails: every failure becomes a JSON-RPC error.
+   * Answers a request in UTF-8. A call's failure becomes a JSON-RPC error. A request of only
+   * notifications gets no answer (JSON-RPC 2.0, section 4.1).
    *
-   * @param caller the rate limiter; a batch's further calls and costly methods take extra permits
+   * @param maxBytes a longer body fails with a {@code DataBufferLimitException}
+   * @param caller a batch's further calls and costly methods take extra permits of its limiter
    */
-  public Mono<JsonNode> answer(String body, RateLimiter caller) {
+  public Mono<byte[]> answer(Flux<DataBuffer> body, int maxBytes, Caller caller) {
+    return Mono.using(
+        () -> memory.lease(caller.name()),
+        lease ->
+            DataBufferUtils.join(body.doOnNext(part -> charge(lease, part)), maxBytes)
+                .map(JsonRpcServer::bytesOf)
+                .defaultIfEmpty(new byte[0])
+                .timeout(TIME_TO_SEND, Mono.error(JsonRpcServer::bodyIsLate))
+                .flatMap(bytes -> answer(bytes, caller, lease))
+                .onErrorResume(JsonRpcException.class, e -> written(error(JSON.missingNode(), e))),
+        Lease::end);
+  }
+
+  private static void charge(Lease lease, DataBuffer part) {
+    // The parsed strings take as much again.
+    if (!lease.grow(2L * part.readableByteCount())) {
+      throw noMemory();
+    }
+  }
+
+  private static byte[] bytesOf(DataBuffer buffer) {
+    var bytes = new byte[buffer.readableByteCount()];
+    DataBufferUtils.release(buffer.read(bytes));
+    return bytes;
+  }
+
+  private Mono<byte[]> answer(byte[] body, Caller caller, Lease lease) {
+    if (!lease.grow(BYTES_PER_VALUE * valuesIn(body))) {
+      throw noMemory();
+    }
     JsonNode request;
     try {
       request = JSON.readTree(body);
@@ -72,34 +127,88 @@ public final class JsonRpcServer {
     if (request.size() > LARGEST_BATCH) {
       return refuse(request, INVALID_REQUEST, "batch too large");
     }
-    var size = new AtomicLong();
-    return Flux.fromIterable(request)
-        .index()
-        .concatMap(call ->
-            size.get() > LARGEST_ANSWER
-                ? refuse(call.getT2(), INVALID_REQUEST, "response too large")
-                : single(call.getT2(), caller, call.getT1() == 0 ? 0 : 1))
-        .doOnNext(answer -> size.addAndGet(answer.toString().length()))
-        .reduce(JSON.createArrayNode(), ArrayNode::add)
-        .cast(JsonNode.class);
+    return batch(request, caller, lease);
   }
 
-  private Mono<JsonNode> single(JsonNode request, RateLimiter caller, int cost) {
+  private static long valuesIn(byte[] body) {
+    var count = 0L;
+    for (var character : body) {
+      if (character == ',' || character == '[' || character == '{' || character == ':') {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** Runs the calls one after the other. Once an answer does not fit, it runs no further call. */
+  private Mono<byte[]> batch(JsonNode calls, Caller caller, Lease lease) {
+    var size = new AtomicLong();
+    return Flux.range(0, calls.size())
+        .concatMap(index -> {
+          var call = calls.get(index);
+          var tooLarge =
+              Mono.defer(() -> {
+                size.set(LARGEST_ANSWER);
+                return isNotification(call)
+                    ? Mono.<byte[]>empty()
+                    : refuse(call, INVALID_REQUEST, "response too large");
+              });
+          return size.get() >= LARGEST_ANSWER
+              ? tooLarge
+              : single(call, caller, index == 0 ? 0 : 1)
+                  .flatMap(answer ->
+                      size.addAndGet(answer.length) <= LARGEST_ANSWER && lease.grow(answer.length)
+                          ? Mono.just(answer)
+                          : tooLarge);
+        })
+        .collectList()
+        .filter(answers -> !answers.isEmpty())
+        .map(JsonRpcServer::array);
+  }
+
+  private static byte[] array(List<byte[]> answers) {
+    var size = answers.stream().mapToInt(answer -> answer.length + 1).sum() + 1;
+    var text = new ByteArrayOutputStream(size);
+    for (var answer : answers) {
+      text.write(text.size() == 0 ? '[' : ',');
+      text.writeBytes(answer);
+    }
+    text.writeBytes("]".getBytes(UTF_8));
+    return text.toByteArray();
+  }
+
+  private Mono<byte[]> single(JsonNode request, Caller caller, int cost) {
     var method = request.path("method");
     if (!method.isString() || request.path("id").isContainer()) {
       return refuse(request, INVALID_REQUEST, "invalid request");
     }
     var permits = cost + (COSTLY.matcher(method.stringValue()).matches() ? SURCHARGE : 0);
-    if (permits > 0 && !caller.acquirePermission(permits)) {
-      return Mono.just(error(request, tooManyRequests()));
-    }
-    return Mono.defer(() -> methods.apply(method.stringValue(), parametersOf(request)))
+    return Mono.defer(() ->
+            permits > 0 && !caller.limiter().acquirePermission(permits)
+                ? Mono.<JsonNode>error(tooManyRequests())
+                : methods.call(caller, method.stringValue(), parametersOf(request)))
         .<JsonNode>map(result -> answerTo(request).set("result", result))
-        .onErrorResume(failure -> Mono.just(error(request, explained(failure))));
+        .onErrorResume(failure -> Mono.just(error(request, explained(failure))))
+        .filter(_ -> !isNotification(request))
+        .map(JSON::writeValueAsBytes);
+  }
+
+  private static boolean isNotification(JsonNode request) {
+    return request.path("method").isString() && !request.has("id");
   }
 
   static JsonRpcException tooManyRequests() {
     return JsonRpcException.limitExceeded("too many requests; slow down");
+  }
+
+  private static JsonRpcException noMemory() {
+    return JsonRpcException.limitExceeded(
+        "there is no room for such a large request now; send a smaller one, or try again");
+  }
+
+  private static RuntimeException bodyIsLate() {
+    return ProblemType.BAD_REQUEST.exception(
+        "The body did not arrive within " + TIME_TO_SEND.toSeconds() + " seconds");
   }
 
   private static ArrayNode parametersOf(JsonNode request) {
@@ -125,8 +234,12 @@ public final class JsonRpcServer {
     };
   }
 
-  private static Mono<JsonNode> refuse(JsonNode request, int code, String message) {
-    return Mono.just(error(request, JsonRpcException.own(code, message)));
+  private static Mono<byte[]> refuse(JsonNode request, int code, String message) {
+    return written(error(request, JsonRpcException.own(code, message)));
+  }
+
+  private static Mono<byte[]> written(JsonNode answer) {
+    return Mono.just(JSON.writeValueAsBytes(answer));
   }
 
   private static JsonNode error(JsonNode request, JsonRpcException failure) {

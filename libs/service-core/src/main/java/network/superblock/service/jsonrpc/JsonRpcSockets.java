@@ -1,13 +1,17 @@
 package network.superblock.service.jsonrpc;
 
-import io.github.resilience4j.ratelimiter.RateLimiter;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import network.superblock.service.security.RateLimits;
+import network.superblock.service.security.Caller;
+import org.springframework.core.io.buffer.DefaultDataBufferFactory;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.reactive.socket.CloseStatus;
@@ -23,35 +27,29 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 import reactor.netty.Connection;
 import reactor.netty.http.server.WebsocketServerSpec;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 
 /** Serves Ethereum's JSON-RPC over WebSocket, within the same limits as over HTTP. */
 public final class JsonRpcSockets {
 
-  private static final int MAX_SUBSCRIPTIONS = 2_048;
   private static final int CONNECTIONS_PER_CALLER = 16;
+  private static final int FRAME_BYTES = 256 << 10;
   private static final Duration PING = Duration.ofSeconds(30);
 
-  private final BiFunction<String, ArrayNode, Mono<JsonNode>> methods;
+  private final JsonRpcServer server;
   private final Supplier<?> head;
   private final HandshakeWebSocketService handshakes;
-  private final Semaphore room = new Semaphore(MAX_SUBSCRIPTIONS);
   private final Map<String, Integer> connections = new ConcurrentHashMap<>();
   private final Sinks.Empty<Void> stopped = Sinks.empty();
 
   /**
    * Makes a server.
    *
-   * @param methods answers calls, as for a {@link JsonRpcServer}
+   * @param server answers the calls
    * @param head gives another value whenever the chain has another head
    * @param maxMessage a longer message closes its connection
    */
-  public JsonRpcSockets(
-      BiFunction<String, ArrayNode, Mono<JsonNode>> methods,
-      Supplier<?> head,
-      DataSize maxMessage) {
-    this.methods = methods;
+  public JsonRpcSockets(JsonRpcServer server, Supplier<?> head, DataSize maxMessage) {
+    this.server = server;
     this.head = head;
     var maxBytes = Math.toIntExact(maxMessage.toBytes());
     this.handshakes =
@@ -62,28 +60,33 @@ public final class JsonRpcSockets {
 
   /** Upgrades a request, and answers its messages until the connection closes. */
   public Mono<Void> accept(ServerWebExchange exchange) {
-    var caller = RateLimits.of(exchange);
+    var caller = Caller.of(exchange);
+    var channel = channelOf(exchange);
     return handshakes
         .handleRequest(
             exchange,
             session ->
                 Mono.using(
-                    () -> connections.merge(caller.getName(), 1, Integer::sum),
+                    () -> connections.merge(caller.name(), 1, Integer::sum),
                     open ->
                         open > CONNECTIONS_PER_CALLER
                             ? session.close(
                                 CloseStatus.POLICY_VIOLATION.withReason("too many connections"))
-                            : serve(session, caller),
+                            : serve(session, channel, caller),
                     _ ->
                         connections.computeIfPresent(
-                            caller.getName(), (_, open) -> open == 1 ? null : open - 1)))
+                            caller.name(), (_, open) -> open == 1 ? null : open - 1)))
         .subscribeOn(eventLoopOf(exchange));
   }
 
   /** An upgrade on any other thread races with the caller's first frame, and may lose it. */
   public static Scheduler eventLoopOf(ServerWebExchange exchange) {
+    return Schedulers.fromExecutor(channelOf(exchange).eventLoop());
+  }
+
+  private static Channel channelOf(ServerWebExchange exchange) {
     Connection connection = ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest());
-    return Schedulers.fromExecutor(connection.channel().eventLoop());
+    return connection.channel();
   }
 
   /** Closes all connections, for which a graceful shutdown would otherwise wait. */
@@ -91,31 +94,63 @@ public final class JsonRpcSockets {
     var _ = stopped.tryEmitEmpty();
   }
 
-  private Mono<Void> serve(WebSocketSession session, RateLimiter caller) {
-    var subscriptions = new EthSubscriptions(methods, head, room);
-    var server = new JsonRpcServer(subscriptions::call);
-    var refusing = new JsonRpcServer((_, _) -> Mono.error(JsonRpcServer.tooManyRequests()));
+  /** Pings keep proxies from closing a quiet connection, and let TCP find a peer that is gone. */
+  public static Mono<Void> pings(WebSocketSession session) {
+    return session.send(
+        Flux.interval(PING)
+            .onBackpressureDrop()
+            .map(_ -> session.pingMessage(buffers -> buffers.wrap(new byte[0]))));
+  }
+
+  private Mono<Void> serve(WebSocketSession session, Channel channel, Caller caller) {
+    var subscriptions = new EthSubscriptions(server.methods(), caller, head);
+    var serving = server.with((_, method, parameters) -> subscriptions.call(method, parameters));
+    var refusing = server.with((_, _, _) -> Mono.error(JsonRpcServer.tooManyRequests()));
     var answers =
         session
             .receive()
             .filter(message -> message.getType() != WebSocketMessage.Type.PONG)
-            .map(WebSocketMessage::getPayloadAsText)
+            .map(message -> message.getPayloadAsText().getBytes(UTF_8))
             .concatMap(
-                body -> (caller.acquirePermission() ? server : refusing).answer(body, caller))
+                text ->
+                    (caller.limiter().acquirePermission() ? serving : refusing)
+                        .answer(
+                            Flux.just(DefaultDataBufferFactory.sharedInstance.wrap(text)),
+                            text.length,
+                            caller)
+                        .doOnNext(answer -> write(channel, answer))
+                        .then(Mono.fromSupplier(subscriptions::newNotifications)),
+                0)
             .doFinally(_ -> subscriptions.close())
-            // A reader that falls behind holds up its own next calls, and few answers wait for it.
-            .flatMap(subscriptions::withNotifications, EthSubscriptions.PER_CONNECTION + 1, 1)
-            .map(answer -> session.textMessage(answer.toString()));
-    // Pings keep proxies from closing a quiet connection, and let TCP find a peer that is gone.
-    var pings =
-        Flux.interval(PING)
-            .onBackpressureDrop()
-            .map(_ -> session.pingMessage(buffers -> buffers.wrap(new byte[0])));
-    return session
-        .send(
-            Flux.merge(1, answers, pings)
-                .takeUntilOther(stopped.asMono())
-                .takeUntilOther(session.closeStatus()))
+            .flatMap(notifications -> notifications, EthSubscriptions.PER_CONNECTION + 1)
+            .doOnNext(notification -> write(channel, notification))
+            .then();
+    return Mono.firstWithSignal(
+            answers, pings(session), stopped.asMono(), session.closeStatus().then())
         .onErrorResume(_ -> session.close(CloseStatus.SERVER_ERROR));
+  }
+
+  /**
+   * Hands a message to the connection at once, so that {@code SlowReaders} counts it. Small frames
+   * let a proxy pass it on without holding all of it. One task writes them all, because no other
+   * message may come between them.
+   */
+  private static void write(Channel channel, byte[] message) {
+    Runnable task =
+        () -> {
+          for (var from = 0; from < message.length; from += FRAME_BYTES) {
+            var size = Math.min(FRAME_BYTES, message.length - from);
+            var part = Unpooled.wrappedBuffer(message, from, size);
+            var isLast = from + size == message.length;
+            var _ =
+                channel.write(
+                    from == 0
+                        ? new TextWebSocketFrame(isLast, 0, part)
+                        : new ContinuationWebSocketFrame(isLast, 0, part));
+          }
+          channel.flush();
+        };
+    // The task is queued on the event loop too, so that it cannot overtake an earlier message.
+    channel.eventLoop().execute(task);
   }
 }

@@ -22,6 +22,11 @@ record ApiKeys(List<Key> keys) {
   private static final String SHA_256 = "sha256:";
 
   record Key(String name, List<String> roles, Bytes hash) {
+
+    boolean allows(ApiRole role) {
+      return roles.contains(role.label()) || roles.contains(ApiRole.ADMIN.label());
+    }
+
     @Override
     public String toString() {
       return name + " " + roles;

@@ -19,28 +19,26 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/** Limits each caller's writes. A caller is a valid API key, or else an address. */
-public final class RateLimits implements WebFilter {
+/** Limits each caller's writes. A caller is a service, a valid API key, or else an address. */
+final class RateLimits implements WebFilter {
 
   static final Set<HttpMethod> READING =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
-  private record Caller(String name, int requests) {}
+  private record Allowance(String name, int requests) {}
 
   private final SecurityProperties.Limit limit;
+  private final boolean anybodyMaySubmit;
   private final Supplier<ApiKeys> keys;
-  private final ConcurrentLruCache<Caller, RateLimiter> limiters;
+  private final ServiceCallers services;
+  private final ConcurrentLruCache<Allowance, RateLimiter> limiters;
 
-  RateLimits(SecurityProperties.Limit limit, Supplier<ApiKeys> keys) {
-    this.limit = limit;
+  RateLimits(SecurityProperties settings, Supplier<ApiKeys> keys, ServiceCallers services) {
+    this.limit = settings.limit();
+    this.anybodyMaySubmit = settings.publicSubmission() || settings.keysFile() == null;
     this.keys = keys;
+    this.services = services;
     this.limiters = new ConcurrentLruCache<>(limit.callers(), this::newLimiter);
-  }
-
-  /** Gives the caller's own limiter, named after the caller, for requests that hold many calls. */
-  public static RateLimiter of(ServerWebExchange exchange) {
-    var limits = exchange.<RateLimits>getRequiredAttribute(RateLimits.class.getName());
-    return limits.limiterOf(limits.callerOf(exchange.getRequest()));
   }
 
   @Override
@@ -50,31 +48,47 @@ public final class RateLimits implements WebFilter {
       return chain.filter(exchange);
     }
     var caller = callerOf(exchange.getRequest());
-    if (limiterOf(caller).acquirePermission()) {
+    exchange.getAttributes().put(Caller.class.getName(), caller);
+    if (caller.limiter().acquirePermission()) {
       return chain.filter(exchange);
     }
     var seconds = limit.period().plusNanos(999_999_999).toSeconds();
     exchange.getResponse().getHeaders().set(HttpHeaders.RETRY_AFTER, Long.toString(seconds));
-    var detail = "The limit is %d requests in %s".formatted(caller.requests(), limit.period());
+    var requests = caller.limiter().getRateLimiterConfig().getLimitForPeriod();
+    var detail = "The limit is %d requests in %s".formatted(requests, limit.period());
     return Mono.error(ProblemType.RATE_LIMITED.exception(detail));
   }
 
   /** Without the lock, a caller's first parallel requests would each get a limiter. */
-  private synchronized RateLimiter limiterOf(Caller caller) {
-    return limiters.get(caller);
+  private synchronized RateLimiter limiterOf(String name, int requests) {
+    return limiters.get(new Allowance(name, requests));
   }
 
-  private RateLimiter newLimiter(Caller caller) {
+  private RateLimiter newLimiter(Allowance allowance) {
     var config = RateLimiterConfig.custom().timeoutDuration(Duration.ZERO);
-    config.limitForPeriod(caller.requests()).limitRefreshPeriod(limit.period());
-    return RateLimiter.of(caller.name(), config.build());
+    config.limitForPeriod(allowance.requests()).limitRefreshPeriod(limit.period());
+    return RateLimiter.of(allowance.name(), config.build());
   }
 
-  private Caller callerOf(ServerHttpRequest request) {
-    return ApiKeys.bearerOf(request)
+  Caller callerOf(ServerHttpRequest request) {
+    var identity = new HttpHeaders();
+    var service = services.nameOf(request.getHeaders());
+    if (service.isPresent()) {
+      return new Caller(limiterOf(service.get(), limit.perKey()), true, identity);
+    }
+    var address = addressOf(request);
+    identity.set("X-Forwarded-For", address);
+    var bearer = ApiKeys.bearerOf(request);
+    bearer.ifPresent(identity::setBearerAuth);
+    return bearer
         .flatMap(keys.get()::find)
-        .map(key -> new Caller("key " + key.name(), limit.perKey()))
-        .orElseGet(() -> new Caller(addressOf(request), limit.perAddress()));
+        .map(key ->
+            new Caller(
+                limiterOf("key " + key.name(), limit.perKey()),
+                anybodyMaySubmit || key.allows(ApiRole.SUBMIT),
+                identity))
+        .orElseGet(
+            () -> new Caller(limiterOf(address, limit.perAddress()), anybodyMaySubmit, identity));
   }
 
   /** Takes the address that the outermost trusted proxy saw. The caller can fake earlier ones. */
@@ -89,7 +103,8 @@ public final class RateLimits implements WebFilter {
     try {
       return network(InetAddress.ofLiteral(hop));
     } catch (IllegalArgumentException _) {
-      return StringUtils.truncate(hop, 64);
+      // The names of keys and services have a space, so no address can pass for one of them.
+      return StringUtils.truncate(hop, 64).replace(' ', '_');
     }
   }
 

@@ -69,9 +69,10 @@ public class SecurityAutoConfiguration {
       ServerHttpSecurity http,
       SecurityProperties properties,
       Optional<ReloadedFile<ApiKeys>> file,
+      Optional<ServiceCallers> services,
       List<AccessRules> rules) {
     Supplier<ApiKeys> keys = file.isPresent() ? file.get() : () -> new ApiKeys(List.of());
-    var limits = new RateLimits(properties.limit(), keys);
+    var limits = new RateLimits(properties, keys, services.orElse(_ -> Optional.empty()));
     plain(http).addFilterBefore(limits, SecurityWebFiltersOrder.AUTHENTICATION);
     if (file.isEmpty()) {
       log.warn("This is a devnet: anybody who reaches the service may do everything");

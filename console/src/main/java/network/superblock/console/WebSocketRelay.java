@@ -1,0 +1,106 @@
+package network.superblock.console;
+
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import network.superblock.service.jsonrpc.JsonRpcSockets;
+import org.springframework.web.reactive.socket.CloseStatus;
+import org.springframework.web.reactive.socket.WebSocketMessage;
+import org.springframework.web.reactive.socket.WebSocketSession;
+import org.springframework.web.reactive.socket.server.support.HandshakeWebSocketService;
+import org.springframework.web.reactive.socket.server.upgrade.ReactorNettyRequestUpgradeStrategy;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
+import reactor.netty.http.client.WebsocketClientSpec;
+import reactor.netty.http.server.WebsocketServerSpec;
+import reactor.netty.http.websocket.WebsocketInbound;
+import reactor.netty.http.websocket.WebsocketOutbound;
+
+/**
+ * Connects a caller's WebSocket to a sequencer. The gateway's own filter joins each message and
+ * holds up to 128 of them. This passes an answer on frame by frame, and reads the next frame only
+ * when the last one is sent. So an answer can have any size, and a slow reader costs little memory.
+ */
+final class WebSocketRelay {
+
+  /** A sequencer takes requests of this size, and cuts its answers into smaller frames. */
+  private static final int LARGEST_FRAME = 1 << 20;
+
+  private final HandshakeWebSocketService handshakes =
+      new HandshakeWebSocketService(
+          new ReactorNettyRequestUpgradeStrategy(
+              () -> WebsocketServerSpec.builder().maxFramePayloadLength(LARGEST_FRAME)));
+  private final HttpClient client;
+  private final URI sequencer;
+
+  WebSocketRelay(HttpClient client, URI sequencer) {
+    this.client = client;
+    this.sequencer = sequencer.resolve("/");
+  }
+
+  /**
+   * Upgrades the request, and relays until one side closes.
+   *
+   * @param forwardedFor is the only header of the caller that the sequencer gets
+   */
+  Mono<Void> relay(ServerWebExchange exchange, String forwardedFor) {
+    var upstream =
+        client
+            .headers(headers -> headers.set(Routes.FORWARDED_FOR, forwardedFor))
+            .websocket(WebsocketClientSpec.builder().maxFramePayloadLength(LARGEST_FRAME).build())
+            .uri(sequencer.toString());
+    return handshakes
+        .handleRequest(
+            exchange,
+            caller ->
+                upstream
+                    .handle((from, to) ->
+                        Mono.firstWithSignal(requests(caller, to), answers(from, caller)))
+                    .then()
+                    .onErrorResume(_ -> caller.close(CloseStatus.SERVER_ERROR)))
+        .subscribeOn(JsonRpcSockets.eventLoopOf(exchange));
+  }
+
+  private static Mono<Void> requests(WebSocketSession caller, WebsocketOutbound to) {
+    return caller
+        .receive()
+        .filter(message -> message.getType() != WebSocketMessage.Type.PONG)
+        .map(message -> message.getPayloadAsText().getBytes(StandardCharsets.UTF_8))
+        .concatMap(text -> to.sendObject(new TextWebSocketFrame(Unpooled.wrappedBuffer(text))), 0)
+        .then();
+  }
+
+  private static Mono<Void> answers(WebsocketInbound from, WebSocketSession caller) {
+    var frames =
+        from.receiveFrames()
+            // Reactor Netty releases a frame when this step returns.
+            .map(frame -> frame.replace(Unpooled.wrappedBuffer(bytesOf(frame))))
+            .concatMap(frame -> caller.send(Mono.just(message(caller, frame))), 0)
+            .then(from.receiveCloseStatus())
+            .flatMap(status -> caller.close(closeStatus(status)));
+    // Reactor Netty answers the sequencer's pings itself, so the caller needs its own.
+    return Mono.firstWithSignal(frames, JsonRpcSockets.pings(caller));
+  }
+
+  /** Spring sends a message's native frame as it is, whatever its type and payload say. */
+  private static WebSocketMessage message(WebSocketSession caller, WebSocketFrame frame) {
+    return new WebSocketMessage(
+        WebSocketMessage.Type.TEXT, caller.bufferFactory().wrap(new byte[0]), frame);
+  }
+
+  private static byte[] bytesOf(WebSocketFrame frame) {
+    return ByteBufUtil.getBytes(frame.content());
+  }
+
+  /** The codes for a broken connection may not be sent (RFC 6455, section 7.4.1). */
+  private static CloseStatus closeStatus(WebSocketCloseStatus status) {
+    return WebSocketCloseStatus.isValidStatusCode(status.code())
+        ? CloseStatus.create(status.code(), status.reasonText())
+        : CloseStatus.SERVER_ERROR;
+  }
+}

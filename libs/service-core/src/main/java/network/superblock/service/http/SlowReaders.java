@@ -1,0 +1,131 @@
+package network.superblock.service.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.reactor.netty.NettyServerCustomizer;
+import reactor.netty.http.server.HttpServer;
+
+/**
+ * Bounds the bytes that wait in this process for their readers, over HTTP, event streams and
+ * WebSockets alike. When there are too many, it closes the connections that have been behind for
+ * the longest time. So a caller who reads its answers is never refused because others do not.
+ */
+public final class SlowReaders implements NettyServerCustomizer {
+
+  private final long maxBytes;
+  private final Duration patience;
+
+  /** Holds each connection's unsent bytes, in the order in which the connections fell behind. */
+  private final SequencedMap<Channel, Long> behind = new LinkedHashMap<>();
+
+  private long unsent;
+
+  /**
+   * Makes the limit for one server.
+   *
+   * @param maxBytes how much may wait for all connections together
+   * @param patience how long a connection may stay behind without taking a whole write
+   */
+  public SlowReaders(long maxBytes, Duration patience) {
+    this.maxBytes = maxBytes;
+    this.patience = patience;
+  }
+
+  @Override
+  public HttpServer apply(HttpServer server) {
+    // The first handler sees the bytes last, after they were encoded and compressed.
+    return server.doOnChannelInit((_, channel, _) -> channel.pipeline().addFirst(new Backlog()));
+  }
+
+  /** Returns how many bytes wait for their readers. */
+  public synchronized long unsentBytes() {
+    return unsent;
+  }
+
+  private void record(Channel channel, long bytes) {
+    var slowest = new ArrayList<Channel>();
+    synchronized (this) {
+      var before = bytes == 0 ? behind.remove(channel) : behind.put(channel, bytes);
+      unsent += bytes - (before == null ? 0 : before);
+      while (unsent > maxBytes) {
+        var first = behind.pollFirstEntry();
+        unsent -= first.getValue();
+        slowest.add(first.getKey());
+      }
+    }
+    slowest.forEach(SlowReaders::reset);
+  }
+
+  /** A plain close would leave the unread bytes in the kernel. */
+  private static void reset(Channel channel) {
+    channel
+        .eventLoop()
+        .execute(() -> {
+          if (channel.isOpen()) {
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+            // This skips the handlers that would first send a WebSocket's close frame.
+            var _ = channel.pipeline().firstContext().close();
+          }
+        });
+  }
+
+  /** Counts one connection's bytes, on its event loop. */
+  private final class Backlog extends ChannelOutboundHandlerAdapter {
+
+    private long bytes;
+    private @Nullable ScheduledFuture<?> deadline;
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+      var size = message instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
+      bytes += size;
+      var written = promise.unvoid();
+      written.addListener(_ -> sent(context.channel(), size));
+      var _ = context.write(message, written);
+    }
+
+    /** The kernel takes most answers at once, and those never touch the shared lock. */
+    @Override
+    public void flush(ChannelHandlerContext context) {
+      context.flush();
+      if (bytes > 0) {
+        record(context.channel(), bytes);
+        if (deadline == null) {
+          startDeadline(context.channel());
+        }
+      }
+    }
+
+    private void sent(Channel channel, int size) {
+      bytes -= size;
+      if (deadline == null) {
+        return;
+      }
+      deadline.cancel(false);
+      deadline = null;
+      // A closed connection fails all its writes, and they must not count against the others.
+      record(channel, channel.isOpen() ? bytes : 0);
+      if (bytes > 0 && channel.isOpen()) {
+        startDeadline(channel);
+      }
+    }
+
+    private void startDeadline(Channel channel) {
+      deadline =
+          channel
+              .eventLoop()
+              .schedule(() -> reset(channel), patience.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+}

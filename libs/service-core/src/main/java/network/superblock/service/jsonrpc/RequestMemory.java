@@ -1,0 +1,66 @@
+package network.superblock.service.jsonrpc;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Bounds the memory that requests hold until they are answered: their bodies, their parsed form and
+ * the finished part of a batch's answer. A small request always fits. Safe for many threads.
+ */
+final class RequestMemory {
+
+  private static final long FREE = 64 << 10;
+  private static final long PER_CALLER = 32 << 20;
+  private static final long ALL = 96 << 20;
+
+  private final Map<String, Long> byCaller = new HashMap<>();
+  private long all;
+
+  Lease lease(String caller) {
+    return new Lease(caller);
+  }
+
+  /** The memory of one request. */
+  final class Lease {
+
+    private final String caller;
+    private long size;
+    private boolean ended;
+
+    private Lease(String caller) {
+      this.caller = caller;
+    }
+
+    /** Takes more bytes; false if they do not fit. */
+    boolean grow(long bytes) {
+      synchronized (RequestMemory.this) {
+        var more = charged(size + bytes) - charged(size);
+        var own = byCaller.getOrDefault(caller, 0L);
+        if (ended || own + more > PER_CALLER || all + more > ALL) {
+          return false;
+        }
+        size += bytes;
+        charge(more);
+        return true;
+      }
+    }
+
+    void end() {
+      synchronized (RequestMemory.this) {
+        charge(-charged(size));
+        size = 0;
+        ended = true;
+      }
+    }
+
+    private void charge(long bytes) {
+      all += bytes;
+      byCaller.merge(caller, bytes, Long::sum);
+      byCaller.remove(caller, 0L);
+    }
+
+    private static long charged(long size) {
+      return Math.max(0, size - FREE);
+    }
+  }
+}

@@ -1,0 +1,11 @@
+package network.superblock.service.security;
+
+import java.util.Optional;
+import org.springframework.http.HttpHeaders;
+
+/** Recognises requests of the network's own services, which have no API key. */
+public interface ServiceCallers {
+
+  /** Names the service that the headers prove to be the caller. It must not block. */
+  Optional<String> nameOf(HttpHeaders headers);
+}

@@ -1,0 +1,99 @@
+package network.superblock.service.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.protocol.NetworkId;
+
+/**
+ * Proves to a sequencer that a call comes from the queue. The queue signs it with its registered
+ * key, so they need no shared secret. The signature covers the network and the chain, so a
+ * sequencer cannot use the token at another one. See docs/protocol.md, "Simulation".
+ *
+ * @param replica the name of the queue's replica
+ * @param issuedAt in seconds since 1970
+ */
+public record QueueToken(
+    SimulationPurpose purpose, String replica, long issuedAt, Signature signature) {
+
+  public static final String HEADER = "Superblock-Queue-Token";
+
+  /** The queue signs a new token after this time. */
+  public static final Duration RENEWAL = Duration.ofMinutes(1);
+
+  /** This leaves room for the renewal and for clocks that differ. */
+  private static final Duration VALIDITY = Duration.ofMinutes(3);
+
+  private static final Pattern FORM =
+      Pattern.compile("(OFFER|USER) ([A-Za-z0-9._-]{1,64}) (\\d{1,12}) (0x\\p{XDigit}{128})");
+
+  /** Signs a token for the sequencer of {@code chain}. It blocks if the signer is remote. */
+  public static QueueToken sign(
+      NetworkId network,
+      ChainId chain,
+      SimulationPurpose purpose,
+      Sender queue,
+      Signer signer,
+      Instant now) {
+    var content = content(network, chain, purpose, queue.name(), now.getEpochSecond());
+    return new QueueToken(purpose, queue.name(), now.getEpochSecond(), signer.signHashOf(content));
+  }
+
+  /** Reads the header's value; empty if it is no token. */
+  public static Optional<QueueToken> parse(String header) {
+    var parts = FORM.matcher(header);
+    return parts.matches()
+        ? Optional.of(
+            new QueueToken(
+                SimulationPurpose.valueOf(parts.group(1)),
+                parts.group(2),
+                Long.parseLong(parts.group(3)),
+                new Signature(Bytes.fromHex(parts.group(4)))))
+        : Optional.empty();
+  }
+
+  public String header() {
+    return purpose + " " + replica + " " + issuedAt + " " + signature.bytes();
+  }
+
+  /** Returns the sender whose registered keys must hold the {@link #signer}. */
+  public Sender sender() {
+    return new Sender.Publisher(Role.XT_QUEUE_SERVICE, replica);
+  }
+
+  /** Recovers the key that signed the token for this chain; empty if it is not valid now. */
+  public Optional<Address> signer(NetworkId network, ChainId chain, Instant now) {
+    if (Math.abs(now.getEpochSecond() - issuedAt) > VALIDITY.toSeconds()) {
+      return Optional.empty();
+    }
+    var content = content(network, chain, purpose, replica, issuedAt);
+    return signature.signerOf(Hash32.of(Keccak256.hash(content.toArray())));
+  }
+
+  /** Only the last field can hold a space, so no two tokens have the same text. */
+  private static Bytes content(
+      NetworkId network, ChainId chain, SimulationPurpose purpose, String replica, long issuedAt) {
+    var text =
+        "superblock.queue-token.v1 %s %s %s %s %s"
+            .formatted(chain, purpose, replica, issuedAt, network.value());
+    return Bytes.of(text.getBytes(UTF_8));
+  }
+
+  /** Leaves out the signature, with which anybody could pass for the queue. */
+  @Override
+  public String toString() {
+    return "QueueToken[" + purpose + " " + replica + "]";
+  }
+}

@@ -1,0 +1,78 @@
+package network.superblock.service.jsonrpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class FairCallsTest {
+
+  private static final Duration NEVER = Duration.ofDays(1);
+
+  private final CountDownLatch release = new CountDownLatch(1);
+  private final List<String> started = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void end() {
+    release.countDown();
+  }
+
+  @Test
+  void aNewCallerGoesBeforeAllThatAHogHasQueued() {
+    var calls = new FairCalls("test", 1, 1, NEVER);
+    var _ = call(calls, "hog");
+    var _ = call(calls, "hog");
+    var last = call(calls, "hog");
+    var _ = call(calls, "honest");
+
+    release.countDown();
+    last.join();
+
+    assertThat(started).containsExactly("hog", "honest", "hog", "hog");
+  }
+
+  @Test
+  void aHogFillsNeitherAllPlacesNorTheWholeQueue() {
+    var calls = new FairCalls("test", 3, 2, NEVER);
+    for (var i = 0; i < 2 + 256; i++) {
+      var _ = call(calls, "hog");
+    }
+
+    assertThatThrownBy(() -> call(calls, "hog").join()).hasMessageContaining("too many calls");
+    assertThat(calls.run("honest", () -> "answer").block()).isEqualTo("answer");
+  }
+
+  @Test
+  void hangingUpDropsAWaitingCallButFreesNoRunningOne() {
+    var calls = new FairCalls("test", 1, 1, NEVER);
+    var running = call(calls, "running");
+    call(calls, "waiting").cancel(true);
+    running.cancel(true);
+    var next = calls.run("next", release::getCount).toFuture();
+
+    release.countDown();
+
+    assertThat(next.join()).isZero();
+    assertThat(started).containsExactly("running");
+  }
+
+  private CompletableFuture<String> call(FairCalls calls, String caller) {
+    return calls
+        .run(
+            caller,
+            () -> {
+              started.add(caller);
+              release.await();
+              return caller;
+            })
+        .toFuture();
+  }
+}

@@ -1,0 +1,115 @@
+package network.superblock.sequencer.calls;
+
+import static network.superblock.sequencer.calls.GasCap.field;
+import static network.superblock.sequencer.calls.GasCap.isAbsent;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.jsonrpc.JsonRpcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Answers {@code eth_getLogs} in pieces. A client builds its whole answer in memory, and a few
+ * blocks can hold millions of logs. Logs cost gas, so each piece covers one full block's gas.
+ */
+final class LogSearch {
+
+  private static final int BLOCKS = 10_000;
+
+  /** Geth gives the history of this many blocks in one call. */
+  private static final int HISTORY = 1_024;
+
+  private final InstantSource clock;
+  private final Duration timeout;
+
+  LogSearch(InstantSource clock, Duration timeout) {
+    this.clock = clock;
+    this.timeout = timeout;
+  }
+
+  JsonNode search(ExecutionClient client, JsonNode given) {
+    if (!(given instanceof ObjectNode criteria) || !isAbsent(field(criteria, "blockHash"))) {
+      return client.read("eth_getLogs", given);
+    }
+    var head = Hex.quantity(client.read("eth_blockNumber"));
+    var from = number(field(criteria, "fromBlock"), head);
+    var to = number(field(criteria, "toBlock"), head);
+    // The first two messages are geth's.
+    if (from > to) {
+      throw JsonRpcException.invalidParams("invalid block range params");
+    }
+    if (to > head) {
+      throw JsonRpcException.invalidParams("block range extends beyond current head block");
+    }
+    if (to - from >= BLOCKS) {
+      throw JsonRpcException.limitExceeded("a search covers at most " + BLOCKS + " blocks");
+    }
+    return inPieces(client, criteria, from, to);
+  }
+
+  private JsonNode inPieces(ExecutionClient client, ObjectNode criteria, long from, long to) {
+    var deadline = clock.instant().plus(timeout);
+    var fullness = fullness(client, from, to);
+    var logs = JsonNodeFactory.instance.arrayNode();
+    var bytes = 0L;
+    var next = 0;
+    while (next < fullness.length) {
+      var first = next;
+      var sum = fullness[next++];
+      while (next < fullness.length && sum + fullness[next] <= 1) {
+        sum += fullness[next++];
+      }
+      var piece =
+          criteria
+              .deepCopy()
+              .put("fromBlock", Hex.of(from + first))
+              .put("toBlock", Hex.of(from + next - 1));
+      for (var log : client.read("eth_getLogs", piece)) {
+        bytes += log.toString().length();
+        logs.add(log);
+      }
+      var isLate = next < fullness.length && clock.instant().isAfter(deadline);
+      if (bytes > JsonRpcClient.LARGEST_FORWARDED || isLate) {
+        throw JsonRpcException.limitExceeded("the search is too large; ask for fewer blocks");
+      }
+    }
+    return logs;
+  }
+
+  /** Gives each block's gas as a part of its limit. */
+  private static double[] fullness(ExecutionClient client, long from, long to) {
+    var parts = new double[Math.toIntExact(to - from + 1)];
+    for (var last = to; last > from; last -= HISTORY) {
+      var count = Math.min(HISTORY, last - from + 1);
+      var history = client.read("eth_feeHistory", Hex.of(count), Hex.of(last), List.of());
+      var index = Hex.quantity(history.path("oldestBlock")) - from;
+      for (var ratio : history.path("gasUsedRatio")) {
+        if (index >= 0 && index < parts.length) {
+          parts[(int) index] = ratio.asDouble(1);
+        }
+        index++;
+      }
+    }
+    return parts;
+  }
+
+  private static long number(JsonNode block, long head) {
+    var text = isAbsent(block) ? "latest" : block.isString() ? block.stringValue() : "";
+    return switch (text) {
+      case "latest", "pending" -> head;
+      case "earliest" -> 0;
+      default -> {
+        if (!text.matches("0x\\p{XDigit}{1,15}")) {
+          throw JsonRpcException.invalidParams("a block is a hex number or a tag");
+        }
+        yield Long.decode(text);
+      }
+    };
+  }
+}

@@ -1,0 +1,72 @@
+package network.superblock.sequencer.calls;
+
+import static network.superblock.sequencer.calls.GasCap.field;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Bounds users' filters and subscriptions. Geth compares each log of a new block with each filter,
+ * and a block waits when that work falls behind. Safe for many threads.
+ */
+final class OpenFilters {
+
+  private static final int PER_CALLER = 64;
+  private static final int ALL = 2_048;
+  private static final int ALTERNATIVES = 64;
+  private static final int CRITERIA_LENGTH = 16_384;
+
+  /** Geth drops a filter five to ten minutes after the last call for its changes. */
+  private static final Duration FORGOTTEN = Duration.ofMinutes(10);
+
+  private record Filter(String caller, JsonNode criteria, Instant polled) {}
+
+  private final InstantSource clock;
+  private final Map<String, Filter> filters = new HashMap<>();
+
+  OpenFilters(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** Throws a {@link JsonRpcException} unless the caller may open a filter with these criteria. */
+  synchronized void requireRoom(String caller, JsonNode criteria) {
+    var topics = field(criteria, "topics").valueStream().mapToInt(JsonNode::size).sum();
+    if (field(criteria, "address").size() + topics > ALTERNATIVES
+        || criteria.toString().length() > CRITERIA_LENGTH) {
+      throw JsonRpcException.invalidParams(
+          "a filter lists at most " + ALTERNATIVES + " addresses and topics");
+    }
+    var oldest = clock.instant().minus(FORGOTTEN);
+    filters.values().removeIf(filter -> filter.polled().isBefore(oldest));
+    var own = filters.values().stream().filter(filter -> filter.caller().equals(caller)).count();
+    if (own >= PER_CALLER || filters.size() >= ALL) {
+      throw JsonRpcException.limitExceeded("there are too many filters and subscriptions");
+    }
+  }
+
+  synchronized void opened(String caller, JsonNode id, JsonNode criteria) {
+    filters.put(id.toString(), new Filter(caller, criteria, clock.instant()));
+  }
+
+  synchronized void polled(JsonNode id) {
+    filters.computeIfPresent(
+        id.toString(), (_, old) -> new Filter(old.caller(), old.criteria(), clock.instant()));
+  }
+
+  synchronized void closed(JsonNode id) {
+    filters.remove(id.toString());
+  }
+
+  /** Finds a log filter's criteria. */
+  synchronized Optional<JsonNode> criteriaOf(JsonNode id) {
+    return Optional.ofNullable(filters.get(id.toString()))
+        .map(Filter::criteria)
+        .filter(JsonNode::isObject);
+  }
+}

@@ -1,0 +1,93 @@
+package network.superblock.sequencer.calls;
+
+import java.util.concurrent.locks.ReentrantLock;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.service.lifecycle.UnavailableException;
+
+/**
+ * A second execution client, which takes users' executions off the client that builds blocks. It
+ * gets the first client's blocks, beside block building and never as part of it.
+ */
+public final class SecondClient {
+
+  /** A user's call waits for at most this many blocks. {@link #catchUp} brings the others. */
+  private static final int BLOCKS_FOR_A_CALL = 8;
+
+  private final ExecutionClient first;
+  private final ExecutionClient second;
+  private final ReentrantLock copying = new ReentrantLock(true);
+
+  public SecondClient(ExecutionClient first, ExecutionClient second) {
+    this.first = first;
+    this.second = second;
+  }
+
+  /**
+   * Gives the second client every block up to the first client's head.
+   *
+   * @throws UnavailableException if a client does not answer, or the second one refuses a block
+   */
+  public void catchUp() {
+    var head = first.head();
+    while (!Thread.currentThread().isInterrupted() && copyNext(head) > 0) {
+      // The lock is free between two blocks, so users learn at once that the client is behind.
+    }
+  }
+
+  /** A wallet that has seen a receipt must find its effects in the next {@code eth_call}. */
+  ExecutionClient atHead() {
+    var head = first.head();
+    for (var left = copyNext(head); left > 0; left = copyNext(head)) {
+      if (left >= BLOCKS_FOR_A_CALL) {
+        throw new UnavailableException("the second client is " + left + " blocks behind");
+      }
+    }
+    return second;
+  }
+
+  /** Copies one block towards {@code head}, and returns how many are left. */
+  private long copyNext(BlockHeader head) {
+    copying.lock();
+    try {
+      var own = second.head();
+      var last = head.number().value();
+      var shared = lastShared(Math.min(own.number().value(), last));
+      if (shared == last) {
+        return 0;
+      }
+      var number = new BlockNumber(shared + 1);
+      var block =
+          first.payload(number).orElseThrow(() -> new UnavailableException("the head went back"));
+      var status = second.adopt(block);
+      if (!(status instanceof PayloadStatus.Valid)) {
+        throw new UnavailableException("the second client refuses block " + number + ": " + status);
+      }
+      return last - number.value();
+    } finally {
+      copying.unlock();
+    }
+  }
+
+  /** The rollup may have replaced its newest blocks. */
+  private long lastShared(long from) {
+    if (isShared(from)) {
+      return from;
+    }
+    if (!isShared(0)) {
+      throw new UnavailableException("the second client has another genesis than the first");
+    }
+    var number = from - 1;
+    while (!isShared(number)) {
+      number--;
+    }
+    return number;
+  }
+
+  private boolean isShared(long height) {
+    var number = new BlockNumber(height);
+    return first.block(number).equals(second.block(number));
+  }
+}

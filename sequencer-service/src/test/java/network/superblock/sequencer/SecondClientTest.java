@@ -1,0 +1,48 @@
+package network.superblock.sequencer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.Map;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Two real geths: one builds the blocks, and the other executes users' calls. */
+@Tag("acceptance")
+@Timeout(240)
+class SecondClientTest {
+
+  /** This creation code returns the hash of the block before the one that it runs in. */
+  private static final Map<String, String> PARENT = Map.of("data", "0x60014303405f5260205ff3");
+
+  @Test
+  void executesUsersCallsOnTheNewestBlockAndNeverHandsThemToTheFirstClient() {
+    try (var network = TestNetwork.start().inRealTime(ScriptedPublisher.longSlots());
+        var rollup = TestRollup.onGeth(71_143);
+        var second = rollup.secondGeth()) {
+      var settings = new HashMap<String, Object>();
+      settings.put("superblock.sequencer.second-client.node", second.node().rpc());
+      settings.put("superblock.sequencer.second-client.engine", second.engine());
+      settings.put("superblock.sequencer.second-client.jwt-secret-file", second.jwtSecret());
+      try (var sequencer = RunningSequencer.start(network, rollup, settings)) {
+        sequencer.awaitReady();
+        rollup.awaitBlocks(2);
+        var head = rollup.client().head();
+        var answer = sequencer.call("eth_call", PARENT, Hex.of(head.number().value()));
+        assertThat(answer.path("result").asString(""))
+            .as("%s", answer)
+            .isEqualTo(head.parentHash().toString());
+        var logs = sequencer.call("eth_getLogs", Map.of("fromBlock", "earliest"));
+        assertThat(logs.required("result")).isNotEmpty();
+
+        second.node().close();
+        assertThat(sequencer.call("eth_call", PARENT).at("/error/code").asInt()).isEqualTo(-32603);
+        assertThat(sequencer.call("eth_blockNumber").has("result")).isTrue();
+        rollup.awaitBlocks(2);
+      }
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package network.superblock.xtqueue.simulation;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import network.superblock.clients.jsonrpc.CallGuardFactory;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.ethereum.signature.Signer;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.messages.Sender;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.UntrustedText;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.simulation.QueueToken;
+import network.superblock.service.simulation.SimulationPurpose;
+import network.superblock.xtqueue.SequencerEndpoints;
+import network.superblock.xtqueue.simulation.SimulationException.Kind;
+import okhttp3.Interceptor;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Calls the rollups' sequencers, and proves to them that the queue is calling. A user chooses what
+ * a call costs, so no call is retried and none can open a circuit breaker. Safe for many threads.
+ */
+@Component
+final class SequencerClients {
+
+  private static final long MAX_ANSWER = 2 << 20;
+
+  /** {@link XtSimulator} bounds the calls. A pool would let users' calls delay the queue's own. */
+  private static final Scheduler THREADS =
+      Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor());
+
+  private record Use(ChainId chain, SimulationPurpose purpose) {}
+
+  private record Client(URI endpoint, JsonRpcClient rpc) {}
+
+  private final SequencerEndpoints endpoints;
+  private final CallGuardFactory guards;
+  private final NetworkId network;
+  private final Sender sender;
+  private final Signer signer;
+  private final InstantSource clock;
+  private final Map<Use, Client> clients = new ConcurrentHashMap<>();
+  private final Map<Use, QueueToken> tokens = new ConcurrentHashMap<>();
+
+  SequencerClients(
+      SequencerEndpoints endpoints,
+      CallGuardFactory guards,
+      NetworkId network,
+      Sender sender,
+      Signer signer,
+      InstantSource clock) {
+    this.endpoints = endpoints;
+    this.guards = guards;
+    this.network = network;
+    this.sender = sender;
+    this.signer = signer;
+    this.clock = clock;
+  }
+
+  /**
+   * Runs calls to one sequencer, or fails with a {@link SimulationException} that names it.
+   *
+   * @param timeout limits each call; a purpose always has the same one
+   * @param calls may throw an {@link IllegalArgumentException} for an answer that it cannot read
+   */
+  <T> Mono<T> ask(
+      ChainId chain,
+      SimulationPurpose purpose,
+      Duration timeout,
+      Function<JsonRpcClient, T> calls) {
+    return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
+        .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, chain, "no endpoint is registered for it"))
+        .publishOn(THREADS)
+        .map(endpoint -> calls.apply(client(new Use(chain, purpose), endpoint, timeout)))
+        .onErrorResume(failure ->
+            switch (failure) {
+              case UnavailableException _ ->
+                  fail(Kind.SEQUENCER_SILENT, chain, "it does not answer");
+              case JsonRpcException e ->
+                  fail(Kind.SEQUENCER_DECLINED, chain, UntrustedText.clean(e.nodeMessage()));
+              case MalformedResponseException _, IllegalArgumentException _ ->
+                  fail(Kind.SEQUENCER_DECLINED, chain, "its answer cannot be read");
+              default -> Mono.error(failure);
+            });
+  }
+
+  private JsonRpcClient client(Use use, URI endpoint, Duration timeout) {
+    var known = clients.get(use);
+    if (known != null && known.endpoint().equals(endpoint)) {
+      return known.rpc();
+    }
+    Interceptor withToken =
+        call ->
+            call.proceed(
+                call.request().newBuilder().header(QueueToken.HEADER, token(use).header()).build());
+    var guard = guards.create("sequencer-" + use.chain());
+    var rpc = new JsonRpcClient(endpoint, timeout, MAX_ANSWER, guard, withToken);
+    clients.put(use, new Client(endpoint, rpc));
+    return rpc;
+  }
+
+  private QueueToken token(Use use) {
+    var now = clock.instant();
+    var known = tokens.get(use);
+    if (known != null && isFresh(known, now)) {
+      return known;
+    }
+    var token = QueueToken.sign(network, use.chain(), use.purpose(), sender, signer, now);
+    tokens.put(use, token);
+    return token;
+  }
+
+  private static boolean isFresh(QueueToken token, Instant now) {
+    return Math.abs(now.getEpochSecond() - token.issuedAt()) < QueueToken.RENEWAL.toSeconds();
+  }
+
+  private static <T> Mono<T> fail(Kind kind, ChainId chain, String detail) {
+    return Mono.error(() -> SimulationException.at(chain, kind, detail));
+  }
+}
