@@ -1,5 +1,8 @@
 package network.superblock.blockstore;
 
+import network.superblock.service.binding.BindingCache;
+import network.superblock.protocol.block.BoundXtsCheck;
+import network.superblock.protocol.NetworkId;
 import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.ethereum.Address;
@@ -24,13 +27,16 @@ final class BlockJudgeFactory {
   private final SlotSchedule schedule;
   private final BlockStoreProperties settings;
   private final BlockMetrics metrics;
+  private final BindingCache bindings;
 
   BlockJudgeFactory(
       RegistryReader registry,
       VerifyingClients clients,
       SlotSchedule schedule,
       BlockStoreProperties settings,
-      BlockMetrics metrics) {
+      BlockMetrics metrics,
+      NetworkId network) {
+    this.bindings = new BindingCache(network);
     this.registry = registry;
     this.clients = clients;
     this.schedule = schedule;
@@ -44,7 +50,8 @@ final class BlockJudgeFactory {
   }
 
   private BlockValidity check(ExpectedBlock expected, L2Block block) {
-    var validation = new BlockValidation(mailboxOf(expected.chain()), schedule);
+    var mailbox = mailboxOf(expected.chain());
+    var validation = new BoundXtsCheck(new BlockValidation(mailbox, schedule), bindings.forMailbox(mailbox));
     return metrics.timed(() -> validation.check(expected, block));
   }
 

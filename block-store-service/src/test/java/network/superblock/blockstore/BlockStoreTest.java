@@ -1,5 +1,7 @@
 package network.superblock.blockstore;
 
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.ethereum.Address;
 import static network.superblock.blockstore.TestStore.A;
 import static network.superblock.blockstore.TestStore.B;
 import static network.superblock.blockstore.TestStore.PARTNER;
@@ -111,6 +113,46 @@ class BlockStoreTest {
     var honest = b.adopt(b.next().holding(xt).ended());
     store.submit(honest);
     assertThat(verdicts.on(honest, 2).getLast()).isInstanceOf(Accepted.class);
+  }
+
+  @Test
+  void refusesACandidateWithAnXtThatIsCutOrLateOrBoundElsewhere() {
+    var timestamp = a.head().timestamp().plusSeconds(1);
+    var whole = TestRollup.xt("whole", a, partner).transactions();
+    var other = TestRollup.xt("other", a, partner).transactions();
+    var elsewhere = new TestRollup(a.chain(), a.anchor(), Address.ZERO);
+    var tooFar = store.network.clock().instant().plus(Duration.ofHours(2));
+
+    assertCandidateRefused(new XtRequest(List.of(whole.getFirst(), other.getLast())), "unbound_xt");
+    assertCandidateRefused(TestRollup.builder("x", elsewhere, partner, timestamp).sign(), "unbound_xt");
+    assertCandidateRefused(TestRollup.builder("x", a, partner, tooFar).sign(), "unbound_xt");
+    assertCandidateRefused(TestRollup.builder("x", a, partner, timestamp.minusSeconds(1)).sign(), "deadline_passed");
+  }
+
+  private void assertCandidateRefused(XtRequest xt, String reason) {
+    var instance = publisher.start(xt);
+    var candidate = a.next().holding(xt).ended().seal();
+    store.vote(instance, 1, candidate);
+    assertThat(verdicts.on(candidate)).returns(reason, BlockStoreTest::reason);
+    publisher.abort(instance, xt);
+  }
+
+  @Test
+  void refusesABlockThatPutsACommittedXtAfterItsDeadline() {
+    var deadline = a.head().timestamp().plusSeconds(1);
+    var xt = TestRollup.builder("tight", a, partner, deadline).sign();
+    var instance = publisher.start(xt);
+    var candidate = a.next().holding(xt).ended().seal();
+    store.vote(instance, 1, candidate);
+    assertThat(verdicts.on(candidate)).isInstanceOf(CandidateAccepted.class);
+    publisher.commit(instance, xt);
+
+    var late = a.next().at(deadline.plusSeconds(1)).holding(xt).ended().seal();
+    store.submit(late);
+    assertThat(verdicts.on(late)).returns("deadline_passed", BlockStoreTest::reason);
+    var honest = a.adopt(a.next().holding(xt).ended().local("pool"));
+    store.submit(honest);
+    assertThat(verdicts.on(honest)).isInstanceOf(Accepted.class);
   }
 
   @Test

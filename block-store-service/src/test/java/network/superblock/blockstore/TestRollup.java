@@ -1,5 +1,14 @@
 package network.superblock.blockstore;
 
+import network.superblock.testkit.TestNetwork;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.binding.XtBinding;
+import java.time.Instant;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
@@ -71,6 +80,13 @@ final class TestRollup {
 
   /** An xT with one transaction on each of the two. */
   static XtRequest xt(String name, TestRollup one, TestRollup other) {
-    return SyntheticBlock.xt(one.chain, other.chain, name);
+    return builder(name, one, other, one.head.timestamp().plus(XtBinding.MAX_LIFETIME)).sign();
+  }
+
+  static XtBuilder builder(String name, TestRollup one, TestRollup other, Instant deadline) {
+    var key = SigningKey.fromHex("46".repeat(32));
+    var data = Bytes.of(name.getBytes(UTF_8));
+    var call = Transaction.call(0, 100_000, Wei.of(2), Wei.of(1), key.address(), data);
+    return new XtBuilder(TestNetwork.ID, one.mailbox, deadline).add(one.chain, key, call).add(other.chain, key, call);
   }
 }

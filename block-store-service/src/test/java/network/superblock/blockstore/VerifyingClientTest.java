@@ -1,5 +1,6 @@
 package network.superblock.blockstore;
 
+import network.superblock.protocol.binding.XtBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
@@ -171,12 +172,10 @@ class VerifyingClientTest {
   private static void refusesACandidateWithAnInventedBalance(
       ExecutionClient client, TestStore store) {
     var verdicts = store.verdicts;
-    var leg = sign(2, Optional.of(KEY.address()), Bytes.EMPTY);
-    var xt =
-        new XtRequest(
-            List.of(
-                new TransactionRequest(CHAIN, List.of(leg)),
-                new TransactionRequest(SyntheticBlock.PEER, List.of(Bytes.fromHex("02")))));
+    var call = unsigned(2, Optional.of(KEY.address()), Bytes.EMPTY);
+    var xt = new XtBuilder(TestNetwork.ID, MAILBOX, client.head().timestamp().plusSeconds(600))
+            .add(CHAIN, KEY, call).add(SyntheticBlock.PEER, KEY, call).sign();
+    var leg = xt.transactionsOn(CHAIN).getFirst();
     var begin = MailboxContract.begin(client.head().number().next(), xt.id(), List.of());
     var top =
         List.of(
@@ -212,8 +211,11 @@ class VerifyingClientTest {
   }
 
   private static Bytes sign(long nonce, Optional<Address> to, Bytes data) {
-    var body =
-        new Transaction(
+    return SignedTransaction.sign(unsigned(nonce, to, data), KEY, CHAIN).raw();
+  }
+
+  private static Transaction unsigned(long nonce, Optional<Address> to, Bytes data) {
+    return         new Transaction(
             Transaction.Type.DYNAMIC_FEE,
             nonce,
             5_000_000,
@@ -223,7 +225,6 @@ class VerifyingClientTest {
             Wei.ZERO,
             data,
             List.of());
-    return SignedTransaction.sign(body, KEY, CHAIN).raw();
   }
 
   private Map<String, String> settings() {

@@ -133,7 +133,7 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
               sequencer, blockClock, inbox, client::give, outbox, clock, monitor, serviceStop);
       loop.complete(made);
       made.plan(head.head(), head.timestamp(), clock.instant());
-      opened(new SequencerInputReader(topics, rules.chain(), inbox, preconfirmer, clock));
+      opened(new SequencerInputReader(topics, rules, inbox, preconfirmer, clock));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {

@@ -1,5 +1,7 @@
 package network.superblock.sequencer;
 
+import network.superblock.service.binding.BindingCache;
+import network.superblock.protocol.NetworkId;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -88,9 +90,10 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  SequencerRules sequencerRules(ChainId chain, SlotSchedule schedule, ExecutionClient client) {
+  SequencerRules sequencerRules(ChainId chain, SlotSchedule schedule, ExecutionClient client, NetworkId network, SequencerProperties sequencer) {
+    var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
     return new SequencerRules(
-        chain, UUID.randomUUID().toString(), schedule, client instanceof GethClient);
+        chain, UUID.randomUUID().toString(), schedule, client instanceof GethClient, bindings);
   }
 
   /** Wallets have no API keys. They sign what they send, and each address has a rate limit. */

@@ -1,5 +1,9 @@
 package network.superblock.sequencer;
 
+import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.ethereum.transaction.Transaction;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
@@ -28,17 +32,17 @@ final class PingPongXts {
   static XtRequest next(TestRollup rollup) {
     var session = Hash32.fromHex("%064x".formatted(SESSIONS.incrementAndGet()));
     var ping = PingPongContract.ping(PEER, rollup.pingPong(), session, HELLO).input();
-    var leg = rollup.leg(TestRollup.ALICE, rollup.pingPong(), ping);
-    return new XtRequest(
-        List.of(
-            new TransactionRequest(rollup.chain(), List.of(leg.raw())),
-            new TransactionRequest(PEER, List.of(session.bytes()))));
+    var leg = rollup.leg(TestRollup.ALICE, rollup.pingPong(), ping).body();
+    // Nobody runs the peer's transaction, so its data can hold the session.
+    var there = Transaction.call(0, 100_000, Wei.ZERO, Wei.ZERO, rollup.pingPong(), session.bytes());
+    return rollup.newXt().add(rollup.chain(), TestRollup.ALICE, leg).add(PEER, TestRollup.ALICE, there).sign();
   }
 
   /** What the peer answers. */
   static MailboxMessage pongTo(XtRequest xt, TestRollup rollup) {
     // The peer's transaction is nothing but the session.
-    var session = Hash32.of(xt.transactionsOn(PEER).getFirst().toArray());
+    var there = (Decoded) new TransactionDecoder(PEER).decode(xt.transactionsOn(PEER).getFirst());
+    var session = new Hash32(there.transaction().body().data());
     return new MailboxMessage(
         new MailboxHeader(
             PEER, rollup.chain(), rollup.pingPong(), rollup.pingPong(), session, PONG),

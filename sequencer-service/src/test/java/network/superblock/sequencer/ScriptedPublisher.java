@@ -194,7 +194,7 @@ final class ScriptedPublisher implements AutoCloseable {
   }
 
   /** The real publisher waits for this verdict too (P3). */
-  private void awaitCandidateAccepted(Vote vote) {
+  void awaitCandidateAccepted(Vote vote) {
     assertThat(vote.ballot()).isInstanceOf(Vote.Ballot.Commit.class);
     var verdict =
         Awaitility.await()

@@ -1,5 +1,7 @@
 package network.superblock.sequencer;
 
+import network.superblock.testkit.TestNetwork;
+import network.superblock.protocol.binding.XtBuilder;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.awaitility.Awaitility.await;
@@ -134,6 +136,11 @@ public final class TestRollup implements AutoCloseable {
 
   public Address mailbox() {
     return contracts.mailbox();
+  }
+
+  /** Starts an xT whose deadline is half an hour after the head. */
+  XtBuilder newXt() {
+    return new XtBuilder(TestNetwork.ID, mailbox(), client.head().timestamp().plusSeconds(1800));
   }
 
   Address pingPong() {

@@ -1,5 +1,7 @@
 package network.superblock.sequencer.building;
 
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.protocol.binding.XtBinding;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -118,13 +120,20 @@ public final class BlockBuilder {
               client.build(
                   attributes,
                   top,
-                  each -> !withheld.contains(each.raw()) && !coordinator.hasSigned(each));
+                  each -> !withheld.contains(each.raw()) && !isBound(each.raw()) && !coordinator.hasSigned(each));
         };
     return switch (built) {
       case BuildResult.OtherHead _ -> head();
       case BuildResult.Refused refused -> refused(order.top(), refused);
       case BuildResult.Built(var payload) -> execute(order, payload, top.size());
     };
+  }
+
+  /** A leg may reach the mempool past our JSON-RPC, or return there from a replaced block. */
+  private boolean isBound(Bytes transaction) {
+    return TransactionDecoder.accessListOf(transaction)
+        .filter(entries -> XtBinding.isIn(entries, coordinator.mailbox()))
+        .isPresent();
   }
 
   private ClientAnswer execute(ClientOrder.Build order, Payload payload, int topSize) {

@@ -1,5 +1,7 @@
 package network.superblock.sequencer.kafka;
 
+import network.superblock.protocol.sequencer.SequencerRules;
+import network.superblock.protocol.binding.BindingSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -54,6 +56,7 @@ public final class SequencerInputReader implements AutoCloseable {
 
   private final TopicClients clients;
   private final ChainId chain;
+  private final BindingSource bindings;
   private final Inbox<SequencerInput> inbox;
   private final BlockPreconfirmer preconfirmer;
   private final Thread thread;
@@ -62,12 +65,13 @@ public final class SequencerInputReader implements AutoCloseable {
 
   public SequencerInputReader(
       TopicClients clients,
-      ChainId chain,
+      SequencerRules rules,
       Inbox<SequencerInput> inbox,
       BlockPreconfirmer preconfirmer,
       InstantSource clock) {
     this.clients = clients;
-    this.chain = chain;
+    this.chain = rules.chain();
+    this.bindings = rules.bindings();
     this.inbox = inbox;
     this.preconfirmer = preconfirmer;
     this.historyStart = clock.instant();
@@ -123,6 +127,7 @@ public final class SequencerInputReader implements AutoCloseable {
 
     private final SharedSlotLogPosition shared;
     private SlotLogPosition place;
+    private boolean isCaughtUp;
 
     Slots(SharedSlotLogPosition shared, SlotLogPosition from) {
       this.shared = shared;
@@ -139,13 +144,21 @@ public final class SequencerInputReader implements AutoCloseable {
             shared.keep(place, entry.after().next());
           }
         }
+        // Recover the signatures here, where no block waits for it. Old bundles never run again.
+        if (isCaughtUp && entry.record() instanceof SlotRecord.StartSc start && start.bundle().concerns(chain)) {
+          for (var xt : start.bundle().xts()) {
+            var _ = bindings.of(xt, chain);
+          }
+        }
         inbox.put(new SequencerInput.SlotRecordRead(entry.record()));
         place = entry.after();
       }
     }
 
     @Override
-    public void caughtUp() {}
+    public void caughtUp() {
+ isCaughtUp = true;
+}
   }
 
   private void receive(List<ReceivedRecord> records, Instant oldest) throws InterruptedException {

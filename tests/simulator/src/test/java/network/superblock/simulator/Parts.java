@@ -1,5 +1,6 @@
 package network.superblock.simulator;
 
+import network.superblock.protocol.binding.BindingSource;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import network.superblock.protocol.block.BlockCheck;
@@ -13,24 +14,29 @@ import network.superblock.simulator.sequencer.SequencerBrain;
  * @param publisher changes what decides for a replica of the publisher
  * @param sequencer makes of the shipped class what decides for a sequencer
  * @param check changes how the block store reads blocks
+ * @param bindings changes what the sequencers and the block store take for an xT's binding
  */
 public record Parts(
     UnaryOperator<PublisherBrain> publisher,
     Function<Sequencer, SequencerBrain> sequencer,
-    UnaryOperator<BlockCheck> check) {
+    UnaryOperator<BlockCheck> check, UnaryOperator<BindingSource> bindings) {
 
   /** Everything as it ships. */
-  public static final Parts SOUND = new Parts(brain -> brain, SequencerBrain::of, check -> check);
+  public static final Parts SOUND = new Parts(brain -> brain, SequencerBrain::of, check -> check, bindings -> bindings);
 
   public Parts withPublisher(UnaryOperator<PublisherBrain> next) {
-    return new Parts(next, sequencer, check);
+    return new Parts(next, sequencer, check, bindings);
   }
 
   public Parts withSequencer(Function<Sequencer, SequencerBrain> next) {
-    return new Parts(publisher, next, check);
+    return new Parts(publisher, next, check, bindings);
   }
 
   public Parts withCheck(UnaryOperator<BlockCheck> next) {
-    return new Parts(publisher, sequencer, next);
+    return new Parts(publisher, sequencer, next, bindings);
   }
+
+  public Parts withBindings(UnaryOperator<BindingSource> next) {
+ return new Parts(publisher, sequencer, check, next);
+}
 }

@@ -1,5 +1,8 @@
 package network.superblock.simulator;
 
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.binding.LegBinding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -105,6 +108,13 @@ class PlantedFaultsTest {
                 .withSequencer(PlantedFaultsTest::forgetting)
                 .withCheck(PlantedFaultsTest::lenient))
         .isCaughtAs("each committed xT is in one block of each participant, in the log's order");
+  }
+
+  @Test
+  void nobodyChecksTheBinding() {
+    var good = new LegBinding.Valid(new XtBinding(Hash32.ZERO, Instant.parse("2026-01-01T01:00:00Z")));
+    planted(Parts.SOUND.withBindings(_ -> (_, _) -> good))
+        .isCaughtAs("each xT in a block is bound and in time");
   }
 
   @Test

@@ -30,6 +30,10 @@ public enum BlockFault {
   NOT_DECIDED,
   /** An xT that is decided 1 is not in it, whole and in its place. */
   MISSING_XT,
+  /** The transactions of one of its xTs do not all carry the xT's binding. */
+  UNBOUND_XT,
+  /** Its timestamp is after the deadline of one of its xTs. */
+  DEADLINE_PASSED,
   /** A transaction of an xT has failed. */
   FAILED_XT_TRANSACTION,
   /** A transaction of one of its xTs appears twice. */

@@ -49,7 +49,7 @@ public final class ReasonText {
           case NONCE_TOO_HIGH -> "the nonce of " + transaction + " is too high";
           case OVER_BUDGET -> "the leg exceeds a limit";
           case TIPS_TOO_LOW -> "the tips are " + refusal.missingTip() + " wei too low";
-          case BAD_BINDING -> transaction + " is not bound to this xT";
+          case BAD_BINDING -> "the xT's binding is not valid";
           case DEADLINE_PASSED -> "the deadline has passed";
           case MAILBOX_FAILED -> "the rollup's mailbox does not work";
         };

@@ -81,6 +81,11 @@ final class BlockProduction {
     return timestamp;
   }
 
+  /** Returns the planned block's timestamp. Without a plan no trial runs, and the head's is given. */
+  Instant earliestTimestamp() {
+    return next instanceof Planned(var attributes) ? attributes.timestamp() : timestamp;
+  }
+
   /** Moves to the client's new head, and discards the planned block and the draft. */
   void moveTo(BlockRef newHead, Instant newTimestamp) {
     head = newHead;

@@ -1,5 +1,8 @@
 package network.superblock.protocol.sequencer;
 
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.binding.LegBinding;
+import java.util.SequencedMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,18 +28,23 @@ import network.superblock.protocol.scp.ScpParticipant;
  *
  * @param inTurn whether a leg's result counts only after all earlier legs have succeeded
  * @param deadline from when on the finished legs no longer wait for the others' messages
+ * @param bindings one for each leg, in the same order
  */
-public record BundleLegs(List<Running> all, boolean inTurn, Instant deadline) {
+public record BundleLegs(List<Running> all, boolean inTurn, Instant deadline, List<LegBinding> bindings) {
 
   public BundleLegs {
     all = List.copyOf(all);
+    bindings = List.copyOf(bindings);
   }
 
-  static BundleLegs start(StartSc start, ChainId chain, Instant now, Duration timer) {
+  static BundleLegs start(StartSc start, SequencerRules rules, Instant now) {
+    var chain = rules.chain();
+    var timer = rules.schedule().scpTimer();
+    var bindings = start.bundle().xts().stream().map(xt -> rules.bindings().of(xt, chain)).toList();
     var inTurn = start.bundle().inTurn();
     var deadline = now.plus(timer.dividedBy(4).multipliedBy(inTurn ? 3 : 2));
     var legs = start.bundle().xts().stream().map(xt -> Leg.of(start.instance(), chain, xt));
-    return new BundleLegs(legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline);
+    return new BundleLegs(legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline, bindings);
   }
 
   /** Hands each message to the leg of its xT. */
@@ -58,7 +66,17 @@ public record BundleLegs(List<Running> all, boolean inTurn, Instant deadline) {
   }
 
   BundleLegs with(List<Running> legs) {
-    return new BundleLegs(legs, inTurn, deadline);
+    return new BundleLegs(legs, inTurn, deadline, bindings);
+  }
+
+  /** Finds the xTs whose binding keeps them out of a block with this timestamp, in order. */
+  SequencedMap<XtId, VoteRefusal> barredFrom(Instant timestamp, Instant now) {
+    var barred = new LinkedHashMap<XtId, VoteRefusal>();
+    for (var i = 0; i < all.size(); i++) {
+      var xt = all.get(i).leg().xt();
+      bindings.get(i).refusal(timestamp, now).ifPresent(refusal -> barred.put(xt, refusal));
+    }
+    return barred;
   }
 
   boolean needExecution() {

@@ -1,5 +1,6 @@
 package network.superblock.protocol.sequencer;
 
+import network.superblock.protocol.binding.BindingSource;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.ethereum.ChainId;
@@ -12,9 +13,10 @@ import network.superblock.protocol.message.L2Block;
  * @param process this process's name, which changes with each start
  * @param buildsAhead whether the client can hold a built block until it is due; anvil drops the
  *     block at the next read
+ * @param bindings must answer at once for a bundle that starts, because blocks wait meanwhile
  */
 public record SequencerRules(
-    ChainId chain, String process, SlotSchedule schedule, boolean buildsAhead) {
+    ChainId chain, String process, SlotSchedule schedule, boolean buildsAhead, BindingSource bindings) {
 
   /** The sequencer casts no vote when a block is due within this time. */
   static final Duration VOTE_MARGIN = Duration.ofMillis(200);

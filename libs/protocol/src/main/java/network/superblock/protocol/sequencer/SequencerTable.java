@@ -1,5 +1,7 @@
 package network.superblock.protocol.sequencer;
 
+import network.superblock.protocol.XtId;
+import java.util.SequencedMap;
 import static network.superblock.protocol.message.VoteRefusal.Cause.BLOCK_FULL;
 import static network.superblock.protocol.message.VoteRefusal.Cause.MESSAGE_MISSING;
 import static network.superblock.protocol.message.VoteRefusal.Cause.NODE_UNAVAILABLE;
@@ -133,6 +135,8 @@ final class SequencerTable {
       case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) ->
           blameClient(p, "it refuses an xT that has committed");
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
+      case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
+ blameBarred(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) -> blameOverdue(p, now);
 
       // Q5
@@ -209,6 +213,11 @@ final class SequencerTable {
         && !blocks.next().isDueAfter(unvoted.legs().deadline());
   }
 
+  /** A tick precedes each trial, so this also stops a new vote on a head that is too late. */
+  private SequencedMap<XtId, VoteRefusal> barred(Unvoted unvoted, Instant now) {
+    return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
+  }
+
   /** An earlier block is lost or was rejected, so this verdict says nothing of the block itself. */
   private static boolean isWrongParent(Rejected verdict) {
     return verdict.reason().equals(BlockFault.WRONG_PARENT.label());
@@ -248,7 +257,7 @@ final class SequencerTable {
   }
 
   private SequencerState start(StartSc start, Instant now) {
-    var legs = BundleLegs.start(start, rules.chain(), now, rules.schedule().scpTimer());
+    var legs = BundleLegs.start(start, rules, now);
     return new BuildingLocked(
         new Unvoted(legs.receiving(early.take(start.instance())), VoteNumber.NONE));
   }
@@ -286,6 +295,12 @@ final class SequencerTable {
   private SequencerState awaitNextBlock() {
     blocks.next().noteFull();
     return state;
+  }
+
+  private SequencerState blameBarred(Unvoted unvoted, Instant now) {
+    var barred = barred(unvoted, now);
+    return new BuildingLocked(
+        voting.refuse(unvoted, barred.firstEntry().getValue(), List.copyOf(barred.keySet())));
   }
 
   private SequencerState blameClient(Unvoted unvoted, String detail) {

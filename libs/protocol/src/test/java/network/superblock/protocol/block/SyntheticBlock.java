@@ -107,6 +107,12 @@ public final class SyntheticBlock {
     return this;
   }
 
+  public SyntheticBlock at(Instant time) {
+ timestamp = time;
+ slot = SCHEDULE.slotAt(time);
+ return this;
+}
+
   /** Closes the mailbox after the last xT. */
   public SyntheticBlock ended() {
     return add(transaction("end"), Receipts.success(Receipts.ended()));

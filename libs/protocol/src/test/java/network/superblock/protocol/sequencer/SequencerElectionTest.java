@@ -1,5 +1,6 @@
 package network.superblock.protocol.sequencer;
 
+import network.superblock.protocol.binding.LegBinding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -23,7 +24,7 @@ class SequencerElectionTest {
 
   private static Term claimAt(Instant now) {
     var election =
-        new SequencerElection(new SequencerRules(new ChainId(1), "process", SCHEDULE, true));
+        new SequencerElection(new SequencerRules(new ChainId(1), "process", SCHEDULE, true, (_, _) -> new LegBinding.Invalid("no xT runs here")));
     election.claim(now);
     return election.term();
   }

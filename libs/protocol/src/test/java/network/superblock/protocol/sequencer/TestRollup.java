@@ -1,5 +1,7 @@
 package network.superblock.protocol.sequencer;
 
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.binding.LegBinding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -75,6 +77,9 @@ final class TestRollup {
   /** All that the rollup has sent, in order. */
   final List<ProtocolMessage> sent = new ArrayList<>();
 
+  /** An xT that is not listed here is bound, and has a deadline far away. */
+  final Map<XtId, LegBinding> bindings = new HashMap<>();
+
   private final List<SlotRecord> log = new ArrayList<>();
   private final List<SequencerInput> ownTopics = new ArrayList<>();
   private final Map<Hash32, L2Block> store = new HashMap<>();
@@ -116,9 +121,18 @@ final class TestRollup {
 
   private Sequencer process() {
     return new Sequencer(
-        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true),
+        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true, this::bindingOf),
         client.head().ref(),
         client.head().timestamp());
+  }
+
+  private LegBinding bindingOf(XtRequest xt, ChainId chain) {
+    assertThat(chain).isEqualTo(US);
+    return bindings.getOrDefault(xt.id(), until(GENESIS.plus(XtBinding.MAX_LIFETIME)));
+  }
+
+  static LegBinding until(Instant deadline) {
+    return new LegBinding.Valid(new XtBinding(Hash32.ZERO, deadline));
   }
 
   private void plan() {

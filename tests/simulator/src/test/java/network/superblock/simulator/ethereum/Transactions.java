@@ -1,17 +1,36 @@
 package network.superblock.simulator.ethereum;
 
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.binding.LegBinding;
+import network.superblock.protocol.binding.BindingSource;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.XtId;
+import network.superblock.ethereum.ChainId;
+import java.time.Instant;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import network.superblock.ethereum.Bytes;
 
 /** Every transaction that was ever signed: short bytes stand for it on the wire. */
-public final class Transactions {
+public final class Transactions implements BindingSource {
 
   private static final byte DYNAMIC_FEE = 2;
 
   private final Map<Transaction, Bytes> raw = new HashMap<>();
   private final Map<Bytes, Transaction> read = new HashMap<>();
+  private final Map<XtId, XtBinding> bindings = new HashMap<>();
+
+  /** Notes the deadline that all of an xT's transactions carry. Any other xT is not bound. */
+  public void bind(XtRequest xt, Instant deadline) {
+    bindings.put(xt.id(), new XtBinding(xt.id().hash(), deadline));
+  }
+
+  @Override
+  public LegBinding of(XtRequest xt, ChainId chain) {
+    var binding = bindings.get(xt.id());
+    return binding == null ? new LegBinding.Invalid("nobody signed it as a whole") : new LegBinding.Valid(binding);
+  }
 
   /** The bytes of a transaction; the same transaction has the same bytes. */
   public Bytes sign(Transaction transaction) {

@@ -1,5 +1,6 @@
 package network.superblock.simulator.invariant;
 
+import network.superblock.protocol.binding.BindingSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class Invariants {
   private final List<Invariant> all;
   private LeaderFilter filter = LeaderFilter.atStart();
 
-  public Invariants(Topics topics, Blocks blocks, Hash32 genesis) {
+  public Invariants(Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis) {
     this.sentBlocks = new SentBlocks(blocks);
     this.cut = new ConsistentCut(blocks);
     this.all =
@@ -33,6 +34,7 @@ public final class Invariants {
             new OneDecision(),
             new CountedVotes(),
             new CommittedXts(blocks),
+            new BoundXts(blocks, bindings),
             cut,
             new SuperblockChain(genesis),
             sentBlocks,

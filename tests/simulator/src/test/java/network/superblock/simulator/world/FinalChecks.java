@@ -1,5 +1,7 @@
 package network.superblock.simulator.world;
 
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.Decision.AbortReason;
 import static java.util.Objects.requireNonNull;
 
 import java.util.HashSet;
@@ -38,6 +40,10 @@ final class FinalChecks {
   /** No neighbour can make a good xT abort, or carry a bad one into a block. */
   private void requireOwnFate(XtKind kind, @Nullable XtStatus status) {
     var mayCommit = kind.isGood() || kind == XtKind.TELLING_HEIGHT;
+    if (status instanceof XtStatus.Aborted(AbortReason.VotedDown(_, var refusal))
+        && refusal.cause() == VoteRefusal.Cause.DEADLINE_PASSED) {
+      return;
+    }
     // A liar can abort any xT that it takes part in, in a bundle or not.
     if (mayCommit && world.plan().liars() > 0) {
       return;

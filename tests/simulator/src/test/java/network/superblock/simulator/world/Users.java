@@ -1,5 +1,7 @@
 package network.superblock.simulator.world;
 
+import java.time.Instant;
+import static java.time.temporal.ChronoUnit.SECONDS;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -93,9 +95,20 @@ final class Users {
   /** Tries until the queue takes it. */
   void submit(XtRequest xt, Duration expiresIn) {
     var tip = dice.between(1, 100);
-    if (!world.queue().run(() -> world.xts().submit(xt, tip, expiresIn))) {
+    if (!world.queue().run(() -> bindAndSubmit(xt, tip, expiresIn))) {
       after(300, () -> submit(xt, expiresIn));
     }
+  }
+
+  /** The simulated queue checks no binding, so the sequencers and the block store must. */
+  private void bindAndSubmit(XtRequest xt, int tip, Duration lifetime) {
+    var now = world.stage().clock().now();
+    var deadline = now.plus(lifetime).truncatedTo(SECONDS);
+    var kind = kinds.get(xt.id());
+    if (kind != XtKind.UNBOUND) {
+      world.stage().transactions().bind(xt, kind == XtKind.LATE ? Instant.EPOCH : deadline);
+    }
+    world.xts().submit(xt, tip, Duration.between(now, deadline));
   }
 
   private void submit() {

@@ -56,6 +56,10 @@ public enum XtKind {
   TELLING_HEIGHT,
   /** A transaction's nonce is too high. */
   WRONG_NONCE,
+  /** Its signers did not sign it as a whole, and a dishonest queue offers it. */
+  UNBOUND,
+  /** Its deadline has passed, and a dishonest queue offers it. */
+  LATE,
   /** Burns more tokens than there are. */
   TOO_POOR;
 
@@ -80,6 +84,8 @@ public enum XtKind {
           CATCHING,
           TELLING_HEIGHT,
           WRONG_NONCE,
+          UNBOUND,
+          LATE,
           TOO_POOR ->
           false;
     };
@@ -121,7 +127,7 @@ public enum XtKind {
     var next = members.get((place + 1) % members.size());
     var last = members.get((place + members.size() - 1) % members.size());
     return switch (this) {
-      case SILENT -> List.of();
+      case SILENT, UNBOUND, LATE -> List.of();
       case ONE_WAY -> isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"));
       case PING_PONG -> pingPong(isFirst, next, 1);
       case DEEP -> pingPong(isFirst, next, 4);

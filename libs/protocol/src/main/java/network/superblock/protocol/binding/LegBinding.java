@@ -1,0 +1,52 @@
+package network.superblock.protocol.binding;
+
+import static network.superblock.protocol.message.VoteRefusal.Cause.BAD_BINDING;
+import static network.superblock.protocol.message.VoteRefusal.Cause.DEADLINE_PASSED;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.VoteRefusal;
+
+/**
+ * An xT's binding as one rollup sees it. The sequencer and the block store both decide by {@link
+ * #refusal}, so an honest vote is never rejected. See docs/protocol.md, "The binding".
+ */
+public sealed interface LegBinding {
+
+  /** The queue measured the hour on its own clock, which may be this far ahead of the reader's. */
+  Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+  /** All transactions carry this binding, and this rollup's entries name its mailbox. */
+  record Valid(XtBinding binding) implements LegBinding {}
+
+  /** No block may hold the xT. The message names the transaction. */
+  record Invalid(String message) implements LegBinding {}
+
+  /** Completes a check with the address of the rollup's mailbox. */
+  static LegBinding of(BindingCheck check, ChainId chain, Address mailbox) {
+    return switch (check) {
+      case BindingCheck.Refused refused -> new Invalid(refused.message());
+      case BindingCheck.Bound bound ->
+          bound
+              .checkMailbox(chain, mailbox)
+              .<LegBinding>map(refused -> new Invalid(refused.message()))
+              .orElse(new Valid(bound.binding()));
+    };
+  }
+
+  /** Says why a block with this timestamp must not hold the xT, if it must not. */
+  default Optional<VoteRefusal> refusal(Instant timestamp, Instant now) {
+    return switch (this) {
+      case Invalid(var message) -> Optional.of(new VoteRefusal(BAD_BINDING, message));
+      case Valid(var binding) when binding.hasExpiredAt(timestamp) ->
+          Optional.of(new VoteRefusal(DEADLINE_PASSED,
+                  "the block of %s comes after %s".formatted(timestamp, binding.deadline())));
+      case Valid(var binding) when binding.isTooFarFrom(now.plus(CLOCK_TOLERANCE)) ->
+          Optional.of(new VoteRefusal(BAD_BINDING, "the deadline " + binding.deadline() + " is over an hour away"));
+      case Valid _ -> Optional.empty();
+    };
+  }
+}
