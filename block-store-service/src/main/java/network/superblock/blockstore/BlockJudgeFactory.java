@@ -1,20 +1,20 @@
 package network.superblock.blockstore;
 
-import network.superblock.service.binding.BindingCache;
-import network.superblock.protocol.block.BoundXtsCheck;
-import network.superblock.protocol.NetworkId;
 import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockJudge;
 import network.superblock.protocol.block.BlockValidation;
 import network.superblock.protocol.block.BlockValidity;
+import network.superblock.protocol.block.BoundXtsCheck;
 import network.superblock.protocol.block.ChainRules;
 import network.superblock.protocol.block.ExpectedBlock;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.service.binding.BindingCache;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.stereotype.Component;
 
@@ -51,7 +51,8 @@ final class BlockJudgeFactory {
 
   private BlockValidity check(ExpectedBlock expected, L2Block block) {
     var mailbox = mailboxOf(expected.chain());
-    var validation = new BoundXtsCheck(new BlockValidation(mailbox, schedule), bindings.forMailbox(mailbox));
+    var validation =
+        new BoundXtsCheck(new BlockValidation(mailbox, schedule), bindings.forMailbox(mailbox));
     return metrics.timed(() -> validation.check(expected, block));
   }
 

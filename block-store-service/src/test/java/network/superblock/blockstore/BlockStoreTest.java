@@ -1,7 +1,5 @@
 package network.superblock.blockstore;
 
-import network.superblock.protocol.message.XtRequest;
-import network.superblock.ethereum.Address;
 import static network.superblock.blockstore.TestStore.A;
 import static network.superblock.blockstore.TestStore.B;
 import static network.superblock.blockstore.TestStore.PARTNER;
@@ -13,6 +11,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Sender;
@@ -28,6 +27,7 @@ import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.kafka.Impostor;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,9 +124,11 @@ class BlockStoreTest {
     var tooFar = store.network.clock().instant().plus(Duration.ofHours(2));
 
     assertCandidateRefused(new XtRequest(List.of(whole.getFirst(), other.getLast())), "unbound_xt");
-    assertCandidateRefused(TestRollup.builder("x", elsewhere, partner, timestamp).sign(), "unbound_xt");
+    assertCandidateRefused(
+        TestRollup.builder("x", elsewhere, partner, timestamp).sign(), "unbound_xt");
     assertCandidateRefused(TestRollup.builder("x", a, partner, tooFar).sign(), "unbound_xt");
-    assertCandidateRefused(TestRollup.builder("x", a, partner, timestamp.minusSeconds(1)).sign(), "deadline_passed");
+    assertCandidateRefused(
+        TestRollup.builder("x", a, partner, timestamp.minusSeconds(1)).sign(), "deadline_passed");
   }
 
   private void assertCandidateRefused(XtRequest xt, String reason) {

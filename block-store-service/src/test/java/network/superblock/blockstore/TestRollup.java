@@ -1,23 +1,24 @@
 package network.superblock.blockstore;
 
-import network.superblock.testkit.TestNetwork;
-import network.superblock.ethereum.transaction.Wei;
-import network.superblock.ethereum.transaction.Transaction;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.protocol.binding.XtBuilder;
-import network.superblock.protocol.binding.XtBinding;
-import java.time.Instant;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Instant;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Vectors;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.TestNetwork;
 
 /** A rollup whose sequencer makes valid blocks, one on the other. */
 final class TestRollup {
@@ -87,6 +88,8 @@ final class TestRollup {
     var key = SigningKey.fromHex("46".repeat(32));
     var data = Bytes.of(name.getBytes(UTF_8));
     var call = Transaction.call(0, 100_000, Wei.of(2), Wei.of(1), key.address(), data);
-    return new XtBuilder(TestNetwork.ID, one.mailbox, deadline).add(one.chain, key, call).add(other.chain, key, call);
+    return new XtBuilder(TestNetwork.ID, one.mailbox, deadline)
+        .add(one.chain, key, call)
+        .add(other.chain, key, call);
   }
 }

@@ -1,6 +1,5 @@
 package network.superblock.blockstore;
 
-import network.superblock.protocol.binding.XtBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 import static org.awaitility.Awaitility.await;
@@ -39,6 +38,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxRoots;
@@ -49,8 +49,6 @@ import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.message.TransactionRequest;
-import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
@@ -173,8 +171,11 @@ class VerifyingClientTest {
       ExecutionClient client, TestStore store) {
     var verdicts = store.verdicts;
     var call = unsigned(2, Optional.of(KEY.address()), Bytes.EMPTY);
-    var xt = new XtBuilder(TestNetwork.ID, MAILBOX, client.head().timestamp().plusSeconds(600))
-            .add(CHAIN, KEY, call).add(SyntheticBlock.PEER, KEY, call).sign();
+    var xt =
+        new XtBuilder(TestNetwork.ID, MAILBOX, client.head().timestamp().plusSeconds(600))
+            .add(CHAIN, KEY, call)
+            .add(SyntheticBlock.PEER, KEY, call)
+            .sign();
     var leg = xt.transactionsOn(CHAIN).getFirst();
     var begin = MailboxContract.begin(client.head().number().next(), xt.id(), List.of());
     var top =
@@ -215,16 +216,16 @@ class VerifyingClientTest {
   }
 
   private static Transaction unsigned(long nonce, Optional<Address> to, Bytes data) {
-    return         new Transaction(
-            Transaction.Type.DYNAMIC_FEE,
-            nonce,
-            5_000_000,
-            Wei.of(5_000_000_000L),
-            Wei.of(1_000_000),
-            to,
-            Wei.ZERO,
-            data,
-            List.of());
+    return new Transaction(
+        Transaction.Type.DYNAMIC_FEE,
+        nonce,
+        5_000_000,
+        Wei.of(5_000_000_000L),
+        Wei.of(1_000_000),
+        to,
+        Wei.ZERO,
+        data,
+        List.of());
   }
 
   private Map<String, String> settings() {

@@ -1,7 +1,5 @@
 package network.superblock.sequencer;
 
-import network.superblock.service.binding.BindingCache;
-import network.superblock.protocol.NetworkId;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,11 +12,13 @@ import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Sender;
+import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.ExecutionClientHealthCheck;
+import network.superblock.service.binding.BindingCache;
 import network.superblock.service.kafka.TopicClients;
 import network.superblock.service.kafka.TopicWriter;
 import network.superblock.service.lifecycle.DependencyMonitor;
@@ -90,7 +90,12 @@ class SequencerServiceConfiguration {
   }
 
   @Bean
-  SequencerRules sequencerRules(ChainId chain, SlotSchedule schedule, ExecutionClient client, NetworkId network, SequencerProperties sequencer) {
+  SequencerRules sequencerRules(
+      ChainId chain,
+      SlotSchedule schedule,
+      ExecutionClient client,
+      NetworkId network,
+      SequencerProperties sequencer) {
     var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
     return new SequencerRules(
         chain, UUID.randomUUID().toString(), schedule, client instanceof GethClient, bindings);

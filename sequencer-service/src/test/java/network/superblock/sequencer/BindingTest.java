@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
-import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.transaction.Authorization;
@@ -49,16 +48,23 @@ class BindingTest {
     }
   }
 
-  private static void play(ScriptedPublisher publisher, TestRollup rollup, RunningSequencer sequencer, Runnable nextBlock) {
+  private static void play(
+      ScriptedPublisher publisher,
+      TestRollup rollup,
+      RunningSequencer sequencer,
+      Runnable nextBlock) {
     publisher.open(rollup);
     sequencer.awaitInStep();
     var delegation = delegation(rollup);
-    var xt = rollup.newXt().add(rollup.chain(), ALICE, delegation).add(PEER, BOB, delegation).sign();
+    var xt =
+        rollup.newXt().add(rollup.chain(), ALICE, delegation).add(PEER, BOB, delegation).sign();
     var other = PingPongXts.next(rollup);
 
-    var cheat = new XtRequest(List.of(xt.transactions().getFirst(), other.transactions().getLast()));
+    var cheat =
+        new XtRequest(List.of(xt.transactions().getFirst(), other.transactions().getLast()));
     var instance = publisher.start(cheat);
-    var refusal = ((Vote.Ballot.Abort) publisher.vote(instance, VoteNumber.NONE.next()).ballot()).refusal();
+    var refusal =
+        ((Vote.Ballot.Abort) publisher.vote(instance, VoteNumber.NONE.next()).ballot()).refusal();
     assertThat(refusal.cause()).isEqualTo(VoteRefusal.Cause.BAD_BINDING);
     publisher.abort(cheat, instance);
 
@@ -79,13 +85,23 @@ class BindingTest {
     nextBlock.run();
     publisher.blockWith(rollup, vote.instance());
     var code = sequencer.call("eth_getCode", ALICE.address().toString(), "latest");
-    assertThat(code.path("result").asString()).isEqualTo("0xef0100" + rollup.pingPong().bytes().toHex());
+    assertThat(code.path("result").asString())
+        .isEqualTo("0xef0100" + rollup.pingPong().bytes().toHex());
   }
 
   /** Returns Alice's first transaction, which gives her account a contract's code (EIP-7702). */
   private static Transaction delegation(TestRollup rollup) {
     var plain = rollup.leg(ALICE, BOB.address(), Bytes.EMPTY).body();
-    return new Transaction(Transaction.Type.SET_CODE, plain.nonce(), plain.gasLimit(), plain.feeCap(), plain.tipCap(), plain.recipient(), Wei.ZERO, Bytes.EMPTY, List.of(),
+    return new Transaction(
+        Transaction.Type.SET_CODE,
+        plain.nonce(),
+        plain.gasLimit(),
+        plain.feeCap(),
+        plain.tipCap(),
+        plain.recipient(),
+        Wei.ZERO,
+        Bytes.EMPTY,
+        List.of(),
         List.of(Authorization.sign(rollup.chain(), rollup.pingPong(), plain.nonce() + 1, ALICE)));
   }
 }

@@ -1,20 +1,18 @@
 package network.superblock.sequencer;
 
-import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
-import network.superblock.ethereum.transaction.TransactionDecoder;
-import network.superblock.ethereum.transaction.Wei;
-import network.superblock.ethereum.transaction.Transaction;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
-import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 
 /** xTs of one real rollup with a peer that has no sequencer: a test says what it would say. */
@@ -34,8 +32,13 @@ final class PingPongXts {
     var ping = PingPongContract.ping(PEER, rollup.pingPong(), session, HELLO).input();
     var leg = rollup.leg(TestRollup.ALICE, rollup.pingPong(), ping).body();
     // Nobody runs the peer's transaction, so its data can hold the session.
-    var there = Transaction.call(0, 100_000, Wei.ZERO, Wei.ZERO, rollup.pingPong(), session.bytes());
-    return rollup.newXt().add(rollup.chain(), TestRollup.ALICE, leg).add(PEER, TestRollup.ALICE, there).sign();
+    var there =
+        Transaction.call(0, 100_000, Wei.ZERO, Wei.ZERO, rollup.pingPong(), session.bytes());
+    return rollup
+        .newXt()
+        .add(rollup.chain(), TestRollup.ALICE, leg)
+        .add(PEER, TestRollup.ALICE, there)
+        .sign();
   }
 
   /** What the peer answers. */

@@ -1,6 +1,5 @@
 package network.superblock.sequencer;
 
-import network.superblock.ethereum.hash.Keccak256;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;

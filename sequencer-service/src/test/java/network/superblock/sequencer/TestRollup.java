@@ -1,7 +1,5 @@
 package network.superblock.sequencer;
 
-import network.superblock.testkit.TestNetwork;
-import network.superblock.protocol.binding.XtBuilder;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.awaitility.Awaitility.await;
@@ -41,10 +39,12 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.service.clock.WallClock;
+import network.superblock.testkit.TestNetwork;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 

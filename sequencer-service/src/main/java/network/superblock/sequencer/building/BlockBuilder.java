@@ -1,7 +1,5 @@
 package network.superblock.sequencer.building;
 
-import network.superblock.ethereum.transaction.TransactionDecoder;
-import network.superblock.protocol.binding.XtBinding;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +20,10 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
@@ -120,7 +120,10 @@ public final class BlockBuilder {
               client.build(
                   attributes,
                   top,
-                  each -> !withheld.contains(each.raw()) && !isBound(each.raw()) && !coordinator.hasSigned(each));
+                  each ->
+                      !withheld.contains(each.raw())
+                          && !isBound(each.raw())
+                          && !coordinator.hasSigned(each));
         };
     return switch (built) {
       case BuildResult.OtherHead _ -> head();

@@ -1,7 +1,5 @@
 package network.superblock.sequencer.kafka;
 
-import network.superblock.protocol.sequencer.SequencerRules;
-import network.superblock.protocol.binding.BindingSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,6 +13,7 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.messages.log.SlotLogPosition;
+import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
@@ -25,6 +24,7 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.sequencer.OwnTopic;
 import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.sequencer.BlockPreconfirmer;
 import network.superblock.service.inbox.Inbox;
 import network.superblock.service.inbox.InboxStoppedException;
@@ -145,7 +145,9 @@ public final class SequencerInputReader implements AutoCloseable {
           }
         }
         // Recover the signatures here, where no block waits for it. Old bundles never run again.
-        if (isCaughtUp && entry.record() instanceof SlotRecord.StartSc start && start.bundle().concerns(chain)) {
+        if (isCaughtUp
+            && entry.record() instanceof SlotRecord.StartSc start
+            && start.bundle().concerns(chain)) {
           for (var xt : start.bundle().xts()) {
             var _ = bindings.of(xt, chain);
           }
@@ -157,8 +159,8 @@ public final class SequencerInputReader implements AutoCloseable {
 
     @Override
     public void caughtUp() {
- isCaughtUp = true;
-}
+      isCaughtUp = true;
+    }
   }
 
   private void receive(List<ReceivedRecord> records, Instant oldest) throws InterruptedException {

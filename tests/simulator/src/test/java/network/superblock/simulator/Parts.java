@@ -1,8 +1,8 @@
 package network.superblock.simulator;
 
-import network.superblock.protocol.binding.BindingSource;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.simulator.publisher.PublisherBrain;
@@ -19,10 +19,12 @@ import network.superblock.simulator.sequencer.SequencerBrain;
 public record Parts(
     UnaryOperator<PublisherBrain> publisher,
     Function<Sequencer, SequencerBrain> sequencer,
-    UnaryOperator<BlockCheck> check, UnaryOperator<BindingSource> bindings) {
+    UnaryOperator<BlockCheck> check,
+    UnaryOperator<BindingSource> bindings) {
 
   /** Everything as it ships. */
-  public static final Parts SOUND = new Parts(brain -> brain, SequencerBrain::of, check -> check, bindings -> bindings);
+  public static final Parts SOUND =
+      new Parts(brain -> brain, SequencerBrain::of, check -> check, bindings -> bindings);
 
   public Parts withPublisher(UnaryOperator<PublisherBrain> next) {
     return new Parts(next, sequencer, check, bindings);
@@ -37,6 +39,6 @@ public record Parts(
   }
 
   public Parts withBindings(UnaryOperator<BindingSource> next) {
- return new Parts(publisher, sequencer, check, next);
-}
+    return new Parts(publisher, sequencer, check, next);
+  }
 }

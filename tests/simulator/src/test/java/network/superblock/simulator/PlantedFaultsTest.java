@@ -1,8 +1,5 @@
 package network.superblock.simulator;
 
-import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.binding.XtBinding;
-import network.superblock.protocol.binding.LegBinding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -18,8 +15,11 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.LegBinding;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.block.BlockValidity.Invalid;
 import network.superblock.protocol.block.BlockValidity.Valid;
@@ -112,7 +112,8 @@ class PlantedFaultsTest {
 
   @Test
   void nobodyChecksTheBinding() {
-    var good = new LegBinding.Valid(new XtBinding(Hash32.ZERO, Instant.parse("2026-01-01T01:00:00Z")));
+    var good =
+        new LegBinding.Valid(new XtBinding(Hash32.ZERO, Instant.parse("2026-01-01T01:00:00Z")));
     planted(Parts.SOUND.withBindings(_ -> (_, _) -> good))
         .isCaughtAs("each xT in a block is bound and in time");
   }

@@ -5,8 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.binding.WithdrawalSignature;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -62,6 +65,26 @@ final class XtCommand {
       }
       TimeUnit.MILLISECONDS.sleep(300);
     }
+  }
+
+  @Command(name = "withdraw", description = "Withdraws an xT with the key of one of its signers.")
+  void withdraw(
+      @Parameters(paramLabel = "<xT id>", description = "0x and 64 hex digits") String xt,
+      @Option(
+              names = "--key-file",
+              required = true,
+              paramLabel = "<file>",
+              description = "the signer's key")
+          Path keyFile,
+      @Mixin NetworkOption network,
+      @Mixin Output output)
+      throws IOException {
+    var key = KeyFiles.read(keyFile);
+    var report = network.queue().get(PATH + "/" + xt);
+    var binding = Hash32.fromHex(report.required("bindingHash").asString());
+    var signature = WithdrawalSignature.sign(binding, key).bytes().toString();
+    var body = JsonMapper.shared().createObjectNode().put("signature", signature);
+    output.print(network.queue().post(PATH + "/" + xt + "/withdrawal", body));
   }
 
   @Command(name = "list", description = "Lists the newest xTs.")

@@ -14,6 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.embedded.Port;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.binding.WithdrawalSignature;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,6 +122,23 @@ class ServicesTest {
     assertThat(posted.get("/api/v1/xts")).isEqualTo("{\"transactions\":[]}");
     var watched = Terminal.run("xt", "watch", XT, "--url", url());
     assertThat(watched.lines()).containsExactly("status QUEUED", "status STARTED  slot 2");
+  }
+
+  @Test
+  void withdrawsWithASignersKey() throws IOException {
+    var key = SigningKey.fromHex("46".repeat(32));
+    var file = Files.writeString(directory.resolve("key"), key.exportHex());
+    var binding = Hash32.fromHex("b1".repeat(32));
+    var path = "/api/v1/xts/" + XT;
+    answers.put(path, "{\"bindingHash\":\"" + binding + "\"}");
+    answers.put(path + "/withdrawal", "{\"status\":\"WITHDRAWN\"}");
+
+    var withdrawn =
+        Terminal.run("xt", "withdraw", XT, "--key-file", file.toString(), "--url", url());
+
+    assertThat(withdrawn.out()).contains("WITHDRAWN");
+    assertThat(posted.get(path + "/withdrawal"))
+        .contains(WithdrawalSignature.sign(binding, key).bytes().toString());
   }
 
   @Test

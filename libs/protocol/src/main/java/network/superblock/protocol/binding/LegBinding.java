@@ -42,10 +42,14 @@ public sealed interface LegBinding {
     return switch (this) {
       case Invalid(var message) -> Optional.of(new VoteRefusal(BAD_BINDING, message));
       case Valid(var binding) when binding.hasExpiredAt(timestamp) ->
-          Optional.of(new VoteRefusal(DEADLINE_PASSED,
+          Optional.of(
+              new VoteRefusal(
+                  DEADLINE_PASSED,
                   "the block of %s comes after %s".formatted(timestamp, binding.deadline())));
       case Valid(var binding) when binding.isTooFarFrom(now.plus(CLOCK_TOLERANCE)) ->
-          Optional.of(new VoteRefusal(BAD_BINDING, "the deadline " + binding.deadline() + " is over an hour away"));
+          Optional.of(
+              new VoteRefusal(
+                  BAD_BINDING, "the deadline " + binding.deadline() + " is over an hour away"));
       case Valid _ -> Optional.empty();
     };
   }

@@ -18,7 +18,8 @@ public record BoundXtsCheck(BlockCheck first, BindingSource bindings) implements
       return validity;
     }
     for (var xt : expected.xts()) {
-      var refusal = bindings.of(xt, expected.chain()).refusal(valid.head().timestamp(), expected.latest());
+      var refusal =
+          bindings.of(xt, expected.chain()).refusal(valid.head().timestamp(), expected.latest());
       if (refusal.isPresent()) {
         var isLate = refusal.get().cause() == VoteRefusal.Cause.DEADLINE_PASSED;
         return new BlockValidity.Invalid(

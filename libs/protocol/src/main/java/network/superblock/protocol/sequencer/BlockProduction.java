@@ -81,7 +81,9 @@ final class BlockProduction {
     return timestamp;
   }
 
-  /** Returns the planned block's timestamp. Without a plan no trial runs, and the head's is given. */
+  /**
+   * Returns the planned block's timestamp. Without a plan no trial runs, and the head's is given.
+   */
   Instant earliestTimestamp() {
     return next instanceof Planned(var attributes) ? attributes.timestamp() : timestamp;
   }

@@ -1,20 +1,18 @@
 package network.superblock.protocol.sequencer;
 
-import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.binding.LegBinding;
-import java.util.SequencedMap;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.ethereum.ChainId;
+import java.util.SequencedMap;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.LegBinding;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.message.CircMessage;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
 import network.superblock.protocol.scp.ParticipantState.Executed;
@@ -30,7 +28,8 @@ import network.superblock.protocol.scp.ScpParticipant;
  * @param deadline from when on the finished legs no longer wait for the others' messages
  * @param bindings one for each leg, in the same order
  */
-public record BundleLegs(List<Running> all, boolean inTurn, Instant deadline, List<LegBinding> bindings) {
+public record BundleLegs(
+    List<Running> all, boolean inTurn, Instant deadline, List<LegBinding> bindings) {
 
   public BundleLegs {
     all = List.copyOf(all);
@@ -44,7 +43,8 @@ public record BundleLegs(List<Running> all, boolean inTurn, Instant deadline, Li
     var inTurn = start.bundle().inTurn();
     var deadline = now.plus(timer.dividedBy(4).multipliedBy(inTurn ? 3 : 2));
     var legs = start.bundle().xts().stream().map(xt -> Leg.of(start.instance(), chain, xt));
-    return new BundleLegs(legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline, bindings);
+    return new BundleLegs(
+        legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline, bindings);
   }
 
   /** Hands each message to the leg of its xT. */

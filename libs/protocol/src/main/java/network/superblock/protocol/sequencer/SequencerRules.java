@@ -1,10 +1,10 @@
 package network.superblock.protocol.sequencer;
 
-import network.superblock.protocol.binding.BindingSource;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.message.L2Block;
 
 /**
@@ -16,7 +16,11 @@ import network.superblock.protocol.message.L2Block;
  * @param bindings must answer at once for a bundle that starts, because blocks wait meanwhile
  */
 public record SequencerRules(
-    ChainId chain, String process, SlotSchedule schedule, boolean buildsAhead, BindingSource bindings) {
+    ChainId chain,
+    String process,
+    SlotSchedule schedule,
+    boolean buildsAhead,
+    BindingSource bindings) {
 
   /** The sequencer casts no vote when a block is due within this time. */
   static final Duration VOTE_MARGIN = Duration.ofMillis(200);

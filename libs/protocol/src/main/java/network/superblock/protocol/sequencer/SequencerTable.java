@@ -1,7 +1,5 @@
 package network.superblock.protocol.sequencer;
 
-import network.superblock.protocol.XtId;
-import java.util.SequencedMap;
 import static network.superblock.protocol.message.VoteRefusal.Cause.BLOCK_FULL;
 import static network.superblock.protocol.message.VoteRefusal.Cause.MESSAGE_MISSING;
 import static network.superblock.protocol.message.VoteRefusal.Cause.NODE_UNAVAILABLE;
@@ -10,11 +8,13 @@ import static network.superblock.protocol.message.VoteRefusal.Cause.RECOVERING;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
@@ -136,7 +136,7 @@ final class SequencerTable {
           blameClient(p, "it refuses an xT that has committed");
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
- blameBarred(p, now);
+          blameBarred(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) -> blameOverdue(p, now);
 
       // Q5

@@ -108,10 +108,10 @@ public final class SyntheticBlock {
   }
 
   public SyntheticBlock at(Instant time) {
- timestamp = time;
- slot = SCHEDULE.slotAt(time);
- return this;
-}
+    timestamp = time;
+    slot = SCHEDULE.slotAt(time);
+    return this;
+  }
 
   /** Closes the mailbox after the last xT. */
   public SyntheticBlock ended() {

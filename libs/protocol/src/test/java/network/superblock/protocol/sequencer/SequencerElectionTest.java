@@ -1,6 +1,5 @@
 package network.superblock.protocol.sequencer;
 
-import network.superblock.protocol.binding.LegBinding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.time.Instant;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
+import network.superblock.protocol.binding.LegBinding;
 import org.junit.jupiter.api.Test;
 
 class SequencerElectionTest {
@@ -24,7 +24,13 @@ class SequencerElectionTest {
 
   private static Term claimAt(Instant now) {
     var election =
-        new SequencerElection(new SequencerRules(new ChainId(1), "process", SCHEDULE, true, (_, _) -> new LegBinding.Invalid("no xT runs here")));
+        new SequencerElection(
+            new SequencerRules(
+                new ChainId(1),
+                "process",
+                SCHEDULE,
+                true,
+                (_, _) -> new LegBinding.Invalid("no xT runs here")));
     election.claim(now);
     return election.term();
   }

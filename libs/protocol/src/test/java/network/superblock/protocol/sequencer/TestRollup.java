@@ -1,7 +1,5 @@
 package network.superblock.protocol.sequencer;
 
-import network.superblock.protocol.binding.XtBinding;
-import network.superblock.protocol.binding.LegBinding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +27,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.LegBinding;
+import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;

@@ -63,7 +63,10 @@ public final class BindingCache {
     if (!(check instanceof BindingCheck.Bound(var binding, var legs))) {
       return check;
     }
-    return new BindingCheck.Bound(binding,
-        legs.stream().map(leg -> new BindingCheck.BoundLeg(leg.chain(), leg.mailbox(), List.of())).toList());
+    return new BindingCheck.Bound(
+        binding,
+        legs.stream()
+            .map(leg -> new BindingCheck.BoundLeg(leg.chain(), leg.mailbox(), List.of()))
+            .toList());
   }
 }

@@ -1,16 +1,16 @@
 package network.superblock.simulator.ethereum;
 
-import network.superblock.protocol.binding.XtBinding;
-import network.superblock.protocol.binding.LegBinding;
-import network.superblock.protocol.binding.BindingSource;
-import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.XtId;
-import network.superblock.ethereum.ChainId;
-import java.time.Instant;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.binding.BindingSource;
+import network.superblock.protocol.binding.LegBinding;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.message.XtRequest;
 
 /** Every transaction that was ever signed: short bytes stand for it on the wire. */
 public final class Transactions implements BindingSource {
@@ -29,7 +29,9 @@ public final class Transactions implements BindingSource {
   @Override
   public LegBinding of(XtRequest xt, ChainId chain) {
     var binding = bindings.get(xt.id());
-    return binding == null ? new LegBinding.Invalid("nobody signed it as a whole") : new LegBinding.Valid(binding);
+    return binding == null
+        ? new LegBinding.Invalid("nobody signed it as a whole")
+        : new LegBinding.Valid(binding);
   }
 
   /** The bytes of a transaction; the same transaction has the same bytes. */

@@ -1,11 +1,11 @@
 package network.superblock.simulator.invariant;
 
-import network.superblock.protocol.binding.BindingSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.BlockVerdict;

@@ -1,12 +1,12 @@
 package network.superblock.simulator.world;
 
-import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.message.Decision.AbortReason;
 import static java.util.Objects.requireNonNull;
 
 import java.util.HashSet;
 import java.util.Set;
 import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.simulator.invariant.Violation;
 import org.jspecify.annotations.Nullable;

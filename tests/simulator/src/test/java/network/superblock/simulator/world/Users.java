@@ -1,8 +1,9 @@
 package network.superblock.simulator.world;
 
-import java.time.Instant;
 import static java.time.temporal.ChronoUnit.SECONDS;
+
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

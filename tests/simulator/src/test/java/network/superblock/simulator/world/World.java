@@ -1,6 +1,5 @@
 package network.superblock.simulator.world;
 
-import network.superblock.protocol.block.BoundXtsCheck;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
@@ -16,6 +15,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.block.BoundXtsCheck;
 import network.superblock.protocol.leadership.LeadershipRules;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.Ledger;
@@ -92,13 +92,20 @@ public final class World {
     this.parts = parts;
     this.dice = new Dice(plan.seed() + 1);
     this.stage = stageOf(plan, settings, dice);
-    this.invariants = new Invariants(stage.topics(), stage.blocks(), stage.transactions(), stage.genesis().hash());
+    this.invariants =
+        new Invariants(
+            stage.topics(), stage.blocks(), stage.transactions(), stage.genesis().hash());
     this.blockStore =
         new BlockStore(
             stage.topics(),
             stage.chains(),
             stage.verified(),
-            parts.check().apply(new BoundXtsCheck(new SimulatedBlockCheck(stage.blocks()), parts.bindings().apply(stage.transactions()))),
+            parts
+                .check()
+                .apply(
+                    new BoundXtsCheck(
+                        new SimulatedBlockCheck(stage.blocks()),
+                        parts.bindings().apply(stage.transactions()))),
             stage.blocks(),
             dice.split());
     this.store = service(blockStore::startIn);
@@ -284,7 +291,13 @@ public final class World {
                 process,
                 head -> {
                   var name = "sequencer " + starts.incrementAndGet() + " of " + chain;
-                  var rules = new SequencerRules(chain, name, schedule, true, parts.bindings().apply(stage.transactions()));
+                  var rules =
+                      new SequencerRules(
+                          chain,
+                          name,
+                          schedule,
+                          true,
+                          parts.bindings().apply(stage.transactions()));
                   var shipped = new Sequencer(rules, head.ref(), head.timestamp());
                   new SequencerProcess(
                       process,
