@@ -3,38 +3,141 @@ pragma solidity ^0.8.37;
 
 import {IMailbox} from "../src/IMailbox.sol";
 import {Mailbox} from "../src/Mailbox.sol";
+import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator, noise} from "./Coordinator.sol";
 import {vm} from "./Vm.sol";
 
-/// @dev The test contract is both the coordinator and the application.
+/// @dev The test contract is the application on both chains.
 contract MailboxTest {
-    uint256 private constant CHAIN_A = 77777;
-    uint256 private constant CHAIN_B = 88888;
+    using Coordinator for Mailbox;
 
-    Mailbox private onA = new Mailbox(address(this));
-    Mailbox private onB = new Mailbox(address(this));
+    Mailbox private onA = new Mailbox(COORDINATOR);
+    Mailbox private onB = new Mailbox(COORDINATOR);
+
+    function setUp() external {
+        vm.chainId(CHAIN_B);
+    }
 
     function testFuzz_BothRollupsFoldAMessageIntoTheSameRoot(uint256 session, bytes calldata label, bytes calldata data)
         external
     {
         vm.chainId(CHAIN_A);
-        onA.begin(block.number, "xT", new Mailbox.Message[](0));
+        onA.open();
         onA.write(CHAIN_B, address(this), session, label, data);
 
         vm.chainId(CHAIN_B);
-        Mailbox.Message[] memory messages = new Mailbox.Message[](1);
-        messages[0] = Mailbox.Message(CHAIN_A, address(this), address(this), session, label, data);
-        onB.begin(block.number, "xT", messages);
+        onB.open(Mailbox.Message(CHAIN_A, address(this), address(this), session, label, data));
 
         vm.assertEq(onB.read(CHAIN_A, address(this), session, label), data);
         vm.assertNotEq(onA.outboxRoot(CHAIN_B), bytes32(0));
         vm.assertEq(onB.inboxRoot(CHAIN_A), onA.outboxRoot(CHAIN_B));
     }
 
-    function testFuzz_OnlyTheCoordinatorOpensTheMailbox(address stranger) external {
+    function testFuzz_ASecondReadReverts(uint16 size, uint256 seed) external {
+        onB.open(_message(0, noise(size % 2_000, seed)));
+        _read(0);
+
+        vm.expectRevert(abi.encodeWithSelector(IMailbox.MessageAlreadyRead.selector, _key(0)));
+        _read(0);
+    }
+
+    /// @dev The sizes lie on both sides of the border between slots and code.
+    function testFuzz_MessagesComeBackUnchangedInAnyOrder(uint16[5] calldata sizes, uint8 first, uint128 seed)
+        external
+    {
+        Mailbox.Message[] memory messages = new Mailbox.Message[](sizes.length);
+        for (uint256 i = 0; i < sizes.length; i++) {
+            messages[i] = _message(i, noise(sizes[i] % 400, seed + i));
+        }
+        onB.open(messages);
+
+        for (uint256 i = first; i < first + sizes.length; i++) {
+            vm.assertEq(_read(i % sizes.length), messages[i % sizes.length].data);
+        }
+    }
+
+    function test_HoldsMessagesUpToItsLimit() external {
+        uint256[4] memory sizes = [uint256(958), 959, 22_000, 24_541];
+        for (uint256 i = 0; i < sizes.length; i++) {
+            onB.open(_message(0, noise(sizes[i], 1)));
+            vm.assertEq(_read(0), noise(sizes[i], 1));
+        }
+
+        Mailbox.Message[] memory tooLarge = new Mailbox.Message[](1);
+        tooLarge[0] = _message(0, new bytes(24_542));
+        vm.expectRevert(abi.encodeWithSelector(Mailbox.DeliveryTooLarge.selector, 24_576));
+        vm.prank(COORDINATOR, COORDINATOR);
+        onB.begin(block.number, "xT", tooLarge);
+    }
+
+    /// @dev The earlier data could be taken for a second message if the mailbox read beyond the xT's own bytes.
+    function testFuzz_DataCannotPassForAMessage(uint8 padding) external {
+        bytes memory forged = abi.encodePacked(new bytes(padding), _key(1), uint16(1), hex"ff");
+        onB.open(_message(0, forged));
+        vm.expectPartialRevert(IMailbox.MessageNotFound.selector);
+        _read(1);
+
+        onB.open(_message(0, new bytes(padding)));
+        vm.expectPartialRevert(IMailbox.MessageNotFound.selector);
+        _read(1);
+    }
+
+    function test_AReadInAFrameThatRevertsDoesNotCount() external {
+        onB.open(_message(0, "data"));
+
+        try this.readAndRevert() {} catch {}
+
+        vm.assertEq(onB.inboxRoot(CHAIN_A), bytes32(0));
+        vm.assertEq(_read(0), bytes("data"));
+    }
+
+    function readAndRevert() external {
+        _read(0);
+        revert();
+    }
+
+    function testFuzz_OnlyItsReceiverReadsAMessage(address stranger) external {
         vm.assume(stranger != address(this));
+        onB.open(_message(0, "data"));
+
+        vm.expectPartialRevert(IMailbox.MessageNotFound.selector);
+        vm.prank(stranger);
+        _read(0);
+    }
+
+    function testFuzz_OnlyTheCoordinatorOpensTheMailbox(address stranger) external {
+        vm.assume(stranger != COORDINATOR);
 
         vm.expectRevert(abi.encodeWithSelector(IMailbox.NotCoordinator.selector, stranger));
-        vm.prank(stranger);
+        vm.prank(stranger, stranger);
         onA.begin(block.number, "xT", new Mailbox.Message[](0));
+    }
+
+    /// @dev With EIP-7702 a user's transaction can run code in the name of an account that has delegated.
+    function testFuzz_AUserCannotActThroughTheCoordinatorsAccount(address user) external {
+        vm.assume(user != COORDINATOR);
+        onB.open();
+        bytes[3] memory calls = [
+            abi.encodeCall(Mailbox.begin, (block.number, "xT", new Mailbox.Message[](0))),
+            abi.encodeCall(Mailbox.end, ()),
+            abi.encodeCall(Mailbox.setCoordinator, (address(this)))
+        ];
+
+        for (uint256 i = 0; i < calls.length; i++) {
+            vm.prank(COORDINATOR, user);
+            (, bytes memory answer) = address(onB).call(calls[i]);
+            vm.assertEq(answer, abi.encodeWithSelector(IMailbox.NotCoordinator.selector, COORDINATOR));
+        }
+    }
+
+    function _message(uint256 session, bytes memory data) private view returns (Mailbox.Message memory) {
+        return Mailbox.Message(CHAIN_A, address(this), address(this), session, "M", data);
+    }
+
+    function _read(uint256 session) private returns (bytes memory) {
+        return onB.read(CHAIN_A, address(this), session, "M");
+    }
+
+    function _key(uint256 session) private view returns (bytes32) {
+        return keccak256(abi.encodePacked(CHAIN_A, CHAIN_B, address(this), address(this), session, "M"));
     }
 }

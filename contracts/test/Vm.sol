@@ -6,10 +6,28 @@ interface Vm {
     function assume(bool condition) external pure;
     function assertEq(bytes32 left, bytes32 right) external pure;
     function assertEq(bytes calldata left, bytes calldata right) external pure;
+    function assertEq(uint256 left, uint256 right) external pure;
+    function assertEq(address left, address right) external pure;
+    function assertEq(bool left, bool right) external pure;
     function assertNotEq(bytes32 left, bytes32 right) external pure;
     function chainId(uint256 id) external;
+    function etch(address target, bytes calldata code) external;
+    function expectPartialRevert(bytes4 selector) external;
     function expectRevert(bytes calldata revertData) external;
+    function getBlockNumber() external view returns (uint256);
     function prank(address sender) external;
+    function prank(address sender, address origin) external;
+    function roll(uint256 number) external;
 }
 
 Vm constant vm = Vm(address(uint160(uint256(keccak256("hevm cheat code")))));
+
+/// @notice forge calls only the contracts that `targetContracts` names, and checks the invariants after each call.
+abstract contract InvariantTest {
+    address internal target;
+
+    function targetContracts() external view returns (address[] memory targets) {
+        targets = new address[](1);
+        targets[0] = target;
+    }
+}

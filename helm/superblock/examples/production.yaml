@@ -47,7 +47,7 @@ services:
     tolerations: [{ key: sequencer, operator: Exists, effect: NoSchedule }]
     config: { superblock: { sequencer: { preconfirmation: { slasher: "0x3000000000000000000000000000000000000001" } } } }
   sequencer-901:
-    config: { superblock: { sequencer: { block-time: 2s } } }
+    config: { superblock: { sequencer: { block-time: 2s, require-tips: true } } } # false: xTs are delivered free
   p2p-gateway:
     enabled: true
     replicas: 2

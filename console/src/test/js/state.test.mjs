@@ -150,7 +150,7 @@ test('a page of xTs is newest first and the list is bounded', () => {
 
 test('superblocks follow L1, also backwards', () => {
   const event = (kind, facts = {}) => ({ type: 'superblock/event', kind, news: { number: 7, slot: 9, at: at(1), ...facts } });
-  let state = play(event('superblock-queued'), event('superblock-published', { l1Transaction: XT }), event('superblock-included'));
+  let state = play(event('superblock-queued'), event('superblock-sent', { l1Transaction: XT }), event('superblock-included'));
   assert.equal(newestFirst(state.superblocks)[0].status, 'INCLUDED');
   state = reduce(state, event('superblock-reorged'));
   assert.equal(newestFirst(state.superblocks)[0].status, 'SENT');

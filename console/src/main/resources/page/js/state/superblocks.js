@@ -5,7 +5,7 @@ const KEPT = 12;
 /** The names of the service's events, and the status that each leads to. */
 export const STATUS_OF = {
   'superblock-queued': 'QUEUED',
-  'superblock-published': 'SENT',
+  'superblock-sent': 'SENT',
   'superblock-included': 'INCLUDED',
   'superblock-finalized': 'FINALIZED',
   'superblock-reorged': 'SENT',

@@ -29,7 +29,7 @@ final class GatewayHealth implements HealthIndicator {
     var isBehind = false;
     for (var chain : gateway.chains().entrySet()) {
       var status = chain.getValue().status();
-      chains.put(chain.getKey().toString(), status.toString());
+      chains.put(chain.getKey().toString(), status.text());
       var isLive = status instanceof HeadSyncStatus.Live;
       var hasPeer = connected.stream().anyMatch(peer -> mayCarry(peer, chain.getValue()));
       // A gateway without a peer can work, but cannot know whether it has missed something.

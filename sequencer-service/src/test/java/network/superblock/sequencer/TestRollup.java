@@ -143,6 +143,10 @@ public final class TestRollup implements AutoCloseable {
     return new XtBuilder(TestNetwork.ID, mailbox(), client.head().timestamp().plusSeconds(1800));
   }
 
+  Address relay() {
+    return contracts.relay();
+  }
+
   Address pingPong() {
     return contracts.pingPong();
   }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 public enum EventType {
   QUEUED("superblock-queued"),
   REFUSED("superblock-refused"),
-  PUBLISHED("superblock-published"),
+  SENT("superblock-sent"),
   INCLUDED("superblock-included"),
   FINALIZED("superblock-finalized"),
   REORGED("superblock-reorged"),

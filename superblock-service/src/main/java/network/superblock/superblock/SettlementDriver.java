@@ -172,7 +172,9 @@ final class SettlementDriver {
     for (var rollBack : rollBacks) {
       var lastValid = new SuperblockRef(rollBack.lastValid(), rollBack.lastValidHash());
       if (!await(store.knows(lastValid))) {
-        var reason = "L1 rolled back to %s, which is not stored".formatted(lastValid);
+        var reason =
+            "L1 rolled back to superblock %s (%s), which is not stored"
+                .formatted(lastValid.number(), lastValid.hash());
         report(halted(settlement, view, rollBack.lastValid(), reason));
         return;
       }

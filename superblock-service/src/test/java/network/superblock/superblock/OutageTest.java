@@ -8,7 +8,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
 import network.superblock.protocol.message.SuperblockStatus.Included;
-import network.superblock.protocol.message.SuperblockStatus.Published;
+import network.superblock.protocol.message.SuperblockStatus.Sent;
 import network.superblock.testkit.CutLine;
 import network.superblock.testkit.PostgresAdmin;
 import network.superblock.testkit.ServiceBuilder;
@@ -150,7 +150,7 @@ class OutageTest {
           .await()
           .untilAsserted(() ->
               assertThat(announced(fixture, each))
-                  .hasExactlyElementsOfTypes(Published.class, Included.class, Finalized.class));
+                  .hasExactlyElementsOfTypes(Sent.class, Included.class, Finalized.class));
     }
   }
 

@@ -26,8 +26,8 @@ import network.superblock.protocol.message.SlotRecord.Outcome.Built;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.SuperblockStatus.Finalized;
 import network.superblock.protocol.message.SuperblockStatus.Included;
-import network.superblock.protocol.message.SuperblockStatus.Published;
 import network.superblock.protocol.message.SuperblockStatus.Reorged;
+import network.superblock.protocol.message.SuperblockStatus.Sent;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
@@ -78,7 +78,7 @@ class SuperblockServiceTest {
         .await()
         .untilAsserted(() ->
             assertThat(announced(number))
-                .hasExactlyElementsOfTypes(Published.class, Included.class, Finalized.class));
+                .hasExactlyElementsOfTypes(Sent.class, Included.class, Finalized.class));
     var last = (Finalized) announced(number).getLast();
     assertThat(last.hash()).isEqualTo(written.built().hash());
     assertThat(last.l1Transaction()).isEqualTo(sent);
@@ -134,7 +134,7 @@ class SuperblockServiceTest {
     fixture
         .await()
         .untilAsserted(() ->
-            assertThat(announced(number).stream().filter(Published.class::isInstance))
+            assertThat(announced(number).stream().filter(Sent.class::isInstance))
                 .hasSizeGreaterThan(1));
   }
 
@@ -172,11 +172,7 @@ class SuperblockServiceTest {
         .untilAsserted(() ->
             assertThat(announced(number))
                 .hasExactlyElementsOfTypes(
-                    Published.class,
-                    Included.class,
-                    Reorged.class,
-                    Included.class,
-                    Finalized.class));
+                    Sent.class, Included.class, Reorged.class, Included.class, Finalized.class));
   }
 
   /**
@@ -353,7 +349,7 @@ class SuperblockServiceTest {
         .await()
         .untilAsserted(() ->
             assertThat(announced(number(first)))
-                .hasExactlyElementsOfTypes(Published.class, Included.class, Finalized.class));
+                .hasExactlyElementsOfTypes(Sent.class, Included.class, Finalized.class));
   }
 
   @Test

@@ -67,7 +67,10 @@ class QueueLifecycleTest {
     scene.awaitStatus(xt, "SETTLED");
 
     var built = publisher.built();
-    tell(new SuperblockStatus.Published(built.number(), built.hash(), publisher.slot(), SENT));
+    // If a transaction that was only sent counted, the timeline would show PUBLISHED twice.
+    var replaced = TestPublisher.hash("never mined");
+    tell(new SuperblockStatus.Sent(built.number(), built.hash(), publisher.slot(), replaced));
+    tell(included(built));
     scene.awaitStatus(xt, "PUBLISHED");
     tell(new SuperblockStatus.Reorged(built.number(), built.hash()));
     scene.awaitStatus(xt, "SETTLED");
@@ -105,7 +108,7 @@ class QueueLifecycleTest {
     tell(finalized(isVoid));
     var again = publisher.built();
     assertThat(again.number()).isEqualTo(isVoid.number());
-    tell(new SuperblockStatus.Published(again.number(), again.hash(), publisher.slot(), SENT));
+    tell(included(again));
     scene.awaitStatus(first, "PUBLISHED");
     assertThat(client.timeline(first))
         .isEqualTo(
@@ -264,6 +267,12 @@ class QueueLifecycleTest {
   /** Counts the aborts that move the wallet's next xTs back in the queue. */
   private int penaltiesOf(int wallet) throws SQLException {
     return scene.penaltiesOf(new Wallet(wallet));
+  }
+
+  private SuperblockStatus included(Outcome.Built built) {
+    var block = new L1BlockRef(7, TestPublisher.hash("block on L1"));
+    return new SuperblockStatus.Included(
+        built.number(), built.hash(), publisher.slot(), SENT, block);
   }
 
   private SuperblockStatus finalized(Outcome.Built built) {

@@ -43,6 +43,7 @@ class ChartSettingsTest {
     "sequencer-901, superblock.sequencer.engine, http://rollup-901.example.org:8551",
     "sequencer-901, superblock.sequencer.second-client.node, http://rpc-901.example.org:8545",
     "sequencer-901, superblock.sequencer.block-time, 2s",
+    "sequencer-901, superblock.sequencer.require-tips, true",
     "xt-queue-service, superblock.postgres.password, http://secret/password",
     "xt-queue-service, spring.flyway.password, http://secret/migrator-password",
     "xt-queue-service, superblock.security.limit.trusted-proxies, 2",

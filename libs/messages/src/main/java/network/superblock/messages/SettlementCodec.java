@@ -22,10 +22,8 @@ final class SettlementCodec {
             .setNumber(status.number().value())
             .setHash(write(status.hash()));
     switch (status) {
-      case SuperblockStatus.Published s ->
-          out.getPublishedBuilder()
-              .setSlot(s.slot().value())
-              .setL1Transaction(write(s.l1Transaction()));
+      case SuperblockStatus.Sent s ->
+          out.getSentBuilder().setSlot(s.slot().value()).setL1Transaction(write(s.l1Transaction()));
       case SuperblockStatus.Included s ->
           out.getIncludedBuilder()
               .setSlot(s.slot().value())
@@ -45,12 +43,12 @@ final class SettlementCodec {
     var number = new SuperblockNumber(in.getNumber());
     var hash = hash(in.getHash(), "hash");
     return switch (in.getStatusCase()) {
-      case PUBLISHED ->
-          new SuperblockStatus.Published(
+      case SENT ->
+          new SuperblockStatus.Sent(
               number,
               hash,
-              slot(in.getPublished().getSlot()),
-              hash(in.getPublished().getL1Transaction(), "l1_transaction"));
+              slot(in.getSent().getSlot()),
+              hash(in.getSent().getL1Transaction(), "l1_transaction"));
       case INCLUDED ->
           new SuperblockStatus.Included(
               number,

@@ -109,7 +109,7 @@ final class PublisherSamples {
     var number = new SuperblockNumber(42);
     var hash = hash(0x42);
     var l1 = hash(0x51);
-    all.put("superblock_status-published", new SuperblockStatus.Published(number, hash, SLOT, l1));
+    all.put("superblock_status-sent", new SuperblockStatus.Sent(number, hash, SLOT, l1));
     all.put(
         "superblock_status-included",
         new SuperblockStatus.Included(number, hash, SLOT, l1, L1_BLOCK));

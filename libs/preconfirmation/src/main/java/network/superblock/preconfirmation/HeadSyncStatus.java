@@ -16,4 +16,15 @@ public sealed interface HeadSyncStatus {
 
   /** The node has all blocks that its peers could serve, and follows gossip. */
   record Live(UInt256 head) implements HeadSyncStatus {}
+
+  /** Describes the status in a few words, for people. */
+  default String text() {
+    return switch (this) {
+      case Idle _ -> "waiting for the execution node";
+      case Discovering _ -> "asking peers for their heads";
+      case Syncing s ->
+          "catching up from block %s to %s".formatted(s.local().value(), s.remote().value());
+      case Live s -> "live at block " + s.head().value();
+    };
+  }
 }

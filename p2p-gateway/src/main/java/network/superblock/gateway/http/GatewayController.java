@@ -86,7 +86,7 @@ class GatewayController {
           sdk.config().chain(),
           head.blockNumber().value(),
           head.submissionWindowEnd().value(),
-          sdk.status().toString());
+          sdk.status().text());
     });
   }
 

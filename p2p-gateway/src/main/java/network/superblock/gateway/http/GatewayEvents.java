@@ -41,9 +41,31 @@ final class GatewayEvents {
       return;
     }
     var type = event.getClass().getSimpleName();
-    var told = new GatewayEvent(chain, commitmentOf(event), event.toString());
+    var told = new GatewayEvent(chain, commitmentOf(event), text(event));
     recent.add(new StreamEvent<>(last.incrementAndGet(), type, told));
     news.tell();
+  }
+
+  private static String text(SdkEvent event) {
+    return switch (event) {
+      case SdkEvent.CommitmentAccepted e -> "accepted a commitment, origin " + e.origin();
+      case SdkEvent.TxListAccepted e ->
+          "accepted the transaction list %s of size %d, origin %s"
+              .formatted(e.hash(), e.size(), e.origin());
+      case SdkEvent.CommitmentPending e -> "a commitment waits: " + e.reason();
+      case SdkEvent.Refused e -> "refused a message of peer %s: %s".formatted(e.peer(), e.reason());
+      case SdkEvent.EquivocationFound _ -> "a signer promised two blocks of one number";
+      case SdkEvent.HeadChanged e -> "the head is block " + e.head().blockNumber().value();
+      case SdkEvent.SyncChanged e -> e.status().text();
+      case SdkEvent.GapFound e ->
+          "peers claim block %s, but none serves the block after %s"
+              .formatted(e.remote().value(), e.local().value());
+      case SdkEvent.ReorgNoticed e ->
+          "L1 reorganised, which affects blocks from " + e.from().value();
+      case SdkEvent.RequestServed e -> "peer %s asked for %s".formatted(e.peer(), e.protocol());
+      case SdkEvent.PeerBanned e -> "banned peer " + e.peer();
+      case SdkEvent.EventsMissed e -> "missed %d events".formatted(e.count());
+    };
   }
 
   private static @Nullable CommitmentView commitmentOf(SdkEvent event) {

@@ -64,7 +64,7 @@ public final class AnnouncementOutbox {
   private Mono<ProtocolMessage> message(SuperblockEvent event) {
     var type = EventType.named(event.type());
     return switch (type) {
-      case PUBLISHED, INCLUDED, FINALIZED, REORGED -> Mono.just(status(type, event));
+      case SENT, INCLUDED, FINALIZED, REORGED -> Mono.just(status(type, event));
       case ROLL_BACK_SEEN ->
           Mono.just(new SettlementEvent.RollBackSeen(requireNonNull(event.rollBack())));
       case ROLL_BACK_REORGED_OUT ->
@@ -84,8 +84,8 @@ public final class AnnouncementOutbox {
     }
     var slot = requireNonNull(event.slot());
     var transaction = requireNonNull(event.l1Transaction());
-    if (type == EventType.PUBLISHED) {
-      return new SuperblockStatus.Published(number, hash, slot, transaction);
+    if (type == EventType.SENT) {
+      return new SuperblockStatus.Sent(number, hash, slot, transaction);
     }
     var block =
         new L1BlockRef(requireNonNull(event.l1BlockNumber()), requireNonNull(event.l1BlockHash()));

@@ -103,7 +103,7 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
           SELECT number FROM superblock WHERE hash = :last AND status IN ('QUEUED', 'SENT'))
         RETURNING number, hash, slot, l1_transaction, fault)
       INSERT INTO superblock_event (type, at, number, hash, slot, l1_transaction, reason)
-      SELECT 'superblock-published', :now, * FROM sent ORDER BY number
+      SELECT 'superblock-sent', :now, * FROM sent ORDER BY number
       """)
   Mono<Void> markSent(Hash32 last, Hash32 transaction, Instant now);
 

@@ -196,8 +196,7 @@ class SettlementStoreTest {
     assertThat(stored.seenBy(false).delivery()).isEqualTo(Delivery.DROPPED);
     assertThat(database.announced())
         .containsExactly(
-            new SuperblockStatus.Published(
-                first.number(), first.hash(), first.slot(), AbiWord.of(1)));
+            new SuperblockStatus.Sent(first.number(), first.hash(), first.slot(), AbiWord.of(1)));
   }
 
   @Test

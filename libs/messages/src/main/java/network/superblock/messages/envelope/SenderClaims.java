@@ -50,13 +50,22 @@ final class SenderClaims {
     return switch (sender) {
       case Sender.Sequencer(var own) ->
           message instanceof SequencerClaim claim && !claim.term().equals(term)
-              ? Optional.of(impersonation(sender + " of term " + term + " writes " + claim))
+              ? Optional.of(
+                  impersonation(sender + " of term " + term + " claims term " + claim.term()))
               : chainSpokenFor(message)
                   .filter(chain -> !chain.equals(own))
                   .map(chain -> impersonation(sender + " speaks for chain " + chain));
       case Sender.Publisher publisher ->
           message instanceof LeaderClaim claim && !isOwn(claim, publisher, term)
-              ? Optional.of(impersonation(sender + " of term " + term + " writes " + claim))
+              ? Optional.of(
+                  impersonation(
+                      sender
+                          + " of term "
+                          + term
+                          + " claims term "
+                          + claim.term()
+                          + " for "
+                          + claim.leader()))
               : Optional.empty();
     };
   }

@@ -60,7 +60,7 @@ final class BlockTop {
     require(
         next < transactions.size() && transactions.get(next).events().equals(List.of(call)),
         otherwise,
-        "transaction " + next + " is not " + call);
+        "transaction " + next + " is not " + call.text());
     next++;
   }
 
@@ -105,13 +105,13 @@ final class BlockTop {
           throw strayCall(event);
         }
         throw new InvalidBlockException(
-            BlockFault.STRAY_MESSAGE, event + " stands outside the xTs");
+            BlockFault.STRAY_MESSAGE, event.text() + " stands outside the xTs");
       }
     }
   }
 
   private static InvalidBlockException strayCall(MailboxEvent event) {
     return new InvalidBlockException(
-        BlockFault.STRAY_COORDINATOR_CALL, event + " stands in the wrong place");
+        BlockFault.STRAY_COORDINATOR_CALL, event.text() + " stands in the wrong place");
   }
 }

@@ -26,6 +26,16 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   /** The coordinator has closed the mailbox. */
   record Ended() implements MailboxEvent {}
 
+  /** Names the event in a few words, to stand in a sentence. */
+  default String text() {
+    return switch (this) {
+      case Begun(var xt) -> "the begin of xT " + xt;
+      case Ended _ -> "the end of the xTs";
+      case MailboxAccess.Written(var message) -> "the write of " + message.header().text();
+      case MailboxAccess.Consumed(var message) -> "the read of " + message.header().text();
+    };
+  }
+
   /**
    * Reads a log entry of the mailbox on {@code chain}; empty for other events.
    *

@@ -14,8 +14,8 @@ public sealed interface SuperblockStatus extends ProtocolMessage {
 
   Hash32 hash();
 
-  /** Its L1 transaction was sent. */
-  record Published(SuperblockNumber number, Hash32 hash, Slot slot, Hash32 l1Transaction)
+  /** Its L1 transaction was sent, and may never be mined. */
+  record Sent(SuperblockNumber number, Hash32 hash, Slot slot, Hash32 l1Transaction)
       implements SuperblockStatus {}
 
   /** Its L1 transaction stands in an L1 block that is not final yet. */

@@ -217,14 +217,15 @@ public final class XtEventApplier {
     if (!superblock.built() || superblock.onL1().isEmpty()) {
       return;
     }
-    var event =
-        switch (superblock.onL1().get()) {
-          case SuperblockStatus.Published s -> new PublishedOnL1(s.number(), s.l1Transaction());
-          case SuperblockStatus.Included s -> new PublishedOnL1(s.number(), s.l1Transaction());
-          case SuperblockStatus.Finalized s -> new FinalizedOnL1(s.number(), s.l1Transaction());
-          case SuperblockStatus.Reorged s -> new ReorgedOut(s.number());
-        };
-    applyToAll(event, at);
+    switch (superblock.onL1().get()) {
+      // L1 holds nothing yet, so the xTs stay settled.
+      case SuperblockStatus.Sent _ -> {}
+      case SuperblockStatus.Included s ->
+          applyToAll(new PublishedOnL1(s.number(), s.l1Transaction()), at);
+      case SuperblockStatus.Finalized s ->
+          applyToAll(new FinalizedOnL1(s.number(), s.l1Transaction()), at);
+      case SuperblockStatus.Reorged s -> applyToAll(new ReorgedOut(s.number()), at);
+    }
   }
 
   private void apply(XtId id, XtEvent event, Instant at) {

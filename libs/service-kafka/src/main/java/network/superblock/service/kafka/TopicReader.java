@@ -233,7 +233,8 @@ public final class TopicReader implements AutoCloseable {
         Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer source, boolean batch) {
       switch (thrown) {
         case OffsetOutOfRangeException e when isBeyondEnd(e, consumer) -> {
-          outage.failed(name + " waits, because a topic has lost its last records: " + e);
+          outage.failed(
+              name + " waits, because a topic has lost its last records: " + e.getMessage());
           // Seeking drops the leader epoch, which would make the client refuse the offset for ever.
           e.offsetOutOfRangePartitions().forEach(consumer::seek);
           LockSupport.parkNanos(PAUSE.toNanos());

@@ -63,14 +63,16 @@ class WalletsOnAnvilTest extends WalletsTest {
     l1.control("evm_setIntervalMining", 0);
     try {
       var xt = submit(5);
-      var block = awaitEvent(xt, "PUBLISHED").at("/blocks/0/number").asLong();
+      var block = awaitEvent(xt, "SETTLED").at("/blocks/0/number").asLong();
       await().atMost(LIMIT).until(() -> height("latest") > block + 2);
       assertThat(height("safe")).isLessThan(block);
 
       await()
           .atMost(LIMIT)
           .until(() -> l1.control("txpool_status").get("pending").asString().equals("0x1"));
+      assertThat(awaitEvent(xt, "SETTLED").get("status").asString()).isEqualTo("SETTLED");
       l1.control("evm_mine");
+      awaitEvent(xt, "PUBLISHED");
       await().atMost(LIMIT).until(() -> height("safe") >= block);
       assertThat(height("finalized")).isLessThan(block);
 

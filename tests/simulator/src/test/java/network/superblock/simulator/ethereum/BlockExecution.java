@@ -158,6 +158,9 @@ final class BlockExecution {
       }
       case Op.Read(var from, var label) -> {
         var header = mailbox.received(from, session, label);
+        if (mailbox.wasRead(header)) {
+          yield Optional.of(new Result.Reverted("MessageAlreadyRead"));
+        }
         yield mailbox.read(header).isPresent() ? Optional.empty() : Optional.of(missed(header));
       }
       case Op.TryRead(var from, var label) -> {
@@ -181,6 +184,9 @@ final class BlockExecution {
       }
       case Op.Mint(var from, var label) -> {
         var header = mailbox.received(from, session, label);
+        if (mailbox.wasRead(header)) {
+          yield Optional.of(new Result.Reverted("MessageAlreadyRead"));
+        }
         var amount = mailbox.read(header);
         amount.ifPresent(word -> give(sender, new BigInteger(1, word.toArray()).longValueExact()));
         yield amount.isPresent() ? Optional.empty() : Optional.of(missed(header));

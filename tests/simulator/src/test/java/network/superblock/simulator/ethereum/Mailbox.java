@@ -62,6 +62,10 @@ final class Mailbox {
     isOpen = false;
   }
 
+  boolean wasRead(MailboxHeader header) {
+    return consumed.contains(header);
+  }
+
   Optional<Bytes> read(MailboxHeader header) {
     var data = Optional.ofNullable(delivered.get(header));
     data.filter(_ -> consumed.add(header))

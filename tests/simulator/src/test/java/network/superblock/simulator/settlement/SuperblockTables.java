@@ -83,7 +83,7 @@ final class SuperblockTables {
       if (!(each.progress() instanceof SuperblockProgress.Included)) {
         setProgress(each.number(), new SuperblockProgress.Sent());
         outbox.add(
-            new SuperblockStatus.Published(
+            new SuperblockStatus.Sent(
                 each.number(), each.hash(), each.header().slot(), transaction));
       }
     }

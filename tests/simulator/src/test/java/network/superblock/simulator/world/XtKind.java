@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.simulator.Dice;
@@ -60,10 +62,17 @@ public enum XtKind {
   UNBOUND,
   /** Its deadline has passed, and a dishonest queue offers it. */
   LATE,
+  /** Mints twice for one message. */
+  MINTING_TWICE,
+  /** Pays no tip on one chain. */
+  WITHOUT_TIP,
+  /** Writes more than a leg may receive. */
+  OVERSIZED,
   /** Burns more tokens than there are. */
   TOO_POOR;
 
   private static final Bytes DATA = Bytes.fromHex("da7a");
+  private static final Bytes TOO_MUCH = Bytes.of(new byte[InboxLimits.MAX_BYTES]);
   private static final ChainId STRANGER = new ChainId(424242);
   private static final int FIRST_ACCOUNT = 1_000_000;
   private static final long GAS = 300_000;
@@ -86,6 +95,9 @@ public enum XtKind {
           WRONG_NONCE,
           UNBOUND,
           LATE,
+          MINTING_TWICE,
+          WITHOUT_TIP,
+          OVERSIZED,
           TOO_POOR ->
           false;
     };
@@ -117,7 +129,11 @@ public enum XtKind {
     for (var part = 0; part < (this == LONG ? 2 : 1); part++) {
       var call = new Call.Script(number, ops(members, place, part));
       var nonce = this == WRONG_NONCE && place == 1 ? 7 : part;
-      signed.add(transactions.sign(new Transaction(sender, nonce, GAS, call)));
+      var transaction =
+          this == WITHOUT_TIP && place == 1
+              ? new Transaction(sender, nonce, GAS, call, Wei.ZERO)
+              : new Transaction(sender, nonce, GAS, call);
+      signed.add(transactions.sign(transaction));
     }
     return signed;
   }
@@ -143,7 +159,14 @@ public enum XtKind {
           isFirst
               ? List.of(new Op.WriteCount(next, label("C")), read(last, "M"))
               : List.of(read(last, "C"), write(next, "M"));
-      case WRONG_NONCE -> isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"));
+      case MINTING_TWICE ->
+          isFirst
+              ? List.of(new Op.Burn(next, label("B"), 10))
+              : List.of(new Op.Mint(last, label("B")), new Op.Mint(last, label("B")));
+      case OVERSIZED ->
+          List.of(isFirst ? new Op.Write(next, label("M"), TOO_MUCH) : read(last, "M"));
+      case WRONG_NONCE, WITHOUT_TIP ->
+          isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"));
       case RING ->
           isFirst
               ? List.of(write(next, "R"), read(last, "R"))

@@ -75,7 +75,7 @@ public final class MessageText {
       case CircBatch m -> message(m);
       case BlockVerdict m -> verdict(m);
       case SuperblockStatus m -> superblock(m);
-      case SettlementEvent m -> "settlement: %s".formatted(m);
+      case SettlementEvent m -> rollBack(m);
       case L2Block m ->
           "slot %s   block %s #%s %s sent, %s"
               .formatted(m.slot(), m.chain(), m.number(), brief(m.hash()), xts(m.includedXts()));
@@ -176,9 +176,20 @@ public final class MessageText {
     return xts.isEmpty() ? "no xT" : "with instance " + list(xts);
   }
 
+  private static String rollBack(SettlementEvent event) {
+    var progress =
+        switch (event) {
+          case SettlementEvent.RollBackSeen _ -> "is on L1 and not final yet";
+          case SettlementEvent.RollBackReorgedOut _ -> "lost its L1 block";
+          case SettlementEvent.RollBackFinalized e ->
+              "is final: superblocks after %s are void".formatted(e.lastValid().number());
+        };
+    return "settlement rollback %s %s".formatted(event.ordinal(), progress);
+  }
+
   private static String superblock(SuperblockStatus status) {
     return switch (status) {
-      case SuperblockStatus.Published s ->
+      case SuperblockStatus.Sent s ->
           "superblock %s sent to L1 in %s".formatted(s.number(), brief(s.l1Transaction()));
       case SuperblockStatus.Included s ->
           "superblock %s in L1 block %s".formatted(s.number(), s.l1Block().number());

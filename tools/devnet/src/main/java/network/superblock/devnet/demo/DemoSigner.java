@@ -49,7 +49,7 @@ public final class DemoSigner implements AutoCloseable {
       var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port.number());
       this.server = HttpServer.create(address, 0);
     } catch (IOException e) {
-      throw new UncheckedIOException("the demo signer cannot listen on " + port, e);
+      throw new UncheckedIOException("the demo signer cannot listen on port " + port.number(), e);
     }
     server.setExecutor(threads);
     server.createContext("/", this::handle);

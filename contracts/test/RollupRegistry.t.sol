@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
+import {RollupRegistry} from "../src/RollupRegistry.sol";
+import {InvariantTest, vm} from "./Vm.sol";
+
+uint256 constant CHAINS = 4;
+uint256 constant ROLES = 5;
+uint160 constant KEYS = 3;
+
+function registration(uint256 chainId, address sequencer) pure returns (bytes memory) {
+    return abi.encodeCall(RollupRegistry.register, (chainId, 1, "anchor", sequencer, address(1), address(2), "url", 1));
+}
+
+/// @notice Owns a registry, changes it in any order, and predicts which changes succeed.
+contract RegistryOwner {
+    RollupRegistry public immutable registry = new RollupRegistry(address(this));
+
+    uint256[] public order;
+    uint256 public registered;
+    uint256 public keys;
+    mapping(uint256 chainId => bool) public isActive;
+    mapping(uint256 chainId => address) public sequencerOf;
+    mapping(RollupRegistry.PublisherRole => mapping(address => bool)) public maySign;
+
+    function register(uint256 chainId, address sequencer) external {
+        chainId %= CHAINS + 1;
+        bool isValid = chainId != 0 && sequencer != address(0) && !isActive[chainId];
+        if (!_expect(isValid, registration(chainId, sequencer))) return;
+        if (sequencerOf[chainId] == address(0)) {
+            order.push(chainId);
+            registered++;
+        }
+        isActive[chainId] = true;
+        sequencerOf[chainId] = sequencer;
+    }
+
+    function update(uint256 chainId, address sequencer) external {
+        chainId %= CHAINS + 1;
+        bytes memory call = abi.encodeCall(RollupRegistry.update, (chainId, sequencer, address(1), address(2), "url"));
+        if (_expect(isActive[chainId] && sequencer != address(0), call)) sequencerOf[chainId] = sequencer;
+    }
+
+    function deactivate(uint256 chainId) external {
+        chainId %= CHAINS + 1;
+        _expect(isActive[chainId], abi.encodeCall(RollupRegistry.deactivate, (chainId)));
+        isActive[chainId] = false;
+    }
+
+    function changeKey(uint8 roleNumber, uint160 keyNumber, bool adds) external {
+        RollupRegistry.PublisherRole role = RollupRegistry.PublisherRole(roleNumber % ROLES);
+        address key = address(keyNumber % KEYS);
+        bytes memory call = adds
+            ? abi.encodeCall(RollupRegistry.addPublisherKey, (role, key))
+            : abi.encodeCall(RollupRegistry.removePublisherKey, (role, key));
+        if (!_expect(key != address(0) && maySign[role][key] != adds, call)) return;
+        maySign[role][key] = adds;
+        keys = adds ? keys + 1 : keys - 1;
+    }
+
+    function _expect(bool isValid, bytes memory call) private returns (bool succeeded) {
+        (succeeded,) = address(registry).call(call);
+        vm.assertEq(succeeded, isValid);
+    }
+}
+
+contract RollupRegistryTest is InvariantTest {
+    RegistryOwner private owner;
+    RollupRegistry private registry;
+
+    function setUp() external {
+        owner = new RegistryOwner();
+        registry = owner.registry();
+        target = address(owner);
+    }
+
+    function invariant_ListsEachRollupOnceInTheOrderOfRegistration() external view {
+        RollupRegistry.Rollup[] memory all = registry.rollups();
+        vm.assertEq(all.length, owner.registered());
+        for (uint256 i = 0; i < all.length; i++) {
+            vm.assertEq(all[i].chainId, owner.order(i));
+            vm.assertEq(all[i].active, owner.isActive(all[i].chainId));
+            vm.assertEq(all[i].sequencer, owner.sequencerOf(all[i].chainId));
+        }
+    }
+
+    function invariant_ListsExactlyTheKeysThatMaySign() external view {
+        RollupRegistry.PublisherKey[] memory all = registry.publisherKeys();
+        vm.assertEq(all.length, owner.keys());
+        for (uint256 i = 0; i < all.length; i++) {
+            vm.assertEq(owner.maySign(all[i].role, all[i].key), true);
+            vm.assertEq(registry.isPublisherKey(all[i].role, all[i].key), true);
+        }
+    }
+
+    function testFuzz_TakesExactlyTheChainIdsOfEip2294(uint256 chainId, uint8 shift) external {
+        chainId >>= shift;
+        vm.prank(address(owner));
+        (bool succeeded,) = address(registry).call(registration(chainId, address(3)));
+        vm.assertEq(succeeded, chainId != 0 && chainId < 2 ** 63);
+    }
+
+    function testFuzz_OnlyTheOwnerChangesIt(address stranger) external {
+        vm.assume(stranger != address(owner));
+        RollupRegistry.PublisherRole role = RollupRegistry.PublisherRole.SlotService;
+        bytes[9] memory calls = [
+            registration(1, stranger),
+            abi.encodeCall(RollupRegistry.update, (1, stranger, stranger, stranger, "url")),
+            abi.encodeCall(RollupRegistry.deactivate, (1)),
+            abi.encodeCall(RollupRegistry.requireVerification, (1, false)),
+            abi.encodeCall(RollupRegistry.haltXts, (true)),
+            abi.encodeCall(RollupRegistry.addPublisherKey, (role, stranger)),
+            abi.encodeCall(RollupRegistry.removePublisherKey, (role, stranger)),
+            abi.encodeCall(Ownable.transferOwnership, (stranger)),
+            abi.encodeCall(Ownable.renounceOwnership, ())
+        ];
+
+        for (uint256 i = 0; i < calls.length; i++) {
+            vm.prank(stranger);
+            (, bytes memory answer) = address(registry).call(calls[i]);
+            vm.assertEq(answer, abi.encodeWithSelector(Ownable.OwnableUnauthorizedAccount.selector, stranger));
+        }
+    }
+}
