@@ -3,11 +3,15 @@ package network.superblock.acceptance;
 import static network.superblock.acceptance.TestDevnet.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
+import java.util.Optional;
+import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient.Answer;
 import network.superblock.devnet.rest.XtApi;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,10 +47,7 @@ class SubmissionTest {
 
   @Test
   void aQueuedXtCanBeWithdrawn() {
-    // This xT never gets its message, so it keeps both rollups busy until its timer ends.
-    var blocking = network.queue().submit(network.sign(Demo.RECEIVE_WITHOUT_SEND, SENDER));
-    var withdrawn = network.sign(Demo.PINGPONG, UNDECIDED);
-    network.queue().reached(blocking, "STARTED");
+    var withdrawn = behindANonceGap();
     network.queue().submit(withdrawn);
 
     assertThat(network.queue().withdraw(withdrawn.id()).status()).isEqualTo(200);
@@ -60,8 +61,20 @@ class SubmissionTest {
         assertThat(network.rollup(leg.chain()).receipt(transaction)).isEmpty();
       }
     }
-    // The other one can be withdrawn between two of its attempts.
-    Await.within(TestDevnet.LIMIT).until(() -> network.queue().withdraw(blocking).status() == 200);
+  }
+
+  /** The queue holds this xT back, because it waits for a nonce that nobody uses. */
+  private XtRequest behindANonceGap() {
+    var xt = network.demos().newXt();
+    for (var rollup : network.bothRollups()) {
+      var nonce = rollup.nextNonce(UNDECIDED).add(BigInteger.ONE);
+      var toItself = Optional.of(UNDECIDED.address());
+      xt.add(
+          rollup.chain(),
+          UNDECIDED.signingKey(),
+          ChainClient.unsigned(nonce, toItself, Bytes.EMPTY, 100_000));
+    }
+    return xt.sign();
   }
 
   private static void assertIsKnown(Answer answer, XtRequest xt) {

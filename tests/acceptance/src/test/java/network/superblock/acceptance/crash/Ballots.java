@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import network.superblock.cli.topic.Broker;
@@ -16,9 +17,11 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.Vote.Ballot;
+import network.superblock.protocol.message.VoteRefusal;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -29,6 +32,9 @@ final class Ballots {
   private record Voter(InstanceId instance, ChainId chain, VoteNumber number) {}
 
   private final Map<Voter, Ballot> cast = new HashMap<>();
+
+  /** The rollups that have reported a leg that waits for a message, by instance. */
+  private final Map<InstanceId, Set<ChainId>> waiting = new HashMap<>();
 
   private Ballots() {}
 
@@ -56,6 +62,11 @@ final class Ballots {
   }
 
   private void add(Decoding record) {
+    if (record
+        instanceof
+        Decoding.Decoded(_, IdleReport(var instance, var from, _, IdleReport.Waiting _))) {
+      waiting.computeIfAbsent(instance, _ -> new HashSet<>()).add(from);
+    }
     if (!(record instanceof Decoding.Decoded(_, Vote vote))) {
       return;
     }
@@ -68,7 +79,7 @@ final class Ballots {
     }
   }
 
-  /** 1 rests on a vote for it by every participant, and being voted down on a vote against it. */
+  /** 1 rests on every participant's vote, a refusal on a vote 0, and a deadlock on a report. */
   void requireFor(Decided decided, Set<ChainId> participants) {
     switch (decided.decision()) {
       case Decision.Commit(var votes) -> {
@@ -78,6 +89,12 @@ final class Ballots {
                 .as("the vote of %s that led to %s", chain, decided)
                 .isEqualTo(counted.ballot()));
       }
+      case Decision.Abort(AbortReason.VotedDown(var chain, var why), _)
+          when why.cause() == VoteRefusal.Cause.MESSAGE_MISSING
+              && why.missingMessage().isPresent() ->
+          assertThat(waiting.get(decided.instance()))
+              .as("the rollups whose reports led to %s", decided)
+              .contains(chain);
       case Decision.Abort(AbortReason.VotedDown(var chain, _), _) ->
           assertThat(cast.entrySet())
               .as("a vote of %s that led to %s", chain, decided)

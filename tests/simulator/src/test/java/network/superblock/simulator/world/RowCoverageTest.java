@@ -3,7 +3,9 @@ package network.superblock.simulator.world;
 import static network.superblock.simulator.world.Scene.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -31,10 +33,13 @@ class RowCoverageTest {
   void randomHistoriesTakeEveryRowThatHasNoScene() {
     LongStream.rangeClosed(1, SEEDS).forEach(seed -> Simulation.run(seed, watched));
 
+    var rareOfPublisher = EnumSet.of(PublisherRow.ADOPT_CANDIDATE, PublisherRow.P2_START_IN_TURN);
+    var rareOfSequencer =
+        EnumSet.of(SequencerRow.Q1_FETCH_BLOCK, SequencerRow.Q8_DECIDED_AFTER_ALL);
     assertThat(coverage.publisherRows().keySet())
-        .containsAll(EnumSet.complementOf(EnumSet.of(PublisherRow.ADOPT_CANDIDATE)));
+        .containsAll(EnumSet.complementOf(rareOfPublisher));
     assertThat(coverage.sequencerRows().keySet())
-        .containsAll(EnumSet.complementOf(EnumSet.of(SequencerRow.Q1_FETCH_BLOCK)));
+        .containsAll(EnumSet.complementOf(rareOfSequencer));
   }
 
   /** The new process reads its own topics only back to its last accepted block. */
@@ -56,6 +61,27 @@ class RowCoverageTest {
     afterTheDecision(0, s -> s.world().abandon(s.rollup(A)));
 
     assertThat(coverage.publisherRows()).containsKey(PublisherRow.ADOPT_CANDIDATE);
+  }
+
+  @Test
+  void aSequencerThatIsCutOffLearnsOfTheCommitAfterItsNextBlock() {
+    afterTheDecision(1_500, s -> s.rollup(A).sequencer().cutOffFor(s.downtime()));
+
+    assertThat(coverage.sequencerRows()).containsKey(SequencerRow.Q8_DECIDED_AFTER_ALL);
+  }
+
+  @Test
+  void xtsThatShareACounterRunInTurn() {
+    afterTheDecision(
+        0,
+        s -> {
+          var users = s.world().users();
+          for (var i = 0; i < 8; i++) {
+            users.submit(users.request(XtKind.HOT, List.of(A, Scene.B)), Duration.ofMinutes(5));
+          }
+        });
+
+    assertThat(coverage.publisherRows()).containsKey(PublisherRow.P2_START_IN_TURN);
   }
 
   private void afterTheDecision(int downtime, Consumer<Scene> fault) {
