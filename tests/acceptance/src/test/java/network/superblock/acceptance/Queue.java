@@ -30,7 +30,7 @@ public final class Queue implements AutoCloseable {
   }
 
   /** Asks what would become of it. */
-  Answer simulate(XtRequest xt) {
+  public Answer simulate(XtRequest xt) {
     return rest.post(XTS + "/simulate", XtApi.body(xt));
   }
 

@@ -3,6 +3,8 @@ package network.superblock.bench;
 import java.util.Locale;
 import network.superblock.bench.admission.AdmissionBenchmark;
 import network.superblock.bench.assembly.AssemblyBenchmark;
+import network.superblock.bench.attacks.BlockDelayBenchmark;
+import network.superblock.bench.attacks.StarvationBenchmark;
 import network.superblock.bench.decision.DecisionBenchmark;
 import network.superblock.bench.network.IdleBenchmark;
 import network.superblock.bench.preconfirmation.GossipBenchmark;
@@ -17,6 +19,8 @@ enum Suite {
   IDLE,
   ROLLUPS,
   BUNDLES,
+  STARVATION,
+  DELAY,
   GOSSIP;
 
   Benchmark benchmark() {
@@ -27,6 +31,8 @@ enum Suite {
       case IDLE -> new IdleBenchmark();
       case ROLLUPS -> new RollupsBenchmark();
       case BUNDLES -> new BundlesBenchmark();
+      case STARVATION -> new StarvationBenchmark();
+      case DELAY -> new BlockDelayBenchmark();
       case GOSSIP -> new GossipBenchmark();
     };
   }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.devnet.rest.RestClient;

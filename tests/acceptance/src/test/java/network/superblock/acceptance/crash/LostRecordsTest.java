@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.cli.SuperblockCli;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.protocol.message.XtRequest;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.Queue;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.devnet.DevnetOptions.Hosting;

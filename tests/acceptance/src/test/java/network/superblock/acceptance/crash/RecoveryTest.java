@@ -4,6 +4,7 @@ import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.embedded.ServerProcess;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.SettlementContract;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.protocol.message.XtRequest;

@@ -23,7 +23,7 @@ import network.superblock.service.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
 
 /** Runs a geth without a network, and asks it for a block each second. */
-final class BareClient implements AutoCloseable {
+public final class BareClient implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final Address NOBODY = Address.of(new byte[20]);
@@ -42,7 +42,7 @@ final class BareClient implements AutoCloseable {
     this.thread = Thread.ofVirtual().start(this::makeBlocks);
   }
 
-  static BareClient start(Rollup rollup) {
+  public static BareClient start(Rollup rollup) {
     return new BareClient(rollup);
   }
 
@@ -52,8 +52,12 @@ final class BareClient implements AutoCloseable {
   }
 
   /** Where people send their transactions. */
-  ChainClient users() {
+  public ChainClient users() {
     return users;
+  }
+
+  public URI rpc() {
+    return geth.node().rpc();
   }
 
   private void makeBlocks() {

@@ -13,7 +13,7 @@ import network.superblock.devnet.chain.ChainClient;
 import network.superblock.ethereum.ChainId;
 
 /** Looks at an execution client all the time, and notes when it has each new head. */
-final class HeadMonitor implements AutoCloseable {
+public final class HeadMonitor implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofMillis(25);
 
@@ -21,12 +21,12 @@ final class HeadMonitor implements AutoCloseable {
   private final NavigableMap<BigInteger, Instant> seen = new ConcurrentSkipListMap<>();
   private final Thread thread;
 
-  HeadMonitor(ChainId chain, URI node) {
+  public HeadMonitor(ChainId chain, URI node) {
     this.node = new ChainClient(node, chain.value());
     this.thread = Thread.ofVirtual().start(this::watch);
   }
 
-  ChainClient node() {
+  public ChainClient node() {
     return node;
   }
 
@@ -58,7 +58,7 @@ final class HeadMonitor implements AutoCloseable {
   }
 
   /** Records how late each block seen after {@code from} was, compared with its timestamp. */
-  void delaysSince(Instant from, Latencies delays) {
+  public void delaysSince(Instant from, Latencies delays) {
     seen.forEach((number, at) -> {
       if (at.isAfter(from)) {
         delays.add(Math.max(0, Duration.between(node.timestampOf(number), at).toNanos()));

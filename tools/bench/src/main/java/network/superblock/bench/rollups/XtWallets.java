@@ -36,9 +36,9 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 
 /** Two hundred wallets that send xTs between two rollups. Each waits for its last decision. */
-final class XtWallets implements AutoCloseable {
+public final class XtWallets implements AutoCloseable {
 
-  enum Workload {
+  public enum Workload {
     TRANSFER,
     PINGPONG,
     CONFLICTING
@@ -64,7 +64,7 @@ final class XtWallets implements AutoCloseable {
   }
 
   /** Funds the wallets and deploys the contract on which all xTs conflict. */
-  XtWallets(DevnetProcess devnet) {
+  public XtWallets(DevnetProcess devnet) {
     this.a = devnet.sequencers().firstKey();
     this.b = devnet.sequencers().lastKey();
     this.queue = new XtApi(devnet.xtQueueService());
@@ -113,7 +113,7 @@ final class XtWallets implements AutoCloseable {
   }
 
   /** Lets all wallets send for this long, waits for the last decisions, and counts the commits. */
-  int saturate(Workload workload, Duration time) throws Exception {
+  public int saturate(Workload workload, Duration time) throws Exception {
     var end = Instant.now().plus(time);
     var committed = new AtomicInteger();
     var tasks = new ArrayList<Callable<Account>>();
@@ -128,6 +128,48 @@ final class XtWallets implements AutoCloseable {
     }
     runAll(tasks);
     return committed.get();
+  }
+
+  /**
+   * Offers transfers at a fixed rate without waiting for decisions, and counts those that commit
+   * within {@code time}. A wallet whose xT is refused offers the same nonce at its next turn. The
+   * wallets are of no further use afterwards, because many of their xTs still wait.
+   */
+  public int offer(double perSecond, Duration time) throws Exception {
+    var begin = Instant.now();
+    var end = begin.plus(time);
+    var turn = Duration.ofNanos((long) (1e9 / perSecond));
+    var committed = new AtomicInteger();
+    var tasks = new ArrayList<Callable<Account>>();
+    for (var wallet : wallets) {
+      var first = begin.plus(turn.multipliedBy(tasks.size()));
+      tasks.add(() -> {
+        for (var at = first; at.isBefore(end); at = at.plus(turn.multipliedBy(WALLETS))) {
+          Thread.sleep(Duration.between(Instant.now(), at));
+          offerOne(wallet, () -> committed.addAndGet(Instant.now().isBefore(end) ? 1 : 0));
+        }
+        return wallet;
+      });
+    }
+    runAll(tasks);
+    Thread.sleep(Duration.between(Instant.now(), end));
+    return committed.get();
+  }
+
+  private void offerOne(Account wallet, Runnable onCommit) {
+    var xt = request(wallet, Workload.TRANSFER);
+    if (!queue.offer(xt)) {
+      return;
+    }
+    wallet.nonce++;
+    var _ =
+        decisions
+            .of(xt.id())
+            .thenAccept(decision -> {
+              if (decision.isCommit()) {
+                onCommit.run();
+              }
+            });
   }
 
   /** Sends xTs at random moments, the same ones in every run, and times their decisions. */

@@ -1,5 +1,6 @@
 package network.superblock.devnet.rest;
 
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,11 @@ public final class XtApi implements AutoCloseable {
    */
   public XtId submit(XtRequest xt) {
     return XtId.fromHex(rest.post(XTS, body(xt)).required().get("xtId").asString());
+  }
+
+  /** Submits an xT, and says whether the queue took it. */
+  public boolean offer(XtRequest xt) {
+    return rest.post(XTS, body(xt)).status() == HttpURLConnection.HTTP_ACCEPTED;
   }
 
   /** Everything that the queue says about an xT. */

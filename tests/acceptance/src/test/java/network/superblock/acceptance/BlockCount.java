@@ -1,4 +1,4 @@
-package network.superblock.acceptance.crash;
+package network.superblock.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import network.superblock.testkit.RunningService;
 
 /** Counts the blocks that a rollup's execution client adopts, by its sequencer's metrics. */
-final class BlockCount {
+public final class BlockCount {
 
   private static final double BLOCK_SECONDS = 1;
   private static final Pattern BUCKET =
@@ -27,17 +27,17 @@ final class BlockCount {
     this.began = System.nanoTime();
   }
 
-  static BlockCount start(URI sequencer) {
+  public static BlockCount start(URI sequencer) {
     return new BlockCount(sequencer);
   }
 
   /** Returns the number of blocks since the start. */
-  long blocks() {
+  public long blocks() {
     return read().all() - before.all();
   }
 
   /** Asserts that the rollup has never been a whole block behind since the start. */
-  void assertOnTime() {
+  public void assertOnTime() {
     var due = (long) (Duration.ofNanos(System.nanoTime() - began).toSeconds() / BLOCK_SECONDS);
     var now = read();
     assertThat(now.late() - before.late()).as("late blocks of %s", sequencer).isZero();

@@ -1,0 +1,137 @@
+package network.superblock.bench.attacks;
+
+import static java.util.Objects.requireNonNull;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.bench.Benchmark;
+import network.superblock.bench.RunFraction;
+import network.superblock.bench.attacks.Bytecode.Op;
+import network.superblock.bench.network.DevnetHost;
+import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.report.Latencies;
+import network.superblock.bench.report.Measurement;
+import network.superblock.bench.report.Results;
+import network.superblock.bench.report.Target;
+import network.superblock.bench.rollups.BareClient;
+import network.superblock.bench.rollups.HeadMonitor;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.protocol.message.XtRequest;
+
+/**
+ * Measures how late a rollup's blocks are under each {@link HostileInput}, beyond what a geth
+ * without a network needs for the same transactions. Each input sees only some dozen blocks, so its
+ * p99 is its latest block.
+ */
+public final class BlockDelayBenchmark implements Benchmark {
+
+  private static final int ROUNDS = 4;
+  private static final Duration ROUND = Duration.ofSeconds(4);
+  private static final int KEYS = 1_000;
+  private static final Rollup ATTACKED = Rollup.number(0);
+
+  private interface Round {
+    void play(HostileInput input) throws Exception;
+  }
+
+  @Override
+  public void run(RunFraction fraction, Results results) throws Exception {
+    var bare = onBareClient(fraction, results);
+    var networked = onNetwork(fraction, results);
+    for (var input : HostileInput.values()) {
+      double alone = requireNonNull(bare.get(input));
+      var what =
+          "a block's delay beyond the bare client's %.0f ms, p99: %s"
+              .formatted(alone, input.description());
+      var extra = requireNonNull(networked.get(input)) - alone;
+      results.add(
+          Measurement.of("delay." + input.id(), what, extra, "ms").against(Target.atMost(250)));
+    }
+  }
+
+  private static Map<HostileInput, Double> onBareClient(RunFraction fraction, Results results)
+      throws Exception {
+    results.tell("  on a bare geth");
+    try (var bare = BareClient.start(ATTACKED);
+        var heads = new HeadMonitor(ATTACKED.chain(), bare.rpc())) {
+      var rollup = entrances(bare.users(), heads, FreshKeys.funded(KEYS, List.of(bare.users())));
+      return delays(
+          heads,
+          fraction,
+          input -> {
+            input.fillMempool(rollup);
+            Thread.sleep(ROUND);
+          });
+    }
+  }
+
+  private static Map<HostileInput, Double> onNetwork(RunFraction fraction, Results results)
+      throws Exception {
+    var chain = ATTACKED.chain();
+    var options =
+        List.of("-D" + DevnetHost.CLIENT + "=GETH", "-D" + DevnetHost.HOSTING + "=PROCESSES");
+    try (var devnet = DevnetProcess.start(options, results::tell);
+        var queue = new RestClient(devnet.xtQueueService());
+        var heads = new HeadMonitor(chain, requireNonNull(devnet.nodes().get(chain)))) {
+      var demos = new Demos(devnet.sequencers(), new SecureRandom());
+      var keys =
+          FreshKeys.funded(KEYS, devnet.sequencers().keySet().stream().map(demos::rollup).toList());
+      var rollup = entrances(demos.rollup(chain), heads, keys);
+      var network =
+          new HostileInput.Network(
+              requireNonNull(devnet.sequencers().get(chain)), queue, leg -> xt(demos, keys, leg));
+      return delays(
+          heads,
+          fraction,
+          input -> {
+            input.fillMempool(rollup);
+            input.attack(network, ROUND);
+          });
+    }
+  }
+
+  private static XtRequest xt(Demos demos, FreshKeys keys, List<Transaction> leg) {
+    var xt = demos.newXt();
+    leg.forEach(transaction -> xt.add(ATTACKED.chain(), keys.next(), transaction));
+    var other = Rollup.number(1).chain();
+    return xt.add(other, keys.next(), FreshKeys.running(Bytes.EMPTY, 100_000)).sign();
+  }
+
+  private static HostileInput.Rollup entrances(
+      ChainClient sequencer, HeadMonitor heads, FreshKeys keys) {
+    var creation = Bytecode.creationOf(new Bytecode().op(Op.INVALID).bytes());
+    var burner = sequencer.transact(Accounts.owner(), Optional.empty(), creation, 100_000);
+    return new HostileInput.Rollup(
+        sequencer, heads.node(), keys, Address.fromHex(burner.getContractAddress()));
+  }
+
+  private static Map<HostileInput, Double> delays(
+      HeadMonitor heads, RunFraction fraction, Round round) throws Exception {
+    var worst = new EnumMap<HostileInput, Double>(HostileInput.class);
+    for (var input : HostileInput.values()) {
+      var from = Instant.now();
+      for (var i = 0; i < fraction.of(ROUNDS); i++) {
+        round.play(input);
+      }
+      var delays = new Latencies();
+      heads.delaysSince(from, delays);
+      // A rollup that stands still has no late block to show, so the wait for the next one counts.
+      var next = heads.node().timestampOf(heads.node().blockNumber()).plusSeconds(1);
+      delays.add(Math.max(0, Duration.between(next, Instant.now()).toNanos()));
+      worst.put(input, delays.percentile(99));
+    }
+    return worst;
+  }
+}

@@ -1,0 +1,84 @@
+package network.superblock.bench.attacks;
+
+import java.math.BigInteger;
+import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import network.superblock.bench.attacks.Bytecode.Op;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+
+/** Hands out accounts with two ether each that have sent nothing yet. Safe for many threads. */
+public final class FreshKeys {
+
+  public static final Wei GWEI = Wei.of(1_000_000_000);
+
+  private static final long BALANCE = 2_000_000_000_000_000_000L;
+  private static final int IN_ONE_TRANSACTION = 250;
+  private static final long GAS_FOR_EACH = 45_000;
+
+  private final Queue<SigningKey> keys;
+
+  private FreshKeys(List<SigningKey> keys) {
+    this.keys = new ConcurrentLinkedQueue<>(keys);
+  }
+
+  /** Returns when the devnet's owner has paid {@code count} accounts on each of the rollups. */
+  public static FreshKeys funded(int count, Collection<ChainClient> rollups) {
+    var keys = Stream.generate(FreshKeys::unfunded).limit(count).toList();
+    for (var rollup : rollups) {
+      keys.stream()
+          .gather(Gatherers.windowFixed(IN_ONE_TRANSACTION))
+          .forEach(some -> pay(some, rollup));
+    }
+    return new FreshKeys(keys);
+  }
+
+  public static SigningKey unfunded() {
+    return SigningKey.generate(new SecureRandom());
+  }
+
+  private static void pay(List<SigningKey> keys, ChainClient rollup) {
+    var program = new Bytecode();
+    keys.forEach(key -> program.call(key.address(), BALANCE, 0).op(Op.POP));
+    var payer = Accounts.owner();
+    var payment =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            rollup.nonceOf(payer.address()).longValueExact(),
+            GAS_FOR_EACH * (keys.size() + 2),
+            GWEI.times(20),
+            GWEI,
+            Optional.empty(),
+            Wei.of(BALANCE).times(keys.size()),
+            program.bytes(),
+            List.of());
+    var chain = new ChainId(rollup.chainId());
+    rollup.receipt(rollup.send(SignedTransaction.sign(payment, payer.signingKey(), chain).raw()));
+  }
+
+  /**
+   * Takes the next account.
+   *
+   * @throws java.util.NoSuchElementException if all are taken
+   */
+  public SigningKey next() {
+    return keys.remove();
+  }
+
+  /** Returns an account's first transaction, which runs {@code program}. */
+  public static Transaction running(Bytes program, long gas) {
+    return ChainClient.unsigned(BigInteger.ZERO, Optional.empty(), program, gas);
+  }
+}

@@ -1,0 +1,199 @@
+package network.superblock.bench.attacks;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import network.superblock.bench.attacks.Bytecode.Op;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.rest.XtApi;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.protocol.message.XtRequest;
+
+/** The inputs that try to make a rollup's blocks late. */
+enum HostileInput {
+  NOTHING("no attacker"),
+  CALL_BOMB("a leg passes 500 kB to each of 150 calls, also in two simulations"),
+  LOGS("132,000 empty logs"),
+  REQUESTS("24 EIP-7251 requests and the same logs"),
+  TRANSFERS("2,800 transfers"),
+  BLOBS("four blob transactions that would burn the block's gas"),
+  SLOW_READERS("ten connections never read their large answers"),
+  STORAGE("simulations that write 1,200 storage slots each");
+
+  private static final long MOST_GAS = 1 << 24;
+  private static final Address NOBODY = Address.fromHex("0x" + "de".repeat(20));
+  private static final Address CONSOLIDATIONS =
+      Address.fromHex("0x0000BBdDc7CE488642fb579F8B00f3a590007251");
+
+  /**
+   * The entrances of one rollup.
+   *
+   * @param node the client's own JSON-RPC, which stands for the mempool's other entrances
+   * @param burner a contract that uses all the gas that it gets
+   */
+  record Rollup(ChainClient sequencer, ChainClient node, FreshKeys keys, Address burner) {
+
+    ChainId chain() {
+      return new ChainId(node.chainId());
+    }
+  }
+
+  /**
+   * The entrances that only a network has.
+   *
+   * @param xt makes an xT of a new account, with these transactions on the attacked rollup
+   */
+  record Network(URI sequencer, RestClient queue, Function<List<Transaction>, XtRequest> xt) {}
+
+  private final String description;
+
+  HostileInput(String description) {
+    this.description = description;
+  }
+
+  String description() {
+    return description;
+  }
+
+  String id() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Sends the ordinary transactions, which a client without a network would have to mine too. */
+  void fillMempool(Rollup rollup) {
+    switch (this) {
+      case LOGS -> logs(rollup);
+      case REQUESTS -> {
+        var requests =
+            new Bytecode().repeat(24, each -> each.call(CONSOLIDATIONS, 1 << 30, 96).require());
+        send(rollup, paying(FreshKeys.running(requests.bytes(), 4_000_000)));
+        logs(rollup);
+      }
+      case TRANSFERS -> transfers(rollup);
+      case BLOBS -> {
+        for (var i = 0; i < 4; i++) {
+          var tip = FreshKeys.GWEI.times(50);
+          var call = Transaction.call(0, 15_000_000, tip, tip, rollup.burner(), Bytes.EMPTY);
+          rollup.node().send(BlobTransaction.sign(call, rollup.keys().next(), rollup.chain()));
+        }
+      }
+      case NOTHING, CALL_BOMB, SLOW_READERS, STORAGE -> {}
+    }
+  }
+
+  /** Attacks through xTs, simulations and calls, and returns after {@code time}. */
+  void attack(Network network, Duration time) throws IOException, InterruptedException {
+    var end = System.nanoTime() + time.toNanos();
+    var sockets = new ArrayList<Socket>();
+    try {
+      switch (this) {
+        case CALL_BOMB -> callBomb(network);
+        case SLOW_READERS -> {
+          while (sockets.size() < 10) {
+            sockets.add(askWithoutReading(network.sequencer()));
+          }
+        }
+        case STORAGE -> writeStorage(network, end);
+        case NOTHING, LOGS, REQUESTS, TRANSFERS, BLOBS -> {}
+      }
+      Thread.sleep(Duration.ofNanos(end - System.nanoTime()));
+    } finally {
+      for (var socket : sockets) {
+        socket.close();
+      }
+    }
+  }
+
+  private static void callBomb(Network network) {
+    var program =
+        new Bytecode()
+            .repeat(150, each -> each.call(NOBODY, 0, 500_000).op(Op.POP))
+            .op(Op.REVERT, 0, 0);
+    var leg = List.of(FreshKeys.running(program.bytes(), 1_000_000));
+    for (var path : List.of("/simulate", "/simulate", "")) {
+      network.queue().post("/api/v1/xts" + path, XtApi.body(network.xt().apply(leg)));
+    }
+  }
+
+  private static void writeStorage(Network network, long end) throws InterruptedException {
+    var program = new Bytecode().repeat(600, each -> each.op(Op.DUP1).op(Op.DUP1).op(Op.SSTORE));
+    var half = FreshKeys.running(program.bytes(), 14_000_000);
+    var body = XtApi.body(network.xt().apply(List.of(half, half)));
+    while (System.nanoTime() - end < 0) {
+      network.queue().post("/api/v1/xts/simulate", body);
+      Thread.sleep(Duration.ofMillis(50));
+    }
+  }
+
+  private static void logs(Rollup rollup) {
+    var program = new Bytecode().repeat(33_000, each -> each.op(Op.LOG0, 0, 0));
+    for (var i = 0; i < 4; i++) {
+      send(rollup, FreshKeys.running(program.bytes(), 13_900_000));
+    }
+  }
+
+  /** The first nonce comes last, so that all transfers become ready for the same block. */
+  private static void transfers(Rollup rollup) {
+    var firsts = new ArrayList<Bytes>();
+    for (var i = 0; i < 200; i++) {
+      var key = rollup.keys().next();
+      for (var nonce = 0; nonce < 14; nonce++) {
+        var gwei = FreshKeys.GWEI;
+        var transfer = Transaction.call(nonce, 21_000, gwei.times(20), gwei, NOBODY, Bytes.EMPTY);
+        var signed = SignedTransaction.sign(transfer, key, rollup.chain()).raw();
+        if (nonce == 0) {
+          firsts.add(signed);
+        } else {
+          rollup.node().send(signed);
+        }
+      }
+    }
+    firsts.forEach(rollup.node()::send);
+  }
+
+  private static Transaction paying(Transaction body) {
+    return new Transaction(
+        body.type(),
+        body.nonce(),
+        body.gasLimit(),
+        body.feeCap(),
+        body.tipCap(),
+        body.recipient(),
+        FreshKeys.GWEI.times(100),
+        body.data(),
+        body.accessList());
+  }
+
+  private static void send(Rollup rollup, Transaction body) {
+    rollup
+        .sequencer()
+        .send(SignedTransaction.sign(body, rollup.keys().next(), rollup.chain()).raw());
+  }
+
+  /** Asks for twenty answers of 4 MB: a program reverts with 2 MB of its memory. */
+  private static Socket askWithoutReading(URI sequencer) throws IOException {
+    var call =
+        """
+        {"jsonrpc":"2.0","id":1,"method":"eth_call","params":[{"gas":"0x%x","input":"%s"},"latest"]}\
+        """
+            .formatted(MOST_GAS, new Bytecode().op(Op.REVERT, 0, 2_000_000).bytes());
+    var request =
+        "POST / HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
+            + "Content-Length: %d\r\n\r\n%s".formatted(call.length(), call);
+    var socket = new Socket(sequencer.getHost(), sequencer.getPort());
+    socket.getOutputStream().write(request.repeat(20).getBytes(UTF_8));
+    return socket;
+  }
+}
