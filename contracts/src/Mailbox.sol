@@ -81,6 +81,8 @@ contract Mailbox is IMailbox {
     constructor(address initialCoordinator) {
         _setCoordinator(initialCoordinator);
         Inbox.initialize(_inbox);
+        // A leg that was priced on new slots would use less gas, and so pay fewer tips, once another xT filled them.
+        for (uint256 i = 0; i < 16; i++) _folded[i] = Inbox.overwrite(0, 0);
     }
 
     /// @notice Delivers an xT's messages and opens the mailbox for its legs, which follow. What the xT before

@@ -149,6 +149,16 @@ class DeliveryTest {
   }
 
   @Test
+  void aRefusalNamesTheTransactionThatTheClientDoesNotTake() {
+    var unaffordable = reading(ALICE, inbox(1, 5), Wei.of(Long.MAX_VALUE).times(1_000_000));
+
+    assertThat(answer(builder(COORDINATOR, true), unaffordable))
+        .isInstanceOfSatisfying(
+            ClientAnswer.TopRefused.class,
+            refused -> assertThat(refused.refusal().transaction()).isPresent());
+  }
+
+  @Test
   void aFailedBeginIsTheRollupsFault() {
     var refusal = refusalOf(trial(builder(BOB, true), reading(ALICE, inbox(1, 5), GENEROUS)));
 
@@ -169,14 +179,18 @@ class DeliveryTest {
     return new BlockBuilder(rollup.client(), new CoordinatorAccount(properties, rollup.chain()));
   }
 
-  private ClientAnswer.Built trial(BlockBuilder builder, TopXt... top) {
+  private static ClientAnswer.Built trial(BlockBuilder builder, TopXt... top) {
+    var answer = answer(builder, top);
+    assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
+    return (ClientAnswer.Built) answer;
+  }
+
+  private static ClientAnswer answer(BlockBuilder builder, TopXt... top) {
     var head = builder.head();
     var next =
         BlockAttributes.after(head.head(), head.timestamp().plusSeconds(1), COORDINATOR.address());
-    var answer =
-        builder.carryOut(new ClientOrder.Build(next, List.of(top), new ClientOrder.Pool.Empty()));
-    assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
-    return (ClientAnswer.Built) answer;
+    return builder.carryOut(
+        new ClientOrder.Build(next, List.of(top), new ClientOrder.Pool.Empty()));
   }
 
   private void commit(TopXt xt) {

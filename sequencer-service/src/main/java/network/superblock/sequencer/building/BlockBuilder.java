@@ -3,6 +3,7 @@ package network.superblock.sequencer.building;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BuildResult;
@@ -232,9 +233,22 @@ public final class BlockBuilder {
     }
     var blamed =
         refused.sender().isPresent() ? suspects.stream().map(Leg::xt).toList() : List.<XtId>of();
+    var refusal = new VoteRefusal(cause, refused.reason());
+    if (blamed.size() == 1) {
+      refusal = naming(refusal, suspects.getFirst(), refused.sender().orElseThrow());
+    }
     // Blame the last suspect's bundle: the client has already built a block with the earlier ones.
-    return new TopRefused(
-        suspects.getLast().instance(), new VoteRefusal(cause, refused.reason()), blamed);
+    return new TopRefused(suspects.getLast().instance(), refusal, blamed);
+  }
+
+  /** The client names only the sender, which tells the transaction if the sender has just one. */
+  private static VoteRefusal naming(VoteRefusal refusal, Leg leg, Address sender) {
+    var all = leg.transactions();
+    var own =
+        all.stream().filter(raw -> TransactionSender.of(raw).equals(Optional.of(sender))).toList();
+    return own.size() == 1
+        ? refusal.withTransaction(all.indexOf(own.getFirst()), own.getFirst())
+        : refusal;
   }
 
   private static TopRefused full(List<TopXt> top, String detail) {
