@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IMailbox} from "./IMailbox.sol";
 import {Inbox} from "./Inbox.sol";
 
@@ -36,19 +37,23 @@ contract Mailbox is IMailbox {
     /// @notice The key that opens and closes the mailbox. Storage slot 0, low 20 bytes.
     address public coordinator;
 
-    /// @dev The block in which the mailbox is open; it closes with that block even if end() is missing.
-    /// Storage slot 0, the next 6 bytes.
-    uint48 private _openBlock;
+    /// @dev The block of the last begin(). The mailbox closes with that block even if end() is missing.
+    /// Storage slot 0, the next 5 bytes.
+    uint40 private _lastBlock;
+
+    /// @dev How often that block has called begin(). The block store reads it from a proof, so it needs no receipt
+    /// to know that nothing opened the mailbox behind the top. It also makes begin() always change this slot, and so
+    /// always cost the same. Storage slot 0, the next 2 bytes.
+    uint16 private _begins;
+
+    /// @dev True from begin() to end(). Storage slot 0, the next byte.
+    bool private _isOpen;
 
     /// @dev How many bytes of _inbox belong to the running xT. Storage slot 0, the next 2 bytes.
     uint16 private _delivered;
 
-    /// @dev Flips at each begin(), so that begin() always changes this slot and always costs the same.
-    /// Storage slot 0, the next byte.
-    bool private _parity;
-
-    /// @dev How many entries of _folded belong to the running xT. Storage slot 0, the top 3 bytes.
-    uint24 private _foldedCount;
+    /// @dev How many entries of _folded belong to the running xT. Storage slot 0, the top 2 bytes.
+    uint16 private _foldedCount;
 
     /// @notice The fold of all messages consumed from a chain, by its chain id. Storage slot 1.
     mapping(uint256 chainMessageSender => bytes32) public inboxRoot;
@@ -74,7 +79,7 @@ contract Mailbox is IMailbox {
     }
 
     modifier whenOpen() {
-        require(_openBlock == block.number, Closed());
+        require(_isOpen && _lastBlock == block.number, Closed());
         _;
     }
 
@@ -96,16 +101,18 @@ contract Mailbox is IMailbox {
         require(block.number == blockNumber, WrongBlock(blockNumber, block.number));
         bytes memory packed = _pack(messages);
         Inbox.store(_inbox, packed);
-        _openBlock = uint48(blockNumber);
+        // A branch would make a block's first begin() cost other gas than the later ones.
+        _begins = _begins * uint16(SafeCast.toUint(_lastBlock == blockNumber)) + 1;
+        _lastBlock = uint40(blockNumber);
+        _isOpen = true;
         _delivered = uint16(packed.length);
-        _parity = !_parity;
         _foldedCount = 0;
         emit XtBegun(xtId);
     }
 
     /// @notice Closes the mailbox, behind the last leg of a block.
     function end() external onlyCoordinator whenOpen {
-        _openBlock = 0;
+        _isOpen = false;
         emit XtsEnded();
     }
 
@@ -211,7 +218,7 @@ contract Mailbox is IMailbox {
             if (_folded[i] >> 8 == key >> 8) return false;
         }
         _folded[count] = Inbox.overwrite(_folded[count], key);
-        _foldedCount = uint24(count + 1);
+        _foldedCount = uint16(count + 1);
         return true;
     }
 

@@ -50,7 +50,7 @@ VARIABLES
   \* The rollup.
   chain,       \* the blocks of its execution client
   sent,        \* how many of them were sent
-  refused,     \* whether the first one that was not accepted was rejected
+  refused,     \* the first one that is not accepted: "no" rejection, "breaks" an xT, or "disputed" for another reason
   known,       \* the last own instance whose decision the sequencer has read
   number,      \* of its last vote
   mode,        \* "free", "voted", "asked" (withdrawn, no answer yet) or "down"
@@ -107,7 +107,7 @@ Init ==
   /\ overtaken = [r \in Rollups |-> FALSE]
   /\ chain = [r \in Rollups |-> <<>>]
   /\ sent = [r \in Rollups |-> 0]
-  /\ refused = [r \in Rollups |-> FALSE]
+  /\ refused = [r \in Rollups |-> "no"]
   /\ known = [r \in Rollups |-> 0]
   /\ number = [r \in Rollups |-> 0]
   /\ mode = [r \in Rollups |-> "free"]
@@ -256,15 +256,15 @@ MustWait(r) ==
        v.verdict = "accepted" /\ v.parent = Len(accepted[r]) /\ v.number > withdrawn[r]
 
 AcceptBlock(r) ==
-  /\ r \in Honest /\ ~refused[r] /\ ~overtaken[r]
+  /\ r \in Honest /\ refused[r] = "no" /\ ~overtaken[r]
   /\ Len(accepted[r]) < sent[r]
   /\ accepted' = [accepted EXCEPT ![r] = Append(@, chain[r][Len(@) + 1])]
   /\ UNCHANGED <<log, released, votes, overtaken, blocks, seq, counts>>
 
 RejectBlock(r) ==
-  /\ r \in Honest /\ ~refused[r] /\ ~overtaken[r] /\ rejections < MaxRejections
+  /\ r \in Honest /\ refused[r] = "no" /\ ~overtaken[r] /\ rejections < MaxRejections
   /\ Len(accepted[r]) < sent[r]
-  /\ refused' = [refused EXCEPT ![r] = TRUE]
+  /\ \E why \in {"breaks", "disputed"} : refused' = [refused EXCEPT ![r] = why]
   /\ rejections' = rejections + 1
   /\ UNCHANGED <<log, released, votes, store, chain, sent, seq, crashes, adoptions>>
 
@@ -292,7 +292,7 @@ Draft(r) == {i \in Own(r) \cap Committed : i <= known[r]} \ All(chain[r])
 (* is then a vote against it; here r votes for it all the same, and the      *)
 (* digests must show it.                                                     *)
 Q3_Vote(r) ==
-  /\ mode[r] = "free" /\ At(r) # 0 /\ Running(At(r)) /\ ~refused[r] /\ number[r] < MaxVotes
+  /\ mode[r] = "free" /\ At(r) # 0 /\ Running(At(r)) /\ refused[r] = "no" /\ number[r] < MaxVotes
   /\ LET peer == CHOOSE s \in Participants[At(r)] : s # r
          parent == IF overtaken[r] THEN Lost ELSE Len(chain[r])
      IN \E sends \in version[r]..(IF number[r] = 0 THEN version[r] ELSE MaxVersion), reads \in 1..version[peer] :
@@ -304,7 +304,7 @@ Q3_Vote(r) ==
 
 (* A block is due without a vote that waits.                                 *)
 Q6_MakeBlock(r) ==
-  /\ mode[r] = "free" /\ ~refused[r] /\ (HasRoom(r) \/ Draft(r) # {})
+  /\ mode[r] = "free" /\ refused[r] # "breaks" /\ (HasRoom(r) \/ Draft(r) # {})
   /\ chain' = [chain EXCEPT ![r] = Append(@, Draft(r))]
   /\ sent' = [sent EXCEPT ![r] = Len(chain'[r])]
   /\ UNCHANGED <<log, released, votes, store, refused, seq, counts>>
@@ -353,13 +353,21 @@ Q5_ReadDecided(r) ==
   /\ mode' = [mode EXCEPT ![r] = "free"]
   /\ UNCHANGED <<log, released, votes, store, refused, counts>>
 
-(* A sibling with the same top takes the place of a rejected block. What was *)
-(* built on that one is gone, and no vote on it can win.                     *)
+(* A block that breaks no xT stays, and is sent again until somebody has     *)
+(* mended the cause of its rejection.                                        *)
+Q9_Mended(r) ==
+  /\ refused[r] = "disputed"
+  /\ refused' = [refused EXCEPT ![r] = "no"]
+  /\ UNCHANGED <<log, released, votes, store, chain, sent, seq, counts>>
+
+(* A sibling takes the place of a block that breaks an xT. What was built on *)
+(* that one is gone, and no vote on it can win.                              *)
 Q9_Replace(r) ==
-  /\ refused[r] /\ mode[r] # "down"
+  /\ refused[r] = "breaks" \/ (refused[r] = "disputed" /\ Fault = "every rejection costs blocks")
+  /\ mode[r] # "down"
   /\ chain' = [chain EXCEPT ![r] = UpTo(@, Len(accepted[r]) + 1)]
   /\ sent' = [sent EXCEPT ![r] = Len(accepted[r]) + 1]
-  /\ refused' = [refused EXCEPT ![r] = FALSE]
+  /\ refused' = [refused EXCEPT ![r] = "no"]
   /\ LET Without(v) == IF v.type = "vote" /\ v.parent > Len(accepted[r]) THEN [v EXCEPT !.parent = Lost] ELSE v
      IN /\ unread' = [unread EXCEPT ![r] = [k \in DOMAIN @ |-> Without(@[k])]]
         /\ current' = [current EXCEPT ![r] = Without(@)]
@@ -453,7 +461,7 @@ Next ==
   \/ \E r \in Honest :
        \/ AcceptBlock(r) \/ RejectBlock(r)
        \/ Q1_AdoptAccepted(r) \/ Q3_Vote(r) \/ Q5_ReadDecided(r) \/ Q6_MakeBlock(r) \/ Q7_Withdraw(r)
-       \/ Q7_ReadReleased(r) \/ Q8_KeepBack(r) \/ Q9_Replace(r)
+       \/ Q7_ReadReleased(r) \/ Q8_KeepBack(r) \/ Q9_Mended(r) \/ Q9_Replace(r)
        \/ Crash(r) \/ LateVoteArrives(r) \/ Restart(r)
   \/ \E r \in Liars : LieInAVote(r) \/ WithdrawForNoReason(r) \/ SendAnyBlock(r)
 
@@ -491,18 +499,18 @@ Ordered ==
 (* A due block can be made, whatever happens outside the rollup.             *)
 NeverBlocked ==
   \A r \in Honest :
-    \/ refused[r] \/ ~HasRoom(r)
+    \/ refused[r] = "breaks" \/ ~HasRoom(r)
     \/ ENABLED Q6_MakeBlock(r) \/ ENABLED Q7_Withdraw(r) \/ ENABLED Q8_KeepBack(r)
 
 OneDecision == [][\A i \in Instances : decision[i] # "none" => decision'[i] = decision[i]]_vars
 
 SettledHeadsRise == [][\A r \in Rollups : settled'[r] >= settled[r]]_vars
 
-(* A sent block stays, unless it was rejected, or the rollup had stayed away *)
+(* A sent block stays, unless it breaks an xT, or the rollup had stayed away *)
 (* when it was sent.                                                         *)
 SentBlocksStay ==
   [][\A r \in Honest :
-       /\ ~refused[r] /\ ~overtaken[r] => UpTo(chain'[r], sent[r]) = UpTo(chain[r], sent[r])
+       /\ refused[r] # "breaks" /\ ~overtaken[r] => UpTo(chain'[r], sent[r]) = UpTo(chain[r], sent[r])
        /\ ~overtaken[r] /\ overtaken'[r] => sent[r] < Len(accepted'[r])]_vars
 
 -----------------------------------------------------------------------------

@@ -11,7 +11,9 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Sender;
@@ -19,6 +21,7 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.EnvelopeSigner;
 import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
@@ -176,8 +179,11 @@ class BlockStoreTest {
   }
 
   @Test
-  void givesBackABlockThatASequencerLacks() {
-    var block = a.moveOn("to be recovered");
+  void givesBackEvenTheLargestBlockToASequencerThatLacksIt() {
+    // It is as large as a block can be, and cannot be compressed.
+    var noise = new byte[(int) BlockLimits.MAX_BYTES - 2_000];
+    new Random(1).nextBytes(noise);
+    var block = a.adopt(a.next().local(Bytes.of(noise)));
     store.submit(block);
     assertThat(verdicts.on(block)).isInstanceOf(Accepted.class);
     var ref = new BlockRef(block.number(), block.hash());

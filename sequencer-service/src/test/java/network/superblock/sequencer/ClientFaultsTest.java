@@ -13,14 +13,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Sender;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -123,6 +131,50 @@ class ClientFaultsTest {
         awaitAlarm(sequencer, "lacks a method", "--http.api eth,debug,txpool,testing");
       }
     }
+  }
+
+  @Test
+  void saysThatItsBlocksAreNotAcceptedAndThenThatTheyStandStill() {
+    try (var rollup = TestRollup.onAnvil(71_068, network.clock());
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      sequencer.makeBlocks(network.clock(), 1);
+      assertThat(health(sequencer)).contains("\"UP\"").doesNotContain("DOWN");
+
+      sequencer.makeBlocks(network.clock(), 11);
+      assertThat(health(sequencer)).contains("DOWN", "last 12 blocks are not accepted");
+      assertThat(sequencer.report().required("blocksKeptBack").asLong()).isEqualTo(12);
+
+      rollup.process().stop();
+      network.clock().advance(Duration.ofSeconds(12));
+      assertThat(health(sequencer)).contains("DOWN", "last block is 12 s old");
+    }
+  }
+
+  @Test
+  void makesBlocksButTakesNoXtWithAGasLimitWhoseBlocksMayNotFit() {
+    try (var rollup = TestRollup.onAnvil(71_069, network.clock())) {
+      var anvil = TestNodes.client(rollup.process().rpc());
+      anvil.call("evm_setBlockGasLimit", Hex.of(BlockLimits.MAX_GAS_LIMIT + 1));
+      anvil.call("evm_mine");
+      var builder = rollup.builder((_, method, given) -> method.invoke(rollup.client(), given));
+      var head = rollup.client().head();
+      var next =
+          BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), rollup.mailbox());
+      var instance = new InstanceId(new Slot(1), new SequenceNumber(0));
+      var xt = new TopXt(Leg.of(instance, rollup.chain(), PingPongXts.next(rollup)), List.of());
+      var noPool = new ClientOrder.Pool.Empty();
+
+      assertThat(builder.carryOut(new ClientOrder.Build(next, List.of(), noPool)))
+          .isInstanceOf(ClientAnswer.Built.class);
+      var objection = builder.objection().orElseThrow();
+      assertThat(objection).contains("gets no xTs", "80000001", "--miner.gaslimit");
+      assertThat(builder.carryOut(new ClientOrder.Build(next, List.of(xt), noPool)))
+          .isEqualTo(new ClientAnswer.Failed(objection));
+    }
+  }
+
+  private static String health(RunningSequencer sequencer) {
+    return sequencer.get("/actuator/health/progress").toString();
   }
 
   private static Path otherSecret(Path folder) throws IOException {

@@ -55,14 +55,38 @@ class MailboxStorageTest {
   }
 
   @Test
+  void provesHowOftenABlockHasCalledBegin() {
+    try (var chain = TestChain.start(77777)) {
+      var app = chain.newAccount();
+      var mailbox = chain.deploy(app, MailboxContract.creation(app));
+      for (var tops : List.of(2, 1)) {
+        var block = chain.nextBlock();
+        var begin = MailboxContract.begin(block, new XtId(Hash32.ZERO), List.of());
+        chain.block(
+            Stream.generate(() -> List.of(begin, MailboxContract.end()))
+                .limit(tops)
+                .flatMap(List::stream)
+                .map(input -> new TestChain.Sending(app, mailbox, input))
+                .toList());
+
+        var word =
+            ((ProofResult.Present<Hash32>) chain.prove(mailbox, MailboxLayout.BEGINS)).value();
+        assertThat(MailboxLayout.beginsIn(block, word)).isEqualTo(tops);
+        assertThat(MailboxLayout.beginsIn(block.next(), word)).isZero();
+      }
+    }
+  }
+
+  @Test
   void keepsTheOrderOfItsStorage() {
     assertThat(layoutOf(ContractArtifact.MAILBOX))
         .containsExactly(
             tuple("coordinator", 0, 0),
-            tuple("_openBlock", 0, 20),
-            tuple("_delivered", 0, 26),
-            tuple("_parity", 0, 28),
-            tuple("_foldedCount", 0, 29),
+            tuple("_lastBlock", 0, 20),
+            tuple("_begins", 0, 25),
+            tuple("_isOpen", 0, 27),
+            tuple("_delivered", 0, 28),
+            tuple("_foldedCount", 0, 30),
             tuple("inboxRoot", 1, 0),
             tuple("outboxRoot", 2, 0),
             tuple("_folded", 3, 0),

@@ -25,10 +25,12 @@ import network.superblock.protocol.message.ProtocolMessage;
 final class BlockCodec {
 
   private static final int MAX_RECEIPTS = 1 << 16;
+  // The first receipts have two edges in their trie, with up to 15 siblings on each of 8 levels.
+  private static final int MAX_LATER_RECEIPTS = 256;
   // A block has one entry for each request type. Ethereum has three types so far.
   private static final int MAX_REQUESTS = 256;
-  // A block proves two roots for each peer.
-  private static final int MAX_STORAGE_PROOFS = 2 * Scalars.MAX_CHAINS;
+  // A block proves two roots for each peer, and how often it opens the mailbox.
+  private static final int MAX_STORAGE_PROOFS = 2 * Scalars.MAX_CHAINS + 1;
   // No path in a trie of 32-byte keys is longer.
   private static final int MAX_PROOF_NODES = 65;
 
@@ -98,6 +100,7 @@ final class BlockCodec {
     var out =
         RollupV1.BlockEvidence.newBuilder()
             .addAllReceipts(write(evidence.receipts()))
+            .addAllLaterReceipts(evidence.laterReceipts().stream().map(Scalars::write).toList())
             .addAllMailboxAccount(write(evidence.mailboxAccount()));
     for (var proof : evidence.mailboxSlots()) {
       out.addMailboxSlots(
@@ -111,8 +114,10 @@ final class BlockCodec {
 
   private static BlockEvidence fromWire(RollupV1.BlockEvidence in) {
     requireAtMost(MAX_STORAGE_PROOFS, in.getMailboxSlotsList(), "mailbox_slots");
+    requireAtMost(MAX_LATER_RECEIPTS, in.getLaterReceiptsList(), "later_receipts");
     return new BlockEvidence(
         bytes(in.getReceiptsList(), MAX_RECEIPTS, "receipts"),
+        in.getLaterReceiptsList().stream().map(each -> hash(each, "later_receipts")).toList(),
         bytes(in.getMailboxAccountList(), MAX_PROOF_NODES, "mailbox_account"),
         in.getMailboxSlotsList().stream().map(BlockCodec::fromWire).toList());
   }

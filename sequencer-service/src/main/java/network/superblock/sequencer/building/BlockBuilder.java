@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
@@ -25,6 +24,7 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
@@ -56,11 +56,11 @@ import org.springframework.stereotype.Component;
 public final class BlockBuilder {
 
   private static final Logger log = LoggerFactory.getLogger(BlockBuilder.class);
-  private static final AccountProof NO_PROOF = new AccountProof(List.of(), List.of());
-
   private final ExecutionClient client;
   private final CoordinatorAccount coordinator;
   private final LegResultReader results;
+  private final EvidenceReader evidence;
+  private volatile long gasLimit;
   private volatile @Nullable Parent lastParent;
 
   /** What the coordinator's transactions need to know of the block before theirs. */
@@ -69,6 +69,7 @@ public final class BlockBuilder {
   public BlockBuilder(ExecutionClient client, CoordinatorAccount coordinator) {
     this.client = client;
     this.coordinator = coordinator;
+    this.evidence = new EvidenceReader(client, coordinator.mailbox());
     this.results = new LegResultReader(coordinator);
   }
 
@@ -107,6 +108,11 @@ public final class BlockBuilder {
     return headIs(client.head());
   }
 
+  /** Says why the rollup gets no xTs, if the gas limit of its last built block is too high. */
+  public Optional<String> objection() {
+    return BlockLimits.objection(gasLimit);
+  }
+
   private ClientAnswer build(ClientOrder.Build order) {
     var attributes = order.attributes();
     var top = List.<Bytes>of();
@@ -142,6 +148,11 @@ public final class BlockBuilder {
 
   private ClientAnswer execute(ClientOrder.Build order, Payload payload, int topSize) {
     var top = order.top();
+    gasLimit = payload.header().gasLimit();
+    var objection = objection();
+    if (order.pool() instanceof Pool.Empty && !top.isEmpty() && objection.isPresent()) {
+      return new Failed(objection.get());
+    }
     // xTs get half of the gas, so they leave room for other users and never raise the base fee.
     if (order.pool() instanceof Pool.Empty
         && top.size() > 1
@@ -167,7 +178,12 @@ public final class BlockBuilder {
     var encoded = client.receipts(payload);
     var receipts = encoded.stream().limit(topSize).map(BlockBuilder::receipt).toList();
     if (receipts.stream().allMatch(Receipt::succeeded)) {
-      var block = block(payload, encoded, client.prove(payload, coordinator.mailbox(), slots));
+      var block = block(payload, evidence.withTop(payload, encoded, topSize, slots));
+      var size = block.evidence().sizeWith(block.rlp(), block.requests());
+      if (size > BlockLimits.MAX_BYTES) {
+        var why = "the block and the receipts of its xTs have %d bytes".formatted(size);
+        return order.pool() instanceof Pool.Empty ? full(top, why) : new Failed(why);
+      }
       return new Built(
           block,
           order.pool() instanceof Pool.Empty
@@ -179,7 +195,7 @@ public final class BlockBuilder {
     }
     // No vote uses this block, so it needs no proof. Only a trace tells why a leg failed.
     return new Built(
-        block(payload, encoded, NO_PROOF),
+        block(payload, BlockEvidence.NONE),
         results.of(top, client.trace(payload), receipts, baseFee));
   }
 
@@ -192,13 +208,10 @@ public final class BlockBuilder {
   }
 
   private BuiltBlock block(Payload payload) {
-    var isEmpty = payload.block().transactions().isEmpty();
-    var receipts = isEmpty ? List.<Bytes>of() : client.receipts(payload);
-    return block(payload, receipts, NO_PROOF);
+    return block(payload, evidence.withoutTop(payload));
   }
 
-  /** The block with its evidence: the mailbox's roots towards all other participants. */
-  private static BuiltBlock block(Payload payload, List<Bytes> receipts, AccountProof mailbox) {
+  private static BuiltBlock block(Payload payload, BlockEvidence evidence) {
     var header = payload.header();
     return new BuiltBlock(
         header.ref(),
@@ -206,7 +219,7 @@ public final class BlockBuilder {
         header.timestamp(),
         payload.block().encoded(),
         payload.requests(),
-        new BlockEvidence(receipts, mailbox.account(), mailbox.slots()));
+        evidence);
   }
 
   /** Names the xT whose transaction cannot be in the block. */

@@ -63,9 +63,8 @@ public final class CoordinatorAccount {
 
   /** Recognises a coordinator transaction that a replaced block has left in the mempool. */
   boolean hasSigned(PoolTransaction transaction) {
-    // Recovering a sender is slow, so first check that the transaction names the mailbox.
-    return transaction.raw().toHex().contains(mailbox.bytes().toHex())
-        && transaction.sender().equals(address());
+    // Recovering a sender is slow. Our calls pay no tip, so geth takes no others that look alike.
+    return transaction.paysNoTip() && transaction.sender().equals(address());
   }
 
   /**

@@ -21,7 +21,10 @@ import network.superblock.protocol.sequencer.SequencerStatus;
  * @param blockTime in seconds
  * @param outOfStep why no xT can run now; absent when one can
  * @param outstandingXts committed xTs that no accepted block of the rollup holds yet
- * @param blocksKeptBack blocks that are adopted and wait for an answer of the publisher to be sent
+ * @param blocksKeptBack blocks that are adopted and not sent, for whatever reason
+ * @param blocksWithoutVerdict blocks that are sent and wait for the block store's verdict
+ * @param rejection the block that the block store rejects, and why; absent if there is none. The
+ *     rollup keeps its chain and gets no xTs until somebody mends the cause
  * @param alarms the last things that an operator must look at, newest first
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -34,6 +37,8 @@ public record SequencerReport(
     Optional<String> outOfStep,
     List<XtId> outstandingXts,
     long blocksKeptBack,
+    int blocksWithoutVerdict,
+    Optional<String> rejection,
     List<AlarmReport> alarms) {
 
   public record AlarmReport(Instant at, String kind, String detail) {}
@@ -49,6 +54,11 @@ public record SequencerReport(
         status.outOfStep(),
         status.outstanding(),
         status.keptBack(),
+        status.unjudged(),
+        status
+            .rejection()
+            .map(
+                it -> "block %s (%s: %s)".formatted(it.block().number(), it.reason(), it.detail())),
         alarms);
   }
 
@@ -63,6 +73,8 @@ public record SequencerReport(
         Optional.of(reason),
         List.of(),
         0,
+        0,
+        Optional.empty(),
         alarms);
   }
 

@@ -2,6 +2,7 @@ package network.superblock.slot.metrics;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,12 +71,14 @@ public final class SlotHealth implements SlotObserver {
       return Health.unknown().build();
     }
     var details = new LinkedHashMap<String, Object>();
-    var silent = false;
+    var silent = new ArrayList<String>();
     for (var chain : opening.get().heads().keySet()) {
       var rollup = Objects.requireNonNull(opening.get().ledger().rollups().get(chain));
       var slot = schedule.slotAt(rollup.head().timestamp());
       var missed = opening.get().slot().value() - 1 - slot.value();
-      silent |= missed > TOLERATED;
+      if (missed > TOLERATED) {
+        silent.add(chain.toString());
+      }
       details.put(
           chain.toString(),
           "block %s in slot %s%s"
@@ -86,7 +89,14 @@ public final class SlotHealth implements SlotObserver {
                       ? ""
                       : ", " + rollup.outstanding().size() + " bundles outstanding"));
     }
-    return (silent ? Health.down() : Health.up()).withDetails(details).build();
+    if (silent.isEmpty()) {
+      return Health.up().withDetails(details).build();
+    }
+    details.put(
+        "reason",
+        "the network accepts no blocks of chain %s: look at the sequencer and block-store-service"
+            .formatted(String.join(", ", silent)));
+    return Health.down().withDetails(details).build();
   }
 
   private synchronized Optional<SlotOpening> last() {

@@ -25,7 +25,7 @@ class ContinuousBlocksTest {
   @CsvSource({
     "sequencer-crash, ContinuousBlocks, P0_NewLeader P2_StartSC P3_Commit P4_ReadVote P5_Abort"
         + " Q3_Vote Q5_ReadDecided Q6_MakeBlock Q7_Withdraw Q7_ReadReleased Q8_KeepBack Restart",
-    "rejected-block, ContinuousBlocks, RejectBlock Q9_Replace",
+    "rejected-block, ContinuousBlocks, RejectBlock Q9_Mended Q9_Replace",
     "settlement, ContinuousBlocks, P7_Seal P8_P9_Close",
     "ring, ContinuousBlocks, P7_Seal P8_P9_Close",
     "away, ContinuousBlocks, AdoptCandidate Q1_AdoptAccepted",
@@ -48,6 +48,7 @@ class ContinuousBlocksTest {
     "decisions do not wait for verdicts, sequencer-crash, MaxVotes = 1, HasItsPlace",
     "blocks without an answer are sent, sequencer-crash, MaxVotes = 1, EachXtOnce",
     "digests are not compared, rejected-block, MaxRejections = 0, SameMessages",
+    "every rejection costs blocks, rejected-block, MaxVotes = 1, SentBlocksStay",
     "xTs start while a sealed slot is outstanding, settlement, MaxCrashes = 0, ConsistentCut",
     "a cut leaves out only who is late, ring, MaxVotes = 1, ConsistentCut",
     "an adoption does not wait for blocks under way, away, MaxCrashes = 0, SentBlocksStay",

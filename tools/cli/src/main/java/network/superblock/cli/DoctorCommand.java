@@ -2,8 +2,10 @@ package network.superblock.cli;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import network.superblock.cli.clock.ThisMachine;
 import network.superblock.cli.replay.LostRecords;
@@ -18,8 +20,11 @@ import tools.jackson.databind.json.JsonMapper;
 /** Says what is wrong with a network and what to do. */
 @Command(
     name = "doctor",
-    description = "Checks brokers, topics, services, nodes, database and keys.")
+    description = "Checks brokers, topics, services, rollups, nodes, database and keys.")
 final class DoctorCommand implements Callable<Integer> {
+
+  /** The alert RollupStandsStill waits as long. */
+  private static final Duration STANDSTILL = Duration.ofMinutes(1);
 
   @Mixin private KafkaOption kafka = new KafkaOption();
 
@@ -49,9 +54,10 @@ final class DoctorCommand implements Callable<Integer> {
       findings.add(Doctor.service(network.service(name + "-service")));
     }
     findings.add(LostRecords.find(kafka.broker(), network.service("block-store-service")));
+    findings.addAll(Doctor.rollups(network.queue().at()));
     findings.addAll(Doctor.clocks(network.queue().at(), ThisMachine::now));
-    findings.add(node("L1", l1.url()));
-    l2.forEach(each -> findings.add(node("L2", each)));
+    findings.add(node("L1", l1.url(), Optional.empty()));
+    l2.forEach(each -> findings.add(node("L2", each, Optional.of(STANDSTILL))));
     if (postgres != null) {
       findings.add(Doctor.postgres(postgres));
     }
@@ -60,8 +66,8 @@ final class DoctorCommand implements Callable<Integer> {
     return findings.stream().allMatch(Finding::good) ? Exit.OK : Exit.NO;
   }
 
-  private static Finding node(String name, URI at) {
-    return Doctor.node(name, at, ThisMachine.now());
+  private static Finding node(String name, URI at, Optional<Duration> oldest) {
+    return Doctor.node(name, at, ThisMachine.now(), oldest);
   }
 
   private void print(Finding finding) {

@@ -2,17 +2,23 @@ package network.superblock.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.cli.service.Doctor;
+import network.superblock.cli.service.Finding;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
@@ -55,7 +61,8 @@ class ServicesTest {
                   {"type":"urn:superblock:not-found","title":"Not found","status":404,\
                   "detail":"there is no such thing"}\
                   """;
-          exchange.sendResponseHeaders(answer != null ? 200 : 404, 0);
+          var found = body.contains("\"DOWN\"") ? 503 : 200;
+          exchange.sendResponseHeaders(answer != null ? found : 404, 0);
           try (var out = exchange.getResponseBody()) {
             out.write(body.getBytes(UTF_8));
           }
@@ -272,6 +279,37 @@ class ServicesTest {
         .contains("ok   L1 " + url() + " block 5")
         .contains("ok   " + file + " is the key of 0x")
         .contains("BAD  " + directory + "/none is not a signing key");
+  }
+
+  @Test
+  void theDoctorNamesARollupWhoseBlocksStandStill() {
+    var up = "{\"status\":\"UP\"}";
+    answers.put("/services/slot-service/actuator/health/progress", up);
+    answers.put("/services/sequencer-1/actuator/health/progress", up);
+    answers.put(
+        "/services/sequencer-2/actuator/health/progress",
+        """
+        {"status":"DOWN","components":{"blocks":{"status":"DOWN","details":{"reason":"too old"}}}}
+        """);
+    answers.put(
+        "/api/v1/network",
+        """
+        {"services":[{"name":"slot-service"},{"name":"sequencer-1","chainId":1},
+          {"name":"sequencer-2","chainId":2}]}
+        """);
+    answers.put(
+        "/",
+        "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"number\":\"0x5\",\"timestamp\":\"0x5\"}}");
+    var at = URI.create(url());
+
+    assertThat(Doctor.rollups(at))
+        .extracting(Finding::place, Finding::good, Finding::remedy)
+        .containsExactly(
+            tuple("rollups:", true, ""),
+            tuple("rollup 1:", true, ""),
+            tuple("rollup 2:", false, "sequencer-2 answers 503: too old"));
+    var node = Doctor.node("L2", at, Instant.ofEpochSecond(66), Optional.of(Duration.ofMinutes(1)));
+    assertThat(node.what()).isEqualTo("has made no block for 61 s");
   }
 
   @Test

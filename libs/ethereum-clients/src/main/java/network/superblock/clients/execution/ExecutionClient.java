@@ -33,10 +33,7 @@ public interface ExecutionClient {
   /** The adopted block of this height; empty above the head. */
   Optional<BlockHeader> block(BlockNumber number);
 
-  /**
-   * The adopted block of this height with its transactions; empty above the head. Its execution
-   * layer requests are not known any more.
-   */
+  /** The adopted block of this height with its transactions and requests; empty above the head. */
   Optional<Payload> payload(BlockNumber number);
 
   /** Builds a block of exactly these transactions, in this order. */

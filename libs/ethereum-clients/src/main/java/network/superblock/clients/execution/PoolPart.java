@@ -5,20 +5,37 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
 
 /**
  * The part of a block that comes from the mempool, behind the top. A transaction that is left out
  * takes the later ones of its sender with it: their nonces would leave a gap.
+ *
+ * @param leftOut the senders of transactions that may not be in the block, whatever room it has
  */
-public record PoolPart(List<PoolTransaction> transactions) {
+public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut) {
 
   /** EIP-4844. A rollup's blocks hold none: nobody keeps the blobs. */
   private static final byte BLOB_TYPE = 3;
 
   public PoolPart {
     transactions = List.copyOf(transactions);
+    leftOut = Set.copyOf(leftOut);
+  }
+
+  /**
+   * Keeps a transaction that no block would hold out of the mempool.
+   *
+   * @throws JsonRpcException if it carries blobs
+   */
+  public static void requireNoBlobs(Bytes transaction) {
+    if (!transaction.isEmpty() && transaction.get(0) == BLOB_TYPE) {
+      throw JsonRpcException.refused(
+          "transaction type not supported: a rollup's blocks hold no blob transactions (EIP-4844)");
+    }
   }
 
   /**
@@ -45,7 +62,7 @@ public record PoolPart(List<PoolTransaction> transactions) {
         leftOut.add(transaction.sender());
       }
     }
-    return new PoolPart(transactions);
+    return new PoolPart(transactions, leftOut);
   }
 
   public List<Bytes> raw() {
@@ -55,17 +72,29 @@ public record PoolPart(List<PoolTransaction> transactions) {
   /** Removes the transactions of one sender. */
   public PoolPart without(Address sender) {
     return new PoolPart(
-        transactions.stream().filter(each -> !each.sender().equals(sender)).toList());
+        transactions.stream().filter(each -> !each.sender().equals(sender)).toList(), and(sender));
   }
 
   /** Keeps the transactions before the sender's first one. */
   public PoolPart before(Address sender) {
     return new PoolPart(
-        transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList());
+        transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList(),
+        and(sender));
   }
 
   /** Removes the last {@code count} transactions. */
   public PoolPart withoutLast(int count) {
-    return new PoolPart(transactions.subList(0, Math.max(0, transactions.size() - count)));
+    return new PoolPart(transactions.subList(0, Math.max(0, transactions.size() - count)), leftOut);
+  }
+
+  /** Appends transactions. */
+  public PoolPart followedBy(List<PoolTransaction> more) {
+    return new PoolPart(Stream.concat(transactions.stream(), more.stream()).toList(), leftOut);
+  }
+
+  private Set<Address> and(Address sender) {
+    var more = new HashSet<>(leftOut);
+    more.add(sender);
+    return more;
   }
 }

@@ -369,6 +369,13 @@ public abstract class ExecutionClientContract {
   }
 
   @Test
+  void refusesABlobTransactionAndSaysWhy() {
+    assertThatExceptionOfType(JsonRpcException.class)
+        .isThrownBy(() -> client.submit(Bytes.fromHex("03c0")))
+        .withMessageContaining("hold no blob transactions");
+  }
+
+  @Test
   void showsUsersNothingOfABlockThatIsNotAdopted() {
     var blocks = client.read("eth_newBlockFilter");
     var leg = node.pay(ALICE, SOMEBODY);

@@ -25,7 +25,7 @@ public final class TestNodes {
    * @param timeout of one attempt
    */
   public static JsonRpcClient client(URI url, Interceptor filter, Duration timeout) {
-    return new JsonRpcClient(url, timeout, 1 << 20, guard(), filter);
+    return new JsonRpcClient(url, timeout, 64 << 20, guard(), filter);
   }
 
   public static CallGuard guard() {

@@ -6,6 +6,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
@@ -44,6 +45,7 @@ public record BlockHeader(
     Hash32 requestsHash) {
 
   private static final int FIELDS = 21;
+  private static final int BLOOM_BYTES = 256;
   private static final Hash32 NO_OMMERS = RlpList.of().hash();
   private static final long LATEST_SECOND = Instant.MAX.getEpochSecond();
 
@@ -54,6 +56,9 @@ public record BlockHeader(
     fields.sized(FIELDS, FIELDS);
     if (!fields.string(1).toHash().equals(NO_OMMERS)) {
       throw new MalformedRlpException("the header names ommers");
+    }
+    if (fields.string(6).value().size() != BLOOM_BYTES) {
+      throw new MalformedRlpException("the bloom filter does not have 256 bytes");
     }
     return new BlockHeader(
         fields.string(0).toHash(),
@@ -138,5 +143,24 @@ public record BlockHeader(
       throw new MalformedRlpException("no clock shows " + seconds);
     }
     return Instant.ofEpochSecond(seconds);
+  }
+
+  /**
+   * Says whether the block may hold a log of this contract with this topic. The bloom filter misses
+   * none, but anybody can make it say yes. See the yellow paper, section 4.4.1.
+   */
+  public boolean mayHaveLog(Address contract, Hash32 topic) {
+    return isInBloom(contract.bytes()) && isInBloom(topic.bytes());
+  }
+
+  private boolean isInBloom(Bytes item) {
+    var hash = Keccak256.hash(item).bytes();
+    for (var i = 0; i < 6; i += 2) {
+      var bit = ((hash.get(i) & 0x07) << 8) | (hash.get(i + 1) & 0xff);
+      if ((logsBloom.get(BLOOM_BYTES - 1 - bit / 8) & (1 << (bit % 8))) == 0) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -78,7 +78,7 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
       return RlpString.of(transaction);
     }
     try {
-      return RlpDecoder.decode(transaction, RlpLimits.TRANSACTION).asList();
+      return RlpDecoder.decode(transaction, RlpLimits.BLOCK).asList();
     } catch (MalformedRlpException malformed) {
       throw new IllegalArgumentException("no transaction: " + transaction, malformed);
     }

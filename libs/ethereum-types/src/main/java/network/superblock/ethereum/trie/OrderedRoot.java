@@ -1,7 +1,14 @@
 package network.superblock.ethereum.trie;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.rlp.RlpString;
@@ -9,14 +16,71 @@ import network.superblock.ethereum.rlp.RlpString;
 /** The root of an ordered list, under which a header commits to transactions and receipts. */
 public final class OrderedRoot {
 
+  /** Stands for a value that a proof leaves out. It is never hashed. */
+  private static final Bytes UNKNOWN = Bytes.of((byte) 0);
+
   private OrderedRoot() {}
 
   /** The root of the trie that maps {@code rlp(index)} to each value. */
   public static Hash32 of(List<Bytes> values) {
+    return PatriciaTrie.root(entries(values));
+  }
+
+  /**
+   * Proves the first {@code count} values under the root. The list's length fixes the trie's shape,
+   * so the proof is only the hashes of the largest subtrees that hold none of them.
+   *
+   * @param values each has 32 bytes or more, as a receipt has, so that no node is embedded
+   * @param count at least 1
+   */
+  public static List<Hash32> proveFirst(List<Bytes> values, int count) {
+    var proof = new ArrayList<Hash32>();
+    var trie =
+        new PatriciaTrie(
+            keysBelow(count)::contains,
+            subtree -> {
+              proof.add(subtree.get());
+              return proof.getLast();
+            });
+    var _ = trie.rootOf(entries(values));
+    return proof;
+  }
+
+  /**
+   * Returns the root of a list of {@code size} values that begins with {@code first}; empty if the
+   * proof has too few hashes or too many.
+   *
+   * @param first at least one value and at most {@code size}; none is empty
+   * @param proof from {@link #proveFirst}
+   */
+  public static Optional<Hash32> ofFirst(List<Bytes> first, int size, List<Hash32> proof) {
+    var values = new ArrayList<>(first);
+    values.addAll(Collections.nCopies(size - first.size(), UNKNOWN));
+    var used = new ArrayList<Hash32>();
+    var trie =
+        new PatriciaTrie(
+            keysBelow(first.size())::contains,
+            _ -> {
+              used.add(used.size() < proof.size() ? proof.get(used.size()) : Hash32.ZERO);
+              return used.getLast();
+            });
+    var root = trie.rootOf(entries(values));
+    return used.size() == proof.size() ? Optional.of(root) : Optional.empty();
+  }
+
+  private static Set<Bytes> keysBelow(int count) {
+    return IntStream.range(0, count).mapToObj(OrderedRoot::key).collect(Collectors.toSet());
+  }
+
+  private static SortedMap<Bytes, Bytes> entries(List<Bytes> values) {
     var entries = new TreeMap<Bytes, Bytes>();
     for (var i = 0; i < values.size(); i++) {
-      entries.put(RlpString.of(i).encoded(), values.get(i));
+      entries.put(key(i), values.get(i));
     }
-    return PatriciaTrie.root(entries);
+    return entries;
+  }
+
+  private static Bytes key(int index) {
+    return RlpString.of(index).encoded();
   }
 }

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.rlp.RlpItem;
@@ -23,8 +26,22 @@ public final class PatriciaTrie {
   static final int HASH_SIZE = 32;
 
   private static final int RADIX = 16;
+  private static final PatriciaTrie WHOLE = new PatriciaTrie(_ -> true, Supplier::get);
 
-  private PatriciaTrie() {}
+  private final Predicate<Bytes> isShown;
+  private final Function<Supplier<Hash32>, Hash32> hidden;
+
+  /**
+   * Makes a trie of which a proof may show only some entries.
+   *
+   * @param isShown tells these entries by their keys
+   * @param hidden gives the hash of each largest subtree without such an entry, in the order of the
+   *     keys. It may compute that hash with its argument, if the values are known
+   */
+  PatriciaTrie(Predicate<Bytes> isShown, Function<Supplier<Hash32>, Hash32> hidden) {
+    this.isShown = isShown;
+    this.hidden = hidden;
+  }
 
   /**
    * Returns the root of the trie of these entries.
@@ -32,12 +49,16 @@ public final class PatriciaTrie {
    * @throws IllegalArgumentException if a key is a prefix of another or a value is empty
    */
   static Hash32 root(SortedMap<Bytes, Bytes> entries) {
+    return WHOLE.rootOf(entries);
+  }
+
+  Hash32 rootOf(SortedMap<Bytes, Bytes> entries) {
     var sorted = entries.entrySet().stream().map(Entry::of).toList();
     return sorted.isEmpty() ? EMPTY_ROOT : node(sorted, 0).hash();
   }
 
   // The entries are sorted and agree in their first nibbles up to depth.
-  private static RlpList node(List<Entry> entries, int depth) {
+  private RlpList node(List<Entry> entries, int depth) {
     var first = entries.getFirst().path();
     if (entries.size() == 1) {
       return leaf(entries.getFirst(), depth);
@@ -52,12 +73,12 @@ public final class PatriciaTrie {
     return RlpList.of(RlpString.of(path), RlpString.of(entry.value()));
   }
 
-  private static RlpList extension(List<Entry> entries, int depth, int end) {
+  private RlpList extension(List<Entry> entries, int depth, int end) {
     var path = entries.getFirst().path().encode(depth, end, false);
     return RlpList.of(RlpString.of(path), reference(branch(entries, end)));
   }
 
-  private static RlpList branch(List<Entry> entries, int depth) {
+  private RlpList branch(List<Entry> entries, int depth) {
     if (entries.getFirst().path().size() == depth) {
       throw new IllegalArgumentException("a key is a prefix of another");
     }
@@ -69,7 +90,7 @@ public final class PatriciaTrie {
         to++;
       }
       var below = entries.subList(from, to);
-      children.add(below.isEmpty() ? RlpString.EMPTY : reference(node(below, depth + 1)));
+      children.add(below.isEmpty() ? RlpString.EMPTY : child(below, depth + 1));
       from = to;
     }
     // A branch holds no value, because no key is a prefix of another.
@@ -77,11 +98,20 @@ public final class PatriciaTrie {
     return RlpList.of(children);
   }
 
+  private RlpItem child(List<Entry> entries, int depth) {
+    for (var entry : entries) {
+      if (isShown.test(entry.key())) {
+        return reference(node(entries, depth));
+      }
+    }
+    return RlpString.of(hidden.apply(() -> WHOLE.node(entries, depth).hash()));
+  }
+
   private static RlpItem reference(RlpList node) {
     return node.encodedSize() < HASH_SIZE ? node : RlpString.of(node.hash());
   }
 
-  private record Entry(Nibbles path, Bytes value) {
+  private record Entry(Bytes key, Nibbles path, Bytes value) {
 
     Entry {
       if (value.isEmpty()) {
@@ -90,7 +120,7 @@ public final class PatriciaTrie {
     }
 
     static Entry of(Map.Entry<Bytes, Bytes> entry) {
-      return new Entry(Nibbles.of(entry.getKey()), entry.getValue());
+      return new Entry(entry.getKey(), Nibbles.of(entry.getKey()), entry.getValue());
     }
   }
 }

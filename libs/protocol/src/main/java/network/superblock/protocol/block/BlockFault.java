@@ -1,6 +1,7 @@
 package network.superblock.protocol.block;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The rule that a rejected block breaks. */
 public enum BlockFault {
@@ -22,7 +23,7 @@ public enum BlockFault {
   WRONG_SLOT,
   /** The header's transactions root is not that of the body. */
   WRONG_TRANSACTIONS_ROOT,
-  /** A receipt cannot be read, or there is not one for each transaction. */
+  /** A receipt cannot be read, or the top lacks one, or their proof has the wrong length. */
   MALFORMED_RECEIPTS,
   /** The header's receipts root is not that of the receipts. */
   WRONG_RECEIPTS_ROOT,
@@ -52,6 +53,47 @@ public enum BlockFault {
   WRONG_MAILBOX,
   /** The verifying client executed the block and got a different result. */
   INVALID_EXECUTION;
+
+  /**
+   * Says whether a rejection with this label makes the sequencer replace its block: the block
+   * itself breaks an xT, or the network has accepted another one in its place. After any other
+   * label, also an unknown one, the rollup keeps its chain. See docs/protocol.md, Q9.
+   */
+  public static boolean costsTheBlock(String label) {
+    return Stream.of(values())
+        .anyMatch(fault -> fault.label().equals(label) && fault.costsTheBlock());
+  }
+
+  private boolean costsTheBlock() {
+    return switch (this) {
+      case HEIGHT_TAKEN,
+          NOT_DECIDED,
+          UNBOUND_XT,
+          DEADLINE_PASSED,
+          MISSING_XT,
+          FAILED_XT_TRANSACTION,
+          STRAY_XT_TRANSACTION,
+          STRAY_COORDINATOR_CALL,
+          STRAY_MESSAGE,
+          WRONG_MESSAGES,
+          WRONG_MAILBOX ->
+          true;
+      case WRONG_PARENT,
+          WRONG_NUMBER,
+          MALFORMED_BLOCK,
+          WRONG_HASH,
+          WRONG_TIMESTAMP,
+          FROM_THE_FUTURE,
+          WRONG_SLOT,
+          WRONG_TRANSACTIONS_ROOT,
+          MALFORMED_RECEIPTS,
+          WRONG_RECEIPTS_ROOT,
+          WRONG_PROOFS,
+          INVALID_PROOF,
+          INVALID_EXECUTION ->
+          false;
+    };
+  }
 
   /** The stable name in messages and metrics. */
   public String label() {

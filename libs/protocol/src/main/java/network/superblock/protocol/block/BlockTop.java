@@ -38,6 +38,17 @@ final class BlockTop {
     return top.messages;
   }
 
+  /** Counts the transactions up to the end of the expected top; 0 if the block needs no top. */
+  static long end(ExpectedBlock expected, List<Bytes> transactions) {
+    var xts = expected.xts();
+    if (xts.isEmpty()) {
+      return 0;
+    }
+    var deposits = transactions.stream().takeWhile(MinedTransaction::isDeposit).count();
+    var legs = xts.stream().mapToLong(xt -> xt.transactionsOn(expected.chain()).size()).sum();
+    return Math.min(transactions.size(), deposits + xts.size() + legs + 1);
+  }
+
   private void read() throws InvalidBlockException {
     while (next < transactions.size() && transactions.get(next).isDeposit()) {
       next++;

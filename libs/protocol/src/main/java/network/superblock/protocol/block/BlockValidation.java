@@ -6,6 +6,7 @@ import static network.superblock.protocol.block.InvalidBlockException.requireEqu
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -43,10 +44,14 @@ public final class BlockValidation implements BlockCheck {
       requireXts(expected, block);
       var ethereum = decoded(block);
       requireHeader(expected, block, ethereum);
-      var transactions = transactions(block, ethereum);
+      var transactions = transactions(expected, block, ethereum);
       var messages = BlockTop.messages(expected, transactions);
       var roots = messages.roots();
-      MailboxProofs.requireRoots(roots, mailbox, ethereum.header().stateRoot(), block.evidence());
+      var begins =
+          mayHideBegin(expected, block, ethereum)
+              ? OptionalInt.of(expected.xts().size())
+              : OptionalInt.empty();
+      MailboxProofs.requireState(roots, begins, mailbox, ethereum.header(), block.evidence());
       var head = new ChainHead(block.number(), block.hash(), ethereum.header().timestamp(), roots);
       return new Valid(head, messages.digests());
     } catch (InvalidBlockException invalid) {
@@ -102,19 +107,41 @@ public final class BlockValidation implements BlockCheck {
     requireEqual(schedule.slotAt(timestamp), block.slot(), BlockFault.WRONG_SLOT);
   }
 
-  private List<MinedTransaction> transactions(L2Block block, EthereumBlock ethereum)
-      throws InvalidBlockException {
+  /**
+   * Says whether a receipt that the evidence leaves out may show a call of {@code begin}. Without
+   * one the mailbox stays closed, so nothing else can touch it.
+   */
+  private boolean mayHideBegin(ExpectedBlock expected, L2Block block, EthereumBlock ethereum) {
+    return block.evidence().receipts().size() < ethereum.transactions().size()
+        && (!expected.xts().isEmpty() || ethereum.header().mayHaveLog(mailbox, MailboxEvent.BEGUN));
+  }
+
+  private List<MinedTransaction> transactions(
+      ExpectedBlock expected, L2Block block, EthereumBlock ethereum) throws InvalidBlockException {
     var receipts = block.evidence().receipts();
     var transactions = ethereum.transactions();
     require(
-        receipts.size() == transactions.size(),
+        receipts.size() >= BlockTop.end(expected, transactions)
+            && receipts.size() <= transactions.size()
+            && receipts.stream().noneMatch(Bytes::isEmpty),
         BlockFault.MALFORMED_RECEIPTS,
         receipts.size() + " receipts of " + transactions.size() + " transactions");
-    requireEqual(
-        OrderedRoot.of(receipts), ethereum.header().receiptsRoot(), BlockFault.WRONG_RECEIPTS_ROOT);
+    if (!receipts.isEmpty()) {
+      var root =
+          OrderedRoot.ofFirst(receipts, transactions.size(), block.evidence().laterReceipts());
+      require(
+          root.isPresent(),
+          BlockFault.MALFORMED_RECEIPTS,
+          "the proof of the receipts has the wrong length");
+      requireEqual(
+          root.orElseThrow(), ethereum.header().receiptsRoot(), BlockFault.WRONG_RECEIPTS_ROOT);
+    }
     var mined = new ArrayList<MinedTransaction>();
-    for (var i = 0; i < receipts.size(); i++) {
-      mined.add(mined(block.chain(), transactions.get(i), receipts.get(i)));
+    for (var i = 0; i < transactions.size(); i++) {
+      mined.add(
+          i < receipts.size()
+              ? mined(block.chain(), transactions.get(i), receipts.get(i))
+              : MinedTransaction.withoutReceipt(transactions.get(i)));
     }
     return mined;
   }

@@ -1,15 +1,18 @@
 package network.superblock.protocol.block;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.block.InvalidBlockException.require;
 import static network.superblock.protocol.block.InvalidBlockException.requireEqual;
 
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.trie.AccountState;
 import network.superblock.ethereum.trie.ProofResult.Absent;
 import network.superblock.ethereum.trie.ProofResult.Invalid;
@@ -25,21 +28,42 @@ final class MailboxProofs {
 
   private MailboxProofs() {}
 
-  /** Requires that the proofs show exactly these roots of the mailbox {@code contract}. */
-  static void requireRoots(
-      MailboxRoots roots, Address contract, Hash32 stateRoot, BlockEvidence evidence)
+  /**
+   * Requires that the proofs show exactly these roots of the mailbox {@code contract}.
+   *
+   * @param begins how often the block must have called begin(); empty if its receipts or its bloom
+   *     filter have already shown that
+   */
+  static void requireState(
+      MailboxRoots roots,
+      OptionalInt begins,
+      Address contract,
+      BlockHeader header,
+      BlockEvidence evidence)
       throws InvalidBlockException {
     var expected = wordsOf(roots);
-    requireSlots(expected.keySet(), evidence.mailboxSlots());
-    if (expected.isEmpty()) {
+    var slots = new TreeSet<>(expected.keySet());
+    if (begins.isPresent()) {
+      slots.add(MailboxLayout.BEGINS);
+    }
+    requireSlots(slots, evidence.mailboxSlots());
+    if (slots.isEmpty()) {
       return;
     }
-    var storageRoot = storageRoot(contract, stateRoot, evidence);
+    var storageRoot = storageRoot(contract, header.stateRoot(), evidence);
     var proven = new TreeMap<Hash32, Hash32>();
     for (var proof : evidence.mailboxSlots()) {
       var word = word(storageRoot, proof);
       requireEqual(word, proof.value(), BlockFault.INVALID_PROOF);
       proven.put(proof.slot(), word);
+    }
+    if (begins.isPresent()) {
+      var word = requireNonNull(proven.remove(MailboxLayout.BEGINS));
+      var count = MailboxLayout.beginsIn(header.number(), word);
+      require(
+          count == begins.getAsInt(),
+          BlockFault.STRAY_COORDINATOR_CALL,
+          "the block calls begin %d times for %d xTs".formatted(count, begins.getAsInt()));
     }
     requireEqual(expected, proven, BlockFault.WRONG_MAILBOX);
   }

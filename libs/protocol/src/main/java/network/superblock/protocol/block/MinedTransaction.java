@@ -19,7 +19,16 @@ record MinedTransaction(Bytes signed, boolean succeeded, List<MailboxEvent> even
     events = List.copyOf(events);
   }
 
+  /** A transaction outside the top, for which only its bytes matter. */
+  static MinedTransaction withoutReceipt(Bytes signed) {
+    return new MinedTransaction(signed, false, List.of());
+  }
+
   boolean isDeposit() {
+    return isDeposit(signed);
+  }
+
+  static boolean isDeposit(Bytes signed) {
     return signed.get(0) == DEPOSIT;
   }
 }

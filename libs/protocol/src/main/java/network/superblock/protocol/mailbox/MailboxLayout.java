@@ -1,8 +1,10 @@
 package network.superblock.protocol.mailbox;
 
+import java.math.BigInteger;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
@@ -10,6 +12,9 @@ import network.superblock.ethereum.hash.Keccak256;
 
 /** Locates the mailbox's roots in its storage. The contract's source fixes this layout. */
 public final class MailboxLayout {
+
+  /** The storage slot that says which block called {@code begin} last, and how often. */
+  public static final Hash32 BEGINS = AbiWord.of(0);
 
   private static final Hash32 INBOX_ROOTS = AbiWord.of(1);
   private static final Hash32 OUTBOX_ROOTS = AbiWord.of(2);
@@ -34,6 +39,14 @@ public final class MailboxLayout {
       slots.add(outboxRoot(peer));
     }
     return slots;
+  }
+
+  /** Reads how often a block has called {@code begin}, from its word at {@link #BEGINS}. */
+  public static int beginsIn(BlockNumber block, Hash32 word) {
+    // Solidity packs from the right: the coordinator has 20 bytes, the block 5, and the count 2.
+    var lastBlock = new BigInteger(1, word.bytes().slice(7, 12).toArray()).longValue();
+    var count = new BigInteger(1, word.bytes().slice(5, 7).toArray()).intValue();
+    return lastBlock == block.value() ? count : 0;
   }
 
   private static Hash32 entry(Hash32 mapping, ChainId key) {

@@ -1,25 +1,46 @@
 package network.superblock.protocol.message;
 
 import java.util.List;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 
 /**
  * The data with which the block store checks a block without executing it.
  *
- * @param receipts the receipts as the receipts trie holds them (EIP-2718), in order
+ * @param receipts the block's first receipts as their trie holds them (EIP-2718): at least those of
+ *     the top
+ * @param laterReceipts the hashes that stand for the other receipts in that trie ({@link
+ *     network.superblock.ethereum.trie.OrderedRoot#proveFirst}); empty with all receipts or none
  * @param mailboxAccount the EIP-1186 account proof of the mailbox under the block's state root
- * @param mailboxSlots EIP-1186 proofs of the mailbox's fold counter and of the used pairs' roots
+ * @param mailboxSlots EIP-1186 proofs of the used pairs' roots, and of how often the block has
+ *     opened the mailbox if the later receipts may hide that
  */
 public record BlockEvidence(
-    List<Bytes> receipts, List<Bytes> mailboxAccount, List<StorageProof> mailboxSlots) {
+    List<Bytes> receipts,
+    List<Hash32> laterReceipts,
+    List<Bytes> mailboxAccount,
+    List<StorageProof> mailboxSlots) {
 
   public static final BlockEvidence NONE = new BlockEvidence(List.of(), List.of(), List.of());
 
   public BlockEvidence {
     receipts = List.copyOf(receipts);
+    laterReceipts = List.copyOf(laterReceipts);
     mailboxAccount = List.copyOf(mailboxAccount);
     mailboxSlots = List.copyOf(mailboxSlots);
+  }
+
+  /** Makes evidence with all of a block's receipts, or with none. */
+  public BlockEvidence(
+      List<Bytes> receipts, List<Bytes> mailboxAccount, List<StorageProof> mailboxSlots) {
+    this(receipts, List.of(), mailboxAccount, mailboxSlots);
+  }
+
+  /** Counts the bytes of a block, its requests and these receipts. The proofs are small. */
+  public long sizeWith(Bytes block, List<Bytes> requests) {
+    return block.size()
+        + Stream.concat(requests.stream(), receipts.stream()).mapToLong(Bytes::size).sum();
   }
 
   /** A storage slot's value (a 32-byte word) and the trie nodes that prove it. */

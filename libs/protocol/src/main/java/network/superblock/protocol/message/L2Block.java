@@ -35,6 +35,11 @@ public record L2Block(
     requests = List.copyOf(requests);
   }
 
+  /** Counts the bytes that make up nearly all of the block's record. */
+  public long size() {
+    return evidence.sizeWith(block, requests);
+  }
+
   public BlockRef ref() {
     return new BlockRef(number, hash);
   }

@@ -2,11 +2,14 @@ package network.superblock.protocol.sequencer;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
 
 /**
@@ -17,6 +20,9 @@ final class BlockOutbox {
 
   /** At most this many sent blocks wait for a verdict: the block store holds them in memory. */
   private static final int WINDOW = 64;
+
+  /** The window also ends at this many bytes, since users can fill each block with megabytes. */
+  private static final long WINDOW_BYTES = 32 << 20;
 
   private BlockRef accepted;
   private BlockRef sent;
@@ -32,6 +38,18 @@ final class BlockOutbox {
 
   private boolean hasGap;
 
+  /** The block store rejects a block that the rollup keeps (Q9). */
+  private Optional<Rejected> rejection = Optional.empty();
+
+  /** A rejected block is sent again only once in each slot. */
+  private boolean awaitsSlot;
+
+  /**
+   * These rejected blocks hold xTs, which the client cannot tell. Each is sent again only if the
+   * client's chain still holds it.
+   */
+  private final TreeMap<BlockNumber, L2Block> disputed = new TreeMap<>();
+
   BlockOutbox(BlockRef head) {
     this.accepted = new BlockRef(new BlockNumber(0), head.hash());
     this.sent = head;
@@ -44,6 +62,14 @@ final class BlockOutbox {
   /** How many blocks up to the head are not sent. */
   long countUnsent(BlockRef head) {
     return Math.max(0, head.number().value() - sent.number().value());
+  }
+
+  int countUnjudged() {
+    return unjudged.size();
+  }
+
+  Optional<Rejected> rejection() {
+    return rejection;
   }
 
   /** Notes a block that an earlier process sent. */
@@ -73,6 +99,7 @@ final class BlockOutbox {
       }
     }
     unjudged.headMap(accepted.number(), true).clear();
+    unjudged.values().stream().filter(it -> disowned.contains(it.ref())).forEach(this::dispute);
     unjudged.tailMap(sent.number(), false).clear();
     unsent.headMap(sent.number(), true).clear();
   }
@@ -92,17 +119,19 @@ final class BlockOutbox {
   /** Notes the client's new head, and queues it unless its number was sent already. */
   void add(L2Block block) {
     unsent.tailMap(block.number(), true).clear();
+    disputed.tailMap(block.number(), true).clear();
     if (block.number().compareTo(sent.number()) <= 0) {
       return;
     }
-    if (unsent.size() < WINDOW || !block.includedXts().isEmpty()) {
+    if (!fillsWindow(unsent) || !block.includedXts().isEmpty()) {
       unsent.put(block.number(), block);
     }
   }
 
   /** Queues a block that was read from the client. */
   void fill(L2Block block) {
-    unsent.put(block.number(), block);
+    var withXts = Optional.ofNullable(disputed.remove(block.number()));
+    unsent.put(block.number(), withXts.filter(it -> it.ref().equals(block.ref())).orElse(block));
   }
 
   void forgetUnsent() {
@@ -116,8 +145,19 @@ final class BlockOutbox {
         : Optional.empty();
   }
 
-  boolean isFull() {
-    return unjudged.size() >= WINDOW;
+  private boolean isFull() {
+    return rejection.isPresent() ? awaitsSlot || !unjudged.isEmpty() : fillsWindow(unjudged);
+  }
+
+  private static boolean fillsWindow(Map<BlockNumber, L2Block> blocks) {
+    return blocks.size() >= WINDOW
+        || blocks.values().stream().mapToLong(L2Block::size).sum() >= WINDOW_BYTES;
+  }
+
+  /** Says whether the unsent block of this number holds the xT. */
+  boolean hasUnsent(BlockNumber number, XtId xt) {
+    var block = unsent.getOrDefault(number, disputed.get(number));
+    return block != null && block.includedXts().contains(xt);
   }
 
   /** The block of this number; empty if it must be read from the client. */
@@ -136,6 +176,7 @@ final class BlockOutbox {
    * may be lost. Only this one is sent again, because the block store may just be away.
    */
   Optional<L2Block> probe() {
+    awaitsSlot = false;
     var first = unjudged.values().stream().findFirst();
     var isOverdue = first.equals(awaited);
     awaited = first;
@@ -153,6 +194,7 @@ final class BlockOutbox {
       return List.of();
     }
     accepted = block;
+    rejection = Optional.empty();
     unjudged.headMap(block.number(), true).clear();
     List<L2Block> again = hasGap ? List.copyOf(unjudged.values()) : List.of();
     hasGap = false;
@@ -167,6 +209,27 @@ final class BlockOutbox {
     return isUnjudged(block) ? Optional.of(accepted) : Optional.empty();
   }
 
+  /**
+   * Keeps the rejected block and all later ones back. They are read from the client again, so they
+   * get new evidence, and an operator may rewind the client meanwhile.
+   */
+  void keepBack(Rejected verdict) {
+    unjudged.values().forEach(this::dispute);
+    unsent.values().forEach(this::dispute);
+    unjudged.clear();
+    unsent.clear();
+    sent = accepted;
+    awaited = Optional.empty();
+    rejection = Optional.of(verdict);
+    awaitsSlot = true;
+  }
+
+  private void dispute(L2Block block) {
+    if (!block.includedXts().isEmpty()) {
+      disputed.put(block.number(), block);
+    }
+  }
+
   /** Continues from {@code block}, and forgets the blocks that were sent after it. */
   void restartAfter(BlockRef block) {
     if (!holds(block)) {
@@ -175,6 +238,8 @@ final class BlockOutbox {
     }
     unjudged.tailMap(block.number(), false).clear();
     unsent.clear();
+    disputed.clear();
+    rejection = Optional.empty();
     sent = block;
   }
 }

@@ -14,11 +14,15 @@ final class KnownBlocks {
 
   private static final int CAPACITY = 128;
 
+  /** Twice the outbox's window, so that every block without a verdict stays known. */
+  private static final long CAPACITY_BYTES = 64 << 20;
+
   private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();
 
   void add(L2Block block) {
     blocks.putLast(block.hash(), block);
-    if (blocks.size() > CAPACITY) {
+    while (blocks.size() > CAPACITY
+        || blocks.values().stream().mapToLong(L2Block::size).sum() > CAPACITY_BYTES) {
       blocks.pollFirstEntry();
     }
   }

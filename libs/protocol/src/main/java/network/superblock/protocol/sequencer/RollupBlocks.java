@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
@@ -55,8 +57,17 @@ final class RollupBlocks {
     return restoration.isIdle() && outbox.sent().equals(head()) && missing(outstanding).isEmpty();
   }
 
-  long countKeptBack(boolean maySend) {
-    return maySend && !outbox.isFull() ? 0 : outbox.countUnsent(head());
+  long countKeptBack() {
+    return outbox.countUnsent(head());
+  }
+
+  int countUnjudged() {
+    return outbox.countUnjudged();
+  }
+
+  /** Returns the verdict that keeps the rollup's blocks back, if there is one (Q9). */
+  Optional<Rejected> rejection() {
+    return outbox.rejection();
   }
 
   /** A block or candidate block of the rollup that may be needed again. */
@@ -100,21 +111,31 @@ final class RollupBlocks {
   }
 
   /**
-   * Replaces a rejected block by the candidate block of the xTs that it must hold, or else by a
-   * block without the mempool. If that one is rejected too, an operator must act.
+   * Replaces a block that breaks an xT by the candidate block of the xTs that it must hold, or else
+   * by a block without the mempool. After any other rejection, or if that sibling is rejected too,
+   * the rollup keeps its chain and an operator must act (Q9).
    */
-  void reject(BlockRef block, OutstandingXts outstanding) {
+  void reject(Rejected verdict, OutstandingXts outstanding) {
+    var costsTheBlock = BlockFault.costsTheBlock(verdict.reason());
+    if (costsTheBlock) {
+      outstanding.reject(verdict.block());
+    }
     if (!isJoined) {
-      outbox.disown(block);
+      outbox.disown(verdict.block());
       return;
     }
-    var parent = outbox.parentOfRejected(block);
+    var parent = outbox.parentOfRejected(verdict.block());
     if (parent.isEmpty()) {
       return;
     }
     var sibling = parent.get().number().next();
     var holdsXts = outstanding.owedAfter(parent.get().number()).isPresent();
-    if (!holdsXts && production.isPlain(sibling)) {
+    if (!costsTheBlock || (!holdsXts && production.isPlain(sibling))) {
+      outbox.keepBack(verdict);
+      // A client that lacks the rejected blocks must not get them back: they may be invalid.
+      if (!restoration.isIdle()) {
+        restoration.hold(parent.get());
+      }
       return;
     }
     outbox.restartAfter(parent.get());
@@ -145,10 +166,8 @@ final class RollupBlocks {
   }
 
   private boolean isAdopted(Outstanding owed) {
-    return outbox
-        .find(owed.candidate().number())
-        .filter(block -> block.includedXts().contains(owed.xts().getLast()))
-        .isPresent();
+    var number = owed.candidate().number();
+    return number.compareTo(head().number()) <= 0 && outbox.hasUnsent(number, owed.xts().getLast());
   }
 
   /** Hands over the blocks that can be sent now, in order. */

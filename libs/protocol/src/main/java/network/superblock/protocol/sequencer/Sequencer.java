@@ -87,7 +87,9 @@ public final class Sequencer {
         blocks.next().timestamp(),
         outOfStep(now),
         outstanding.ids(),
-        blocks.countKeptBack(client.maySend(table.state())));
+        blocks.countKeptBack(),
+        blocks.countUnjudged(),
+        blocks.rejection());
   }
 
   private void dispatch(SequencerInput input, Instant now) {

@@ -10,7 +10,7 @@ public sealed interface SequencerAlert {
   /** Another process has become this rollup's sequencer; this one must end. */
   record Replaced(SequencerClaim by) implements SequencerAlert {}
 
-  /** A block of ours was rejected; a sibling takes its place. */
+  /** A block of ours was rejected. A sibling replaces it only if it breaks an xT (Q9). */
   record BlockRejected(BlockVerdict.Rejected verdict) implements SequencerAlert {}
 
   /** The publisher speaks a newer protocol: this rollup makes blocks and takes no xT. */

@@ -29,7 +29,8 @@ public sealed interface SequencerState {
     READING("it reads the topics after its start"),
     NOT_JOINED("no slot has named the rollup so far"),
     NOT_NAMED("the slot does not name the rollup"),
-    OUTDATED("the publisher speaks a newer protocol");
+    OUTDATED("the publisher speaks a newer protocol"),
+    REJECTED("the block store rejects one of the rollup's blocks");
 
     private final String text;
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
 
 /**
  * The sequencer's status, for operators.
@@ -13,7 +14,9 @@ import network.superblock.protocol.XtId;
  * @param timestamp the head's timestamp
  * @param outOfStep why no xT can run now; empty when one can
  * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet
- * @param keptBack blocks that the client has adopted and that may not be sent yet
+ * @param keptBack blocks that the client has adopted and that are not sent, for whatever reason
+ * @param unjudged blocks that are sent and have no verdict yet
+ * @param rejection the verdict that keeps the blocks back until an operator mends its cause (Q9)
  */
 public record SequencerStatus(
     SequencerState state,
@@ -21,7 +24,9 @@ public record SequencerStatus(
     Instant timestamp,
     Optional<String> outOfStep,
     List<XtId> outstanding,
-    long keptBack) {
+    long keptBack,
+    int unjudged,
+    Optional<Rejected> rejection) {
 
   public SequencerStatus {
     outstanding = List.copyOf(outstanding);

@@ -168,7 +168,7 @@ final class SequencerTable {
       case When(_, VerdictRead(Rejected v)) when isWrongParent(v) -> noteGap();
 
       // Q9
-      case When(_, VerdictRead(Rejected v)) -> replace(v);
+      case When(_, VerdictRead(Rejected v)) -> reject(v);
 
       // Late, repeated and foreign events change nothing.
       case When(_, SlotRecordRead(LeaderClaim _)),
@@ -365,16 +365,17 @@ final class SequencerTable {
     return state;
   }
 
-  private SequencerState replace(Rejected verdict) {
+  private SequencerState reject(Rejected verdict) {
     alerts.accept(new SequencerAlert.BlockRejected(verdict));
-    outstanding.reject(verdict.block());
-    blocks.reject(verdict.block(), outstanding);
+    blocks.reject(verdict, outstanding);
     return afterOutstandingChanged();
   }
 
-  /** Changes between Building-Free and Submission. */
+  /** Changes between Building-Free, Submission, and Waiting for a rejected block. */
   private SequencerState afterOutstandingChanged() {
-    return state instanceof Ready ? idle() : state;
+    return state instanceof Ready || state.equals(new Waiting(WaitReason.REJECTED))
+        ? idle()
+        : state;
   }
 
   /** The state in which no xT of the rollup is running. */
@@ -388,6 +389,9 @@ final class SequencerTable {
     }
     if (slot.version() > SlotOpening.VERSION) {
       return new Waiting(WaitReason.OUTDATED);
+    }
+    if (blocks.rejection().isPresent()) {
+      return new Waiting(WaitReason.REJECTED);
     }
     return outstanding.areOverdue() ? new Submission() : new BuildingFree();
   }

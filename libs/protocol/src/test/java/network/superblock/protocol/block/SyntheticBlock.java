@@ -76,6 +76,15 @@ public final class SyntheticBlock {
   SortedMap<ChainId, PairRoots> mailbox;
   Address mailboxContract = MAILBOX;
   Address provenContract = MAILBOX;
+  Bytes bloom = Bytes.of(new byte[256]);
+
+  /** The evidence holds at most this many receipts. */
+  int shownReceipts = Integer.MAX_VALUE;
+
+  /** How often the state says that this block has opened the mailbox. */
+  int begins;
+
+  boolean provesBegins;
 
   SyntheticBlock(ChainHead parent) {
     this(CHAIN, parent);
@@ -118,6 +127,10 @@ public final class SyntheticBlock {
     return add(transaction("end"), Receipts.success(Receipts.ended()));
   }
 
+  public SyntheticBlock local(Bytes content) {
+    return add(Bytes.fromHex("02").concat(content), Receipts.success());
+  }
+
   public SyntheticBlock local(String name) {
     return add(transaction(name), Receipts.success());
   }
@@ -150,6 +163,9 @@ public final class SyntheticBlock {
     var state = state(storage.root());
     var block = new EthereumBlock(header(state.root()), transactions);
     var proof = state.proof(hashed(provenContract.bytes()));
+    var shown = receipts.stream().limit(shownReceipts).toList();
+    var later =
+        shown.isEmpty() ? List.<Hash32>of() : OrderedRoot.proveFirst(receipts, shown.size());
     return new L2Block(
         slot,
         chain,
@@ -159,7 +175,7 @@ public final class SyntheticBlock {
         includedXts,
         block.encoded(),
         List.of(),
-        new BlockEvidence(receipts, proof, slotProofs(storage)));
+        new BlockEvidence(shown, later, proof, slotProofs(storage)));
   }
 
   /** What the next block begins with. */
@@ -174,7 +190,7 @@ public final class SyntheticBlock {
         stateRoot,
         OrderedRoot.of(transactions),
         OrderedRoot.of(receipts),
-        Bytes.of(new byte[256]),
+        bloom,
         BigInteger.ZERO,
         number,
         30_000_000,
@@ -197,6 +213,10 @@ public final class SyntheticBlock {
     for (var i = 10; i < 30; i++) {
       words.put(AbiWord.of(i), Vectors.hash("word " + i));
     }
+    // An earlier block has opened the mailbox if this one has not.
+    var lastBlock = begins == 0 ? number.value() - 1 : number.value();
+    var word = "%014x%010x%s".formatted(Math.max(1, begins), lastBlock, "c0".repeat(20));
+    words.put(MailboxLayout.BEGINS, Hash32.fromHex(word));
     mailbox.forEach((peer, roots) -> {
       words.put(MailboxLayout.inboxRoot(peer), roots.inbox());
       words.put(MailboxLayout.outboxRoot(peer), roots.outbox());
@@ -214,7 +234,11 @@ public final class SyntheticBlock {
   }
 
   private List<StorageProof> slotProofs(StorageTrie storage) {
-    return MailboxLayout.provenSlots(provenPeers).stream()
+    var slots = MailboxLayout.provenSlots(provenPeers);
+    if (provesBegins) {
+      slots.add(MailboxLayout.BEGINS);
+    }
+    return slots.stream()
         .map(slot ->
             new StorageProof(
                 slot, storage.words().getOrDefault(slot, Hash32.ZERO), storage.proof(slot)))

@@ -432,10 +432,11 @@ class SequencerTest {
     rollup.reject(rollup.lastSent(L2Block.class));
     rollup.client.offer("b");
     rollup.blocksDue(1);
-    rollup.reject(rollup.lastSent(L2Block.class));
-    assertThat(rollup.blocksSent()).hasSize(3);
+    assertThat(rollup.blocksSent()).hasSize(2);
     assertThat(rollup.client.contentOf(2)).isEqualTo("a b");
-    assertThat(rollup.alarms).filteredOn(SequencerAlert.BlockRejected.class::isInstance).hasSize(3);
+    assertThat(rollup.alarms).filteredOn(SequencerAlert.BlockRejected.class::isInstance).hasSize(2);
+    assertThat(rollup.status().rejection()).isPresent();
+    assertThat(rollup.status().keptBack()).isEqualTo(2);
   }
 
   @Test

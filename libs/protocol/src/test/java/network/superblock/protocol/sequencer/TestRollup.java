@@ -349,7 +349,7 @@ final class TestRollup {
     }
   }
 
-  private void accept(L2Block block) {
+  void accept(L2Block block) {
     accepted = new BlockRef(block.number(), block.hash());
     acceptedAt = client.head().timestamp();
     var xts = block.includedXts().stream().map(instances::get).toList();
@@ -372,18 +372,22 @@ final class TestRollup {
             .block());
   }
 
+  /** The block breaks an xT. */
   void reject(L2Block block) {
-    own(rejection(block));
+    reject(block, "wrong_mailbox");
+  }
+
+  void reject(L2Block block, String reason) {
+    own(rejection(block, reason));
   }
 
   /** The verdict is read before the block: topics keep no order among each other. */
   void rejectUnread(L2Block block) {
-    ownTopics.addFirst(rejection(block));
+    ownTopics.addFirst(rejection(block, "wrong_mailbox"));
   }
 
-  private static SequencerInput rejection(L2Block block) {
-    return new SequencerInput.VerdictRead(
-        new BlockVerdict.Rejected(US, block.ref(), "wrong_mailbox", ""));
+  private static SequencerInput rejection(L2Block block, String reason) {
+    return new SequencerInput.VerdictRead(new BlockVerdict.Rejected(US, block.ref(), reason, ""));
   }
 
   // What came of it

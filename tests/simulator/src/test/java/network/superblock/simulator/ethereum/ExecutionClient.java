@@ -96,6 +96,14 @@ public final class ExecutionClient {
     refusesTops = next;
   }
 
+  /** An operator mends the client, and rewinds it to the last block that invented nothing. */
+  public void rewindToSound() {
+    acceptsAnything = false;
+    while (!head.isSound()) {
+      loseBlocks(1);
+    }
+  }
+
   /** Loses its last blocks, as a hard kill can do it. Their transactions are journalled. */
   public void loseBlocks(int count) {
     var kept = head;

@@ -70,6 +70,11 @@ public final class Invariants {
     sentBlocks.distrust(chain);
   }
 
+  /** The rollup's verifying client may reject honest blocks. They must stay all the same. */
+  public void expectMisjudgement(ChainId chain) {
+    sentBlocks.expectMisjudgement(chain);
+  }
+
   /** A rollup without a verifying client invents tokens: some will be minted for nothing. */
   public void expectInvention() {
     cut.expectInvention();

@@ -8,6 +8,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Term;
+import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
@@ -19,7 +20,8 @@ import network.superblock.simulator.kafka.Signed;
 /**
  * No block of an honest rollup is rejected, and none that was sent is replaced, unless the rollup
  * stayed away until a candidate block took its block's place. Candidate blocks may be rejected: the
- * block store may read the start of their instance only after the next block.
+ * block store may read the start of their instance only after the next block. A verifying client
+ * that is wrong may have blocks rejected, and these stay too (Q9).
  */
 final class SentBlocks extends Invariant {
 
@@ -31,6 +33,8 @@ final class SentBlocks extends Invariant {
   private final Set<Hash32> rejected = new HashSet<>();
   private final Set<ChainId> faulty = new HashSet<>();
 
+  private final Set<ChainId> misjudged = new HashSet<>();
+
   SentBlocks(Blocks blocks) {
     super("no sent block is replaced but by the rollup's own fault");
     this.blocks = blocks;
@@ -39,6 +43,10 @@ final class SentBlocks extends Invariant {
   /** The rollup lies, or has two sequencers: its blocks may be rejected. */
   void distrust(ChainId chain) {
     faulty.add(chain);
+  }
+
+  void expectMisjudgement(ChainId chain) {
+    misjudged.add(chain);
   }
 
   @Override
@@ -68,7 +76,11 @@ final class SentBlocks extends Invariant {
     if (!(verdict instanceof Rejected refused)) {
       return;
     }
-    rejected.add(refused.hash());
+    if (BlockFault.costsTheBlock(refused.reason())) {
+      rejected.add(refused.hash());
+    } else if (misjudged.contains(refused.chain())) {
+      return;
+    }
     var height = new Height(refused.chain(), refused.block().number());
     require(
         faulty.contains(refused.chain()) || !refused.hash().equals(sent.get(height)),

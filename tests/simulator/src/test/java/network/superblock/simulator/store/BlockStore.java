@@ -118,6 +118,12 @@ public final class BlockStore {
     topics.slot().read(next, place, this::readLog);
   }
 
+  /** The rollup's verifying client rejects all blocks, until somebody runs the returned repair. */
+  public Runnable misjudge(ChainId chain) {
+    verifyingClient.misjudged.add(chain);
+    return () -> verifyingClient.misjudged.remove(chain);
+  }
+
   private void readLog(long offset, Published entry) {
     place = offset + 1;
     var reading = filter.read(entry.writer(), entry.record());

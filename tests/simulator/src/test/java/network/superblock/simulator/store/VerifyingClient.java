@@ -1,6 +1,9 @@
 package network.superblock.simulator.store;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.simulator.Dice;
@@ -15,6 +18,9 @@ final class VerifyingClient {
   private final Dice dice;
   private Pace pace = Pace.USUAL;
 
+  /** A wrong setting makes the client call every block of these rollups invalid. */
+  final List<ChainId> misjudged = new ArrayList<>();
+
   VerifyingClient(Blocks blocks, Dice dice) {
     this.blocks = blocks;
     this.dice = dice;
@@ -27,7 +33,7 @@ final class VerifyingClient {
   /** Executes a block; the answer comes a little later. */
   void execute(RunningProcess caller, L2Block block, Consumer<ChainInput> answer) {
     var result =
-        blocks.of(block.hash()).isSound()
+        blocks.of(block.hash()).isSound() && !misjudged.contains(block.chain())
             ? new ChainInput.FoundValid(block.hash())
             : new ChainInput.FoundInvalid(block.hash(), "invalid merkle root");
     var millis = dice.between(5, 20) + pace.millisFor(block.includedXts().size());

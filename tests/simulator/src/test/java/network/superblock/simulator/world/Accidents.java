@@ -40,7 +40,8 @@ final class Accidents {
       case 5 -> befallClient(dice.pick(world.rollups()), duration);
       case 6 -> dice.pick(world.rollups()).sequencer().cutOffFor(duration);
       case 7 -> world.stage().kafka().goAwayFor(duration);
-      case 8, 9 -> befall(world.store(), duration);
+      case 8 -> befall(world.store(), duration);
+      case 9 -> world.misjudgeFor(dice.pick(world.rollups()).chain(), duration);
       case 10 -> befall(dice.pick(List.of(world.queue(), world.superblocks())), duration);
       default -> setClockWrong();
     }

@@ -64,6 +64,10 @@ final class Liars {
     for (var rollup : world.rollups()) {
       if (lying.remove(rollup.chain()) != null) {
         rollup.client().inventTokens(false);
+        // The rollup has kept the blocks that its verifying client rejects (Q9).
+        if (world.stage().verified().contains(rollup.chain())) {
+          rollup.client().rewindToSound();
+        }
         rollup.sequencer().crashFor(0);
       }
     }

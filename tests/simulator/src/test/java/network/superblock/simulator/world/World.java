@@ -155,6 +155,12 @@ public final class World {
     return Report.of(events, stage.topics().slot(), xts.statuses());
   }
 
+  /** The rollup's verifying client rejects its honest blocks for so many milliseconds. */
+  void misjudgeFor(ChainId chain, int millis) {
+    invariants.expectMisjudgement(chain);
+    stage.clock().after(millis, blockStore.misjudge(chain));
+  }
+
   private boolean hasOpenXts() {
     return xts.statuses().values().stream().anyMatch(status -> !FinalChecks.hasEnded(status));
   }

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import network.superblock.cli.RefusedException;
 import network.superblock.cli.UnreachableException;
@@ -78,6 +79,36 @@ public final class Doctor {
     }
   }
 
+  /**
+   * Checks that the rollups' blocks come and are accepted. slot-service knows that of every rollup,
+   * and each sequencer behind the console knows sooner, and why.
+   */
+  public static List<Finding> rollups(URI network) {
+    var findings = new ArrayList<Finding>();
+    findings.add(progress("rollups", new ServiceClient("slot-service", network)));
+    try {
+      for (var service :
+          new ServiceClient("console", network).get("/api/v1/network").path("services")) {
+        if (service.hasNonNull("chainId")) {
+          var sequencer = new ServiceClient(service.path("name").asString(""), network);
+          findings.add(progress("rollup " + service.path("chainId").asString(), sequencer));
+        }
+      }
+    } catch (RefusedException | UnreachableException e) {
+      findings.add(Finding.bad("sequencers", "cannot be listed", e));
+    }
+    return findings;
+  }
+
+  private static Finding progress(String place, ServiceClient service) {
+    try {
+      service.get("/actuator/health/progress");
+      return Finding.good(place + ":", "blocks come and are accepted");
+    } catch (RefusedException | UnreachableException e) {
+      return Finding.bad(place + ":", "blocks stand still, are not accepted, or hold no xTs", e);
+    }
+  }
+
   /** Compares each service's clock and this machine's with the median of them all. */
   public static List<Finding> clocks(URI network, InstantSource clock) {
     var offsets = new TreeMap<>(Map.of("this machine", 0L));
@@ -114,8 +145,12 @@ public final class Doctor {
     return there - Math.max(before, Math.min(there, clock.millis()));
   }
 
-  /** An Ethereum node, and how old its newest block is against this machine's clock. */
-  public static Finding node(String name, URI node, Instant now) {
+  /**
+   * An Ethereum node, and how old its newest block is against this machine's clock.
+   *
+   * @param oldest the age from which the chain counts as standing still, if it must make blocks
+   */
+  public static Finding node(String name, URI node, Instant now, Optional<Duration> oldest) {
     var place = name + " " + node;
 
     try {
@@ -126,6 +161,12 @@ public final class Doctor {
       }
       var time = Instant.ofEpochSecond(Long.decode(block.path("timestamp").asString("0x0")));
       var ahead = Duration.between(now, time);
+      if (oldest.filter(age -> ahead.negated().compareTo(age) > 0).isPresent()) {
+        return Finding.bad(
+            place,
+            "has made no block for %d s".formatted(ahead.negated().toSeconds()),
+            "look at the rollup's sequencer and its execution client");
+      }
       return ahead.compareTo(TOLERATED_OF_BLOCKS) > 0
           ? Finding.bad(
               place,

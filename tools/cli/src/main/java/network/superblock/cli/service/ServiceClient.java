@@ -87,6 +87,16 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
   }
 
   private static String problem(JsonNode body) {
+    var reasons =
+        body.path("components")
+            .valueStream()
+            .filter(part -> part.path("status").asString("").equals("DOWN"))
+            .map(part -> part.at("/details/reason").asString(""))
+            .filter(reason -> !reason.isEmpty())
+            .toList();
+    if (!reasons.isEmpty()) {
+      return String.join("; ", reasons);
+    }
     var title = body.path("title").asString("");
     var detail = body.path("detail").asString("");
     if (title.isEmpty()) {

@@ -388,6 +388,7 @@ public final class AnvilClient implements ExecutionClient {
 
   @Override
   public synchronized void submit(Bytes transaction) {
+    PoolPart.requireNoBlobs(transaction);
     if (decoder.decode(transaction) instanceof TransactionDecoding.Refused refused) {
       throw JsonRpcException.refused(refused.message());
     }

@@ -97,14 +97,14 @@ public record ExecutionPayloadV3(
             blobGasUsed,
             excessBlobGas,
             parentBeaconBlockRoot,
-            hash(requests));
+            requestsHash(requests));
     return header.hash().equals(blockHash)
         ? Optional.of(new Payload(new EthereumBlock(header, transactions), requests))
         : Optional.empty();
   }
 
   /** The hash of a block's requests. See EIP-7685. */
-  private static Hash32 hash(List<Bytes> requests) {
+  public static Hash32 requestsHash(List<Bytes> requests) {
     var hashes = requests.stream().map(request -> Bytes.of(Hash.sha256(request.toArray())));
     return Hash32.of(Hash.sha256(hashes.reduce(Bytes.EMPTY, Bytes::concat).toArray()));
   }

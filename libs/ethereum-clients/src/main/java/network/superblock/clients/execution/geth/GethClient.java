@@ -1,6 +1,7 @@
 package network.superblock.clients.execution.geth;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,15 +35,23 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.CallFrame;
+import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /** A geth, or a client that answers the same calls. */
 public final class GethClient implements ExecutionClient {
+
+  private static final Logger log = LoggerFactory.getLogger(GethClient.class);
 
   /** Geth goes back at most this many blocks in one call ({@code EngineMaxReorgDepth}). */
   private static final int BLOCKS_BACK = 32;
@@ -98,7 +107,35 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public Optional<Payload> payload(BlockNumber number) {
-    return rpc.header(number).map(rpc::payload);
+    return rpc.header(number).map(header -> new Payload(body(header), requests(header)));
+  }
+
+  /** One call reads the whole block: geth limits a batch to 1,000 calls. */
+  private EthereumBlock body(BlockHeader header) {
+    try {
+      return EthereumBlock.decode(
+          Hex.bytes(rpc.call("debug_getRawBlock", header.hash().toString())));
+    } catch (MalformedRlpException e) {
+      throw new UnavailableException("block %s cannot be read".formatted(header.number()), e);
+    }
+  }
+
+  /**
+   * Only another client needs a stored block's requests. If they are lost, the rollup goes on, and
+   * a verifying client's rejection calls an operator.
+   */
+  private List<Bytes> requests(BlockHeader header) {
+    var why = "they are of an unknown kind";
+    try {
+      var found = new StoredRequests(rpc).of(header);
+      if (found.isPresent()) {
+        return found.get();
+      }
+    } catch (JsonRpcException e) {
+      why = e.nodeMessage() + "; does geth run with --gcmode archive?";
+    }
+    log.error("the requests of block {} are lost: {}", header.number(), why);
+    return List.of();
   }
 
   @Override
@@ -123,23 +160,58 @@ public final class GethClient implements ExecutionClient {
     if (top.isEmpty() && pool.transactions().size() == all.size()) {
       return alone;
     }
+    var first = fill(attributes, top, pool, all.size());
+    return first.result() instanceof Built built && !first.pool().leftOut().isEmpty()
+        ? refill(attributes, top, built, first.pool(), admitted)
+        : first.result();
+  }
+
+  /** The result of a build, and the pool part with which it came about. */
+  private record Filled(BuildResult result, PoolPart pool) {}
+
+  /** Gives other senders the room that geth had given to the transactions that we left out. */
+  private Built refill(
+      BlockAttributes attributes,
+      List<Bytes> top,
+      Built built,
+      PoolPart pool,
+      Predicate<PoolTransaction> admitted) {
+    // The top may have used the nonces or the funds of its senders.
+    var leftOut = new HashSet<>(pool.leftOut());
+    top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
+    try {
+      var more = new GethMempool(rpc).toFollow(built.payload(), leftOut, admitted);
+      if (more.isEmpty()) {
+        return built;
+      }
+      var second = fill(attributes, top, pool.followedBy(more), more.size());
+      return second.result() instanceof Built fuller ? fuller : built;
+    } catch (UnavailableException | JsonRpcException | MalformedResponseException e) {
+      log.warn("the mempool cannot be listed, so the block may not be full: {}", e.getMessage());
+      return built;
+    }
+  }
+
+  /** Builds a block of the top and of as much of the pool part as geth takes behind it. */
+  private Filled fill(BlockAttributes attributes, List<Bytes> top, PoolPart offered, int mempool) {
+    var pool = offered;
     if (pool.transactions().isEmpty()
         && lastTrial instanceof CachedBuild(var planned, var transactions, var built)
         && planned.equals(attributes)
         && transactions.equals(top)) {
-      return built;
+      return new Filled(built, pool);
     }
     for (var leftOut = 1; ; leftOut++) {
       var transactions = new ArrayList<>(top);
       transactions.addAll(pool.raw());
       var result = buildOf(attributes, transactions);
       if (!(result instanceof Refused refused)) {
-        return result;
+        return new Filled(result, pool);
       }
-      var rest = withoutCulprit(pool, refused, leftOut > SENDERS_LEFT_OUT, all.size());
+      var rest = withoutCulprit(pool, refused, leftOut > SENDERS_LEFT_OUT, mempool);
       // Nothing could be removed from the pool part, so the refused transaction is in the top.
-      if (rest.equals(pool)) {
-        return result;
+      if (rest.transactions().size() == pool.transactions().size()) {
+        return new Filled(result, pool);
       }
       pool = rest;
     }
@@ -228,7 +300,8 @@ public final class GethClient implements ExecutionClient {
   @Override
   public PayloadStatus adopt(Payload payload) {
     var hash = payload.hash();
-    if (!hash.equals(executed)) {
+    // A block of the client's own chain needs no execution, and so it needs no requests.
+    if (!hash.equals(executed) && !isAdopted(payload.header())) {
       var status = execute(payload);
       if (!(status instanceof Valid)) {
         return status;
@@ -258,6 +331,10 @@ public final class GethClient implements ExecutionClient {
         next -= BLOCKS_BACK) {
       choose(engine.header(new BlockNumber(next)).orElseThrow().hash());
     }
+  }
+
+  private boolean isAdopted(BlockHeader header) {
+    return engine.header(header.number()).filter(header::equals).isPresent();
   }
 
   private boolean isHead(Hash32 block) {
@@ -308,6 +385,7 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public void submit(Bytes transaction) {
+    PoolPart.requireNoBlobs(transaction);
     rpc.forward("eth_sendRawTransaction", transaction.toString());
   }
 }

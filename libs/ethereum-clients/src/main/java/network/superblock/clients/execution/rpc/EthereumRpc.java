@@ -94,6 +94,7 @@ public final class EthereumRpc {
     return block.isNull() ? Optional.empty() : Optional.of(BlockReader.header(block));
   }
 
+  /** Reads a block from anvil, which has no requests and does not limit a batch. */
   public Payload payload(BlockHeader adopted) {
     var hash = adopted.hash().toString();
     var size = Hex.quantity(call("eth_getBlockTransactionCountByHash", hash));

@@ -1,23 +1,36 @@
 package network.superblock.clients.execution.geth;
 
 import static network.superblock.clients.execution.TestClient.ALICE;
+import static network.superblock.clients.execution.TestClient.BOB;
+import static network.superblock.clients.execution.TestClient.CAROL;
 import static network.superblock.clients.execution.TestClient.CHAIN;
+import static network.superblock.clients.execution.TestClient.DAVE;
+import static network.superblock.clients.execution.TestClient.ERIN;
+import static network.superblock.clients.execution.TestClient.FEE_RECIPIENT;
 import static network.superblock.clients.execution.TestClient.GENESIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.ExecutionClientContract;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus.Invalid;
 import network.superblock.clients.execution.PayloadStatus.Valid;
+import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.TestClient;
 import network.superblock.clients.execution.WrongClientException;
 import network.superblock.clients.jsonrpc.TestNodes;
@@ -29,23 +42,47 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.rlp.RlpItem;
+import network.superblock.ethereum.rlp.RlpList;
+import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.web3j.crypto.Credentials;
+import org.web3j.crypto.Hash;
+import org.web3j.crypto.Sign;
 
 @Tag("acceptance")
 class GethClientTest extends ExecutionClientContract {
 
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final InstantSource CLOCK = InstantSource.system();
+
+  /** The genesis names address zero for deposits. This code logs its input as a DepositEvent. */
+  private static final Map<Address, GethOptions.Account> DEPOSIT_CONTRACT =
+      Map.of(
+          Address.of(new byte[20]),
+          new GethOptions.Account(
+              BigInteger.ZERO,
+              1,
+              Bytes.fromHex(
+                  "365f5f377f649bbc62d0e31342afea4e5cd82d4049e7e1ee912fc0889aa790803be39038c5365fa1"),
+              new TreeMap<>()));
 
   private final List<Geth> started = new ArrayList<>();
 
   @Override
   protected TestClient start() {
     assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
-    var geth = Geth.start(GethOptions.of(GENESIS));
+    var geth = Geth.start(GethOptions.of(GENESIS).with(new TreeMap<>(DEPOSIT_CONTRACT)));
     started.add(geth);
     var client = new GethClient(engine(geth, token(geth)), rpc(geth), CHAIN);
     return new TestClient(client, geth.node(), geth::close);
@@ -87,6 +124,162 @@ class GethClientTest extends ExecutionClientContract {
     assertThat(payload.requests()).hasSize(1);
     assertThat(client.execute(new Payload(payload.block(), List.of()))).isInstanceOf(Invalid.class);
     assertThat(client.execute(payload)).isEqualTo(new Valid());
+  }
+
+  /** The queues give a block 16 withdrawals and 2 consolidations, so later blocks have some too. */
+  @Test
+  void readsBlocksBackWithTheirRequestsAndGoesBackWithoutThem() {
+    try (var own = start()) {
+      var asking = new ArrayList<Bytes>();
+      for (var i = 0; i < 24; i++) {
+        var mark = "%02x".formatted(i + 1);
+        ask(asking, "0000bbddc7ce488642fb579f8b00f3a590007251", mark.repeat(96), 1_000_000);
+        ask(asking, "00000961ef480eb55e80d19ad83579a64c007002", mark.repeat(56), 1_000_000);
+        ask(asking, "00".repeat(20), deposit(mark), 0);
+      }
+      var blocks = new ArrayList<Payload>();
+      for (var i = 0; i < 13; i++) {
+        var head = own.client().head();
+        var next =
+            BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), FEE_RECIPIENT);
+        blocks.add(built(own.client().build(next, i == 0 ? asking : List.of())));
+        assertThat(own.client().adopt(blocks.getLast())).isEqualTo(new Valid());
+      }
+
+      assertThat(blocks)
+          .extracting(block -> block.requests().size())
+          .containsExactly(3, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 0);
+      for (var block : blocks) {
+        assertThat(own.client().payload(block.header().number())).contains(block);
+      }
+      var bare = new Payload(blocks.getFirst().block(), List.of());
+      assertThat(own.client().adopt(bare)).isEqualTo(new Valid());
+      assertThat(own.client().head()).isEqualTo(bare.header());
+    }
+  }
+
+  private static void ask(List<Bytes> all, String contract, String input, long fee) {
+    var to = Optional.of(Address.fromHex(contract));
+    all.add(TestClient.sign(ALICE, all.size(), to, Bytes.fromHex(input), fee, 300_000).raw());
+  }
+
+  /** Encodes the five fields of a DepositEvent. */
+  private static String deposit(String mark) {
+    var heads = new StringBuilder();
+    var tails = new StringBuilder();
+    for (var size : List.of(48, 32, 8, 96, 8)) {
+      heads.append("%064x".formatted(160 + tails.length() / 2));
+      tails.append("%064x".formatted(size));
+      tails.append(mark.repeat(size)).append("00".repeat(-size & 31));
+    }
+    return heads.append(tails).toString();
+  }
+
+  @Test
+  void transactionsThatAreNotAdmittedKeepNobodyOut() {
+    // There are more of them than geth takes into a block.
+    var burners = Stream.of(BOB, DAVE).flatMap(key -> burners(key).stream()).toList();
+    var raw = burners.stream().map(SignedTransaction::raw).toList();
+    var honest = node.pay(CAROL, ALICE.address());
+
+    assertMinedDespite(burners, honest, List.of(), each -> !raw.contains(each.raw()));
+  }
+
+  /** These come through the public RPC, and a cheap leg with the same nonce keeps them free. */
+  @Test
+  void transactionsThatTheTopMakesInvalidKeepNobodyOut() {
+    var top = List.of(node.pay(BOB, ALICE.address()).raw());
+
+    assertMinedDespite(burners(BOB), node.pay(CAROL, ALICE.address()), top, _ -> true);
+  }
+
+  private void assertMinedDespite(
+      List<SignedTransaction> burners,
+      SignedTransaction honest,
+      List<Bytes> top,
+      Predicate<PoolTransaction> admitted) {
+    try {
+      burners.forEach(each -> client.submit(each.raw()));
+      client.submit(honest.raw());
+      await().atMost(PATIENCE).until(() -> pending() == burners.size() + 1);
+      assertThat(built(client.build(next(), List.of(), _ -> true)).block().transactions())
+          .as("geth's own choice")
+          .doesNotContain(honest.raw());
+
+      assertThat(built(client.build(next(), top, admitted)).block().transactions())
+          .hasSize(top.size() + 1)
+          .endsWith(honest.raw());
+    } finally {
+      node.ask("debug_clearTxpool");
+    }
+  }
+
+  private long pending() {
+    return Long.decode(node.ask("txpool_status").path("pending").asString());
+  }
+
+  /** These transactions burn a block's gas together, and outbid all others. */
+  private List<SignedTransaction> burners(SigningKey sender) {
+    var nonce = node.nonce(sender);
+    var tip = Wei.of(20_000_000_000L);
+    return IntStream.range(0, 4)
+        .mapToObj(i ->
+            new Transaction(
+                Transaction.Type.DYNAMIC_FEE,
+                nonce + i,
+                15_000_000,
+                tip,
+                tip,
+                Optional.empty(),
+                Wei.ZERO,
+                Bytes.fromHex("fe"),
+                List.of()))
+        .map(body -> SignedTransaction.sign(body, sender, CHAIN))
+        .toList();
+  }
+
+  @Test
+  void keepsNoBlobTransactionThatComesInAnotherWay() {
+    var hash = node.ask("eth_sendRawTransaction", blobTransaction().toString());
+
+    assertThat(node.ask("eth_getTransactionByHash", hash.asString()).isNull()).isTrue();
+  }
+
+  /** A blob of zeroes has the point at infinity as its commitment and as each proof (EIP-7594). */
+  private Bytes blobTransaction() {
+    var infinity = Bytes.fromHex("c0" + "00".repeat(47));
+    var digest = Bytes.of(Hash.sha256(infinity.toArray()));
+    var fee = RlpString.of(20_000_000_000L);
+    var fields =
+        new ArrayList<RlpItem>(
+            List.of(
+                RlpString.of(CHAIN.value()),
+                RlpString.of(node.nonce(ERIN)),
+                fee,
+                fee,
+                RlpString.of(15_000_000),
+                RlpString.of(ALICE.address()),
+                RlpString.EMPTY,
+                RlpString.EMPTY,
+                RlpList.of(),
+                fee,
+                RlpList.of(RlpString.of(Bytes.of((byte) 1).concat(digest.slice(1, 32))))));
+    var type = Bytes.of((byte) 3);
+    var signed = Keccak256.hash(type.concat(RlpList.of(fields).encoded()));
+    var signature =
+        Sign.signMessage(
+            signed.bytes().toArray(), Credentials.create(ERIN.exportHex()).getEcKeyPair(), false);
+    fields.add(RlpString.of(signature.getV()[0] - 27));
+    fields.add(RlpString.of(new BigInteger(1, signature.getR())));
+    fields.add(RlpString.of(new BigInteger(1, signature.getS())));
+    return type.concat(
+        RlpList.of(
+                RlpList.of(fields),
+                RlpString.of(1),
+                RlpList.of(RlpString.of(Bytes.of(new byte[1 << 17]))),
+                RlpList.of(RlpString.of(infinity)),
+                RlpList.of(Collections.nCopies(128, RlpString.of(infinity))))
+            .encoded());
   }
 
   /** Geth takes 32 blocks back at once, and none before it was told a head since its start. */

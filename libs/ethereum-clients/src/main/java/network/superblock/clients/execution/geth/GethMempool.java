@@ -1,0 +1,127 @@
+package network.superblock.clients.execution.geth;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.jsonrpc.JsonRpcClient.Call;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Chooses transactions from geth's mempool without geth. Its own choice spends gas and time on
+ * transactions that we leave out. These never pay, so they could keep all others out for free.
+ */
+final class GethMempool {
+
+  /** A transaction has 128 KiB at most, and geth limits the answer to a batch to 25 MB. */
+  private static final int BATCH = 90;
+
+  /**
+   * A transaction that waits for nothing but a block.
+   *
+   * @param rank its tip for each unit of its gas limit, and no more than an earlier one's of its
+   *     sender. We cannot know the gas that it will use, so a high limit must not reserve the block
+   *     cheaply
+   */
+  private record Pending(Hash32 hash, Address sender, long gas, double rank) {}
+
+  private final EthereumRpc rpc;
+
+  GethMempool(EthereumRpc rpc) {
+    this.rpc = rpc;
+  }
+
+  /** Chooses admitted transactions of other senders than {@code leftOut} to follow the block's. */
+  List<PoolTransaction> toFollow(
+      Payload block, Set<Address> leftOut, Predicate<PoolTransaction> admitted) {
+    var room = block.header().gasLimit() - block.header().gasUsed();
+    var skipped = new HashSet<>(leftOut);
+    var chosen = new ArrayList<PoolTransaction>();
+    var pending = pending(block);
+    for (var from = 0; from < pending.size(); from += BATCH) {
+      var batch = pending.subList(from, Math.min(from + BATCH, pending.size()));
+      var fetched = fetch(batch, room, skipped);
+      for (var each : batch) {
+        var transaction = fetched.get(each);
+        if (transaction == null
+            || each.gas() > room
+            || skipped.contains(each.sender())
+            || !admitted.test(transaction)) {
+          // The sender's later transactions would leave a gap.
+          skipped.add(each.sender());
+        } else {
+          chosen.add(transaction);
+          room -= each.gas();
+        }
+      }
+    }
+    return chosen;
+  }
+
+  /** Reads the transactions that may be chosen, unless they have left the mempool meanwhile. */
+  private Map<Pending, PoolTransaction> fetch(
+      List<Pending> batch, long room, Set<Address> skipped) {
+    var wanted =
+        batch.stream().filter(it -> it.gas() <= room && !skipped.contains(it.sender())).toList();
+    var calls =
+        wanted.stream()
+            .map(each -> Call.of("eth_getRawTransactionByHash", each.hash().toString()))
+            .toList();
+    var answers = calls.isEmpty() ? List.<JsonNode>of() : rpc.callAll(calls);
+    var fetched = new HashMap<Pending, PoolTransaction>();
+    for (var i = 0; i < wanted.size(); i++) {
+      var raw = answers.get(i).isNull() ? Bytes.EMPTY : Hex.bytes(answers.get(i));
+      if (!raw.isEmpty()) {
+        fetched.put(wanted.get(i), new PoolTransaction(raw, wanted.get(i).sender()));
+      }
+    }
+    return fetched;
+  }
+
+  /** Lists what pays a tip and is not in the block, best first, and each sender's by nonce. */
+  private List<Pending> pending(Payload block) {
+    var included =
+        block.block().transactions().stream().map(Keccak256::hash).collect(Collectors.toSet());
+    var all = new ArrayList<Pending>();
+    for (var ofSender : rpc.call("txpool_content").path("pending")) {
+      var rank = Double.MAX_VALUE;
+      var byNonce = Comparator.<JsonNode>comparingLong(it -> Hex.quantity(it.path("nonce")));
+      for (var each : ofSender.valueStream().sorted(byNonce).toList()) {
+        var hash = Hex.hash(each.path("hash"));
+        var gas = Hex.quantity(each.path("gas"));
+        if (included.contains(hash)) {
+          continue;
+        }
+        rank = Math.min(rank, tip(each, block.header().baseFee()).doubleValue() / gas);
+        if (rank > 0) {
+          all.add(new Pending(hash, Hex.address(each.path("from")), gas, rank));
+        }
+      }
+    }
+    all.sort(Comparator.comparingDouble(Pending::rank).reversed());
+    return all;
+  }
+
+  /** For a transaction in the mempool, geth shows the fee cap as {@code gasPrice}. */
+  private static BigInteger tip(JsonNode transaction, BigInteger baseFee) {
+    var left = Hex.integer(transaction.path("gasPrice")).subtract(baseFee);
+    return Hex.field(transaction, "maxPriorityFeePerGas")
+        .map(Hex::integer)
+        .map(left::min)
+        .orElse(left);
+  }
+}

@@ -1,0 +1,127 @@
+package network.superblock.clients.execution.geth;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.engine.ExecutionPayloadV3;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.block.BlockHeader;
+
+/**
+ * Finds the requests (EIP-7685) of a stored block again. Geth keeps only their hash, but its logs
+ * and its state still hold their parts, and the hash tells which parts are the right ones.
+ */
+final class StoredRequests {
+
+  private static final Hash32 NONE = ExecutionPayloadV3.requestsHash(List.of());
+  private static final String SYSTEM = "0xfffffffffffffffffffffffffffffffffffffffe";
+  private static final String HEAD_SLOT = AbiWord.of(2).toString();
+  private static final String TAIL_SLOT = AbiWord.of(3).toString();
+
+  /** The topic of the deposit contract's {@code DepositEvent} (EIP-6110). */
+  private static final String DEPOSIT_EVENT =
+      "0x649bbc62d0e31342afea4e5cd82d4049e7e1ee912fc0889aa790803be39038c5";
+
+  /**
+   * A system contract with a queue of requests.
+   *
+   * @param size of one request, in bytes
+   * @param perBlock how many requests a block takes at most
+   */
+  private record Queue(int type, String contract, int size, int perBlock) {}
+
+  /** See EIP-7002. */
+  private static final Queue WITHDRAWALS =
+      new Queue(1, "0x00000961ef480eb55e80d19ad83579a64c007002", 76, 16);
+
+  /** See EIP-7251. */
+  private static final Queue CONSOLIDATIONS =
+      new Queue(2, "0x0000bbddc7ce488642fb579f8b00f3a590007251", 116, 2);
+
+  private final EthereumRpc rpc;
+
+  StoredRequests(EthereumRpc rpc) {
+    this.rpc = rpc;
+  }
+
+  /** Returns the requests that hash to the header's value; empty if the block has other kinds. */
+  Optional<List<Bytes>> of(BlockHeader block) {
+    if (block.requestsHash().equals(NONE) || block.number().value() == 0) {
+      return Optional.of(List.of());
+    }
+    var deposits = typed(0, deposits(block));
+    var consolidations = possible(CONSOLIDATIONS, block);
+    return possible(WITHDRAWALS, block).stream()
+        .flatMap(first -> consolidations.stream().map(second -> Stream.of(deposits, first, second)))
+        .map(requests -> requests.filter(request -> request.size() > 1).toList())
+        .filter(requests -> ExecutionPayloadV3.requestsHash(requests).equals(block.requestsHash()))
+        .findFirst();
+  }
+
+  /**
+   * Lists each number of requests that the block may have taken from the queue. The contract never
+   * clears an entry, so it returns the same ones again if its head is put back.
+   */
+  private List<Bytes> possible(Queue queue, BlockHeader block) {
+    var head =
+        Hex.integer(
+            rpc.call(
+                "eth_getStorageAt", queue.contract(), HEAD_SLOT, block.parentHash().toString()));
+    var tail = head.add(BigInteger.valueOf(queue.perBlock()));
+    var ends = Map.of(HEAD_SLOT, word(head), TAIL_SLOT, word(tail));
+    var entries =
+        Hex.bytes(
+            rpc.call(
+                "eth_call",
+                Map.of("from", SYSTEM, "to", queue.contract()),
+                block.hash().toString(),
+                Map.of(queue.contract(), Map.of("stateDiff", ends))));
+    var choices = new ArrayList<Bytes>();
+    for (var end = 0; end <= entries.size(); end += queue.size()) {
+      choices.add(typed(queue.type(), entries.slice(0, end)));
+    }
+    return choices;
+  }
+
+  private Bytes deposits(BlockHeader block) {
+    var contract = rpc.call("eth_config").at("/current/systemContracts/DEPOSIT_CONTRACT_ADDRESS");
+    if (!contract.isString()) {
+      return Bytes.EMPTY;
+    }
+    var filter =
+        Map.of(
+            "blockHash", block.hash().toString(),
+            "address", contract.asString(),
+            "topics", List.of(DEPOSIT_EVENT));
+    return rpc.call("eth_getLogs", filter)
+        .valueStream()
+        .map(log -> Hex.bytes(Hex.required(log, "data")))
+        .flatMap(StoredRequests::depositFields)
+        .reduce(Bytes.EMPTY, Bytes::concat);
+  }
+
+  /** Cuts the key, credentials, amount, signature and index out of the event's ABI encoding. */
+  private static Stream<Bytes> depositFields(Bytes event) {
+    return Stream.of(
+        event.slice(192, 240),
+        event.slice(288, 320),
+        event.slice(352, 360),
+        event.slice(416, 512),
+        event.slice(544, 552));
+  }
+
+  private static Bytes typed(int type, Bytes requests) {
+    return Bytes.of((byte) type).concat(requests);
+  }
+
+  private static String word(BigInteger number) {
+    return "0x%064x".formatted(number);
+  }
+}

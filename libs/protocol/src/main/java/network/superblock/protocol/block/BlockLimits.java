@@ -1,0 +1,34 @@
+package network.superblock.protocol.block;
+
+import java.util.Optional;
+
+/**
+ * The sizes up to which the network can read, send and accept every valid block. See
+ * docs/protocol.md, "The size of a block".
+ */
+public final class BlockLimits {
+
+  /** No byte of a transaction costs less gas than a zero of its calldata (EIP-7623). */
+  private static final int GAS_OF_A_BYTE = 10;
+
+  /** The highest gas limit of a chain that gets xTs. */
+  public static final long MAX_GAS_LIMIT = 80_000_000;
+
+  /**
+   * The most bytes of a block with its requests and receipts. A record has 9 MiB, which leaves room
+   * for the proofs, even if nothing can be compressed.
+   */
+  public static final long MAX_BYTES = MAX_GAS_LIMIT / GAS_OF_A_BYTE + (1 << 19);
+
+  private BlockLimits() {}
+
+  /** Says why a chain with this gas limit gets no xTs; empty if all its blocks fit. */
+  public static Optional<String> objection(long gasLimit) {
+    return gasLimit <= MAX_GAS_LIMIT
+        ? Optional.empty()
+        : Optional.of(
+            ("the rollup gets no xTs, because a block with its gas limit of %d may be too large for"
+                    + " the network: lower the limit to %d or less (geth: --miner.gaslimit)")
+                .formatted(gasLimit, MAX_GAS_LIMIT));
+  }
+}
