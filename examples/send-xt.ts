@@ -38,31 +38,33 @@ async function deploy({ client, abi, bytecode, name, id }: Contract, peer: Contr
   console.log(`Deployed ${name} on rollup ${id}`);
 }
 
-// 3. Sign a leg without sending it. Set the gas yourself: a leg reverts alone, so estimating it fails.
-async function sign(contract: Contract, functionName: string, args: unknown[], value = 0n) {
-  const { client, abi, address } = contract;
-  const data = encodeFunctionData({ abi, functionName, args });
-  const request = await client.prepareTransactionRequest({ to: address, data, value, gas: 1_000_000n });
-  return { ...contract, raw: await client.signTransaction(request) };
-}
-
-async function api(path: string, request?: RequestInit) {
-  const response = await fetch(`${url}/api/v1/${path}`, request);
+async function api(path: string, body?: object) {
+  const request = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
+  const response = await fetch(`${url}/api/v1/${path}`, body && request);
   if (!response.ok) throw new Error(await response.text());
   return response.json();
+}
+
+function leg({ id, abi, address }: Contract, functionName: string, args: unknown[], value = 0n) {
+  const data = encodeFunctionData({ abi, functionName, args });
+  return { chainId: id, calls: [{ from: account.address, to: address, data, value: toHex(value) }] };
 }
 
 async function buy(seat: number) {
   console.log(`Buying seat ${seat}`);
   const session = Date.now();
-  const legs = [await sign(shop, 'buy', [session, seat], parseEther('1')), await sign(theatre, 'reserve', [session])];
 
-  // 4. Send both legs as one xT.
-  let xt = await api('xts', {
-    method: 'POST',
-    headers: { 'Content-Type': 'application/json' },
-    body: JSON.stringify({ transactions: legs.map((leg) => ({ chainId: leg.id, rawTransactions: [leg.raw] })) }),
+  // 3. Let the network try both calls together, and fill in nonces, gas, fees and the binding.
+  const prepared = await api('xts/prepare', {
+    legs: [leg(shop, 'buy', [session, seat], parseEther('1')), leg(theatre, 'reserve', [session])],
   });
+  if (!prepared.wouldCommit) return console.log(`  It would not commit: ${prepared.reason.detail}`);
+
+  // 4. Sign both legs, and send them as one xT.
+  const legs = await Promise.all([shop, theatre].map(async (contract, i) => (
+    { ...contract, raw: await account.signTransaction(prepared.legs[i].transactions[0]) }
+  )));
+  let xt = await api('xts', { transactions: legs.map(({ id, raw }) => ({ chainId: id, rawTransactions: [raw] })) });
 
   // 5. Wait for the decision, then for the receipts.
   do {

@@ -36,10 +36,15 @@ await a.sendTransaction({ ...paying(2e10), value: 0 });
 await a.sendTransaction({ ...payment, nonce });
 await assert.rejects(fast.wait(), { code: 'TRANSACTION_REPLACED', reason: 'cancelled' });
 
+const legs = [77777, 88888].map((chainId) => ({ chainId, calls: [{ from: a.address, to: a.address, value: '1' }] }));
+const response = await fetch(new URL('/api/v1/xts/prepare?format=ethers', urls[0]), {
+  method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ legs }),
+});
+const prepared = await response.json();
+assert.ok(prepared.wouldCommit, JSON.stringify(prepared));
 const transactions = [];
-for (const wallet of [a, b]) {
-  const request = await wallet.populateTransaction(payment);
-  transactions.push({ chainId: toQuantity(request.chainId), rawTransactions: [await wallet.signTransaction(request)] });
+for (const { chainId, transactions: [unsigned] } of prepared.legs) {
+  transactions.push({ chainId: toQuantity(chainId), rawTransactions: [await a.signTransaction(unsigned)] });
 }
 await a.provider.send('eth_sendXTransaction', [{ transactions }]);
 for (const [i, { provider }] of [a, b].entries()) {

@@ -45,15 +45,23 @@ await a.sendTransaction({ ...payment, nonce });
 await mined(a, fast);
 await assert.rejects(a.getTransactionReceipt({ hash: slow }), /could not be found/);
 
-// The second xT is signed while the first is under way.
+// The second xT is prepared while the first is under way.
 const legs = [];
 for (let i = 0; i < 2; i++) {
+  // The first sends no value, which viem would encode wrongly as "0x0".
+  const calls = [{ from: account.address, to: account.address, value: String(i) }];
+  const response = await fetch(new URL('/api/v1/xts/prepare', urls[0]), {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ legs: [77777, 88888].map((chainId) => ({ chainId, calls })) }),
+  });
+  const prepared = await response.json();
+  assert.ok(prepared.wouldCommit, JSON.stringify(prepared));
   const transactions = [];
-  for (const client of [a, b]) {
-    const request = await client.prepareTransactionRequest(payment);
-    const raw = await account.signTransaction(request);
-    transactions.push({ chainId: request.chainId, rawTransactions: [raw] });
-    legs.push([client, keccak256(raw)]);
+  for (const [j, { chainId, transactions: [unsigned] }] of prepared.legs.entries()) {
+    const raw = await account.signTransaction(unsigned);
+    transactions.push({ chainId, rawTransactions: [raw] });
+    legs.push([[a, b][j], keccak256(raw)]);
   }
   await a.request({ method: 'eth_sendXTransaction', params: [{ transactions }] });
 }

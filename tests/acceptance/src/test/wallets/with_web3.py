@@ -2,7 +2,9 @@
 
 import asyncio
 import sys
+from urllib.parse import urljoin
 
+import requests
 from web3 import Account, AsyncWeb3, Web3, WebSocketProvider
 
 key, bytecode, *urls = sys.argv[1:]
@@ -57,7 +59,11 @@ fast = send(payment, skip=1, fee=10**10)
 send(payment)
 mined(a, fast)
 
-legs = [(w3, sign(w3, payment)) for w3 in (a, b)]
+prepared = requests.post(urljoin(urls[0], "/api/v1/xts/prepare"), timeout=60, json={"legs": [
+    {"chainId": w3.eth.chain_id, "calls": [payment | {"from": account.address}]} for w3 in (a, b)
+]}).json()
+assert prepared.get("wouldCommit"), prepared
+legs = [(w3, account.sign_transaction(leg["transactions"][0])) for w3, leg in zip((a, b), prepared["legs"])]
 a.manager.request_blocking("eth_sendXTransaction", [{"transactions": [
     {"chainId": w3.eth.chain_id, "rawTransactions": [leg.raw_transaction.to_0x_hex()]} for w3, leg in legs
 ]}])

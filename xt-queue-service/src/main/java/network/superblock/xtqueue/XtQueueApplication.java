@@ -36,6 +36,7 @@ public class XtQueueApplication {
     return AccessRules.of(
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts/simulate"),
+        AccessRule.submission(HttpMethod.POST, "/api/v1/xts/prepare"),
         // The signature is the proof. A signer may have no key, since others can submit the xT.
         AccessRule.open(HttpMethod.POST, "/api/v1/xts/{xtId}/withdrawal"),
         AccessRule.needs(ApiRole.OPERATE, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),

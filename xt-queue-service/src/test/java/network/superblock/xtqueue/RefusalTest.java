@@ -158,6 +158,8 @@ class RefusalTest {
     assertThat(submission).contains("malformed-body", "body-too-large", "\"202\"");
     assertThat(api.at("/paths/~1api~1v1~1xts~1simulate/post/responses").toString())
         .contains("sequencer-silent", "simulation-too-deep");
+    assertThat(api.at("/paths/~1api~1v1~1xts~1prepare/post/responses").toString())
+        .contains("PreparedXt", "simulation-busy", "bad-deadline");
     assertThat(api.at("/paths/~1api~1v1~1xts~1{xtId}/delete/responses").toString())
         .contains("not-queued", "not-found");
   }

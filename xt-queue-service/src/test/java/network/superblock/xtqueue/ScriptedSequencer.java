@@ -10,7 +10,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import network.superblock.protocol.scp.SimulationResult;
@@ -27,6 +29,7 @@ final class ScriptedSequencer implements AutoCloseable {
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private final HttpServer server;
+  private final Map<String, String> results = new ConcurrentHashMap<>();
   private volatile String token = "";
   private volatile Function<SimulateLegRequest, String> script =
       _ -> error(-32601, "no such method");
@@ -51,6 +54,16 @@ final class ScriptedSequencer implements AutoCloseable {
         question ->
             "\"result\":"
                 + SimulationJson.write(new SimulatedLeg(simulation.apply(question), List.of()));
+  }
+
+  /** Also says what each transaction used. */
+  void measures(Function<SimulateLegRequest, SimulatedLeg> simulation) {
+    script = question -> "\"result\":" + SimulationJson.write(simulation.apply(question));
+  }
+
+  /** Gives this result to every call of a method. */
+  void gives(String method, String json) {
+    results.put(method, json);
   }
 
   Optional<QueueToken> lastToken() {
@@ -79,7 +92,8 @@ final class ScriptedSequencer implements AutoCloseable {
 
   private String answer(JsonNode request) {
     if (!request.path("method").asString("").equals(SimulateLegRequest.METHOD)) {
-      return error(-32601, "no such method");
+      var result = results.get(request.path("method").asString(""));
+      return result == null ? error(-32601, "no such method") : "\"result\":" + result;
     }
     return script.apply(SimulationJson.question(request.path("params").get(0)));
   }

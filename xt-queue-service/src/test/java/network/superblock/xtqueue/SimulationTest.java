@@ -29,6 +29,8 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulatedLeg;
+import network.superblock.service.simulation.SimulatedLeg.Usage;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.QueueClient.Answer;
 import network.superblock.xtqueue.simulation.SimulationException;
@@ -82,6 +84,15 @@ class SimulationTest {
     assertThat(answer.body().get("xtId").asString()).isEqualTo(xt.id().toString());
     assertThat(client.get("/api/v1/xts/" + xt.id()).status()).isEqualTo(404);
     assertThat(client.get("/api/v1/xts").body()).isEqualTo(before);
+  }
+
+  @Test
+  void namesTheTransactionsThatCouldRunAlone() {
+    onA.measures(_ -> new SimulatedLeg(succeeded(), List.of(new Usage(30_000, true))));
+    onB.measures(_ -> new SimulatedLeg(succeeded(), List.of(new Usage(30_000, false))));
+
+    assertThat(simulate(wallet.xt(A, B)).body().get("unsafeAlone"))
+        .hasToString("[{\"chainId\":88888,\"index\":0}]");
   }
 
   @Test

@@ -1,23 +1,34 @@
 package network.superblock.cli;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import network.superblock.cli.clock.ThisMachine;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.binding.WithdrawalSignature;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-@Command(name = "xt", description = "Submits, shows and follows cross-chain transactions.")
+@Command(name = "xt", description = "Signs, submits, shows and follows cross-chain transactions.")
 final class XtCommand {
 
   private static final String PATH = "/api/v1/xts";
+  private static final Set<String> IN_BLOCKS =
+      Set.of("INCLUDED", "SETTLED", "PUBLISHED", "FINALIZED");
 
   @Command(name = "submit", description = "Submits a signed xT from a JSON file.")
   void submit(
@@ -29,9 +40,89 @@ final class XtCommand {
       @Mixin NetworkOption network,
       @Mixin Output output)
       throws IOException {
+    output.print(network.queue().post(PATH, read(file)));
+  }
+
+  @Command(
+      name = "send",
+      description = "Prepares unsigned calls, signs them, submits the xT and waits for its blocks.")
+  void send(
+      @Parameters(
+              paramLabel = "<file>",
+              defaultValue = "-",
+              description = "the file with the calls, or - for standard input (-)")
+          String file,
+      @Option(
+              names = "--key-file",
+              required = true,
+              paramLabel = "<file>",
+              description = "a sender's key; repeat it for each sender")
+          List<Path> keyFiles,
+      @Option(
+              names = "--max-fee",
+              paramLabel = "<ether>",
+              defaultValue = "0.1",
+              description = "the most that all gas together may cost (0.1)")
+          BigDecimal maxFee,
+      @Option(names = "--print", description = "only print the signed xT") boolean print,
+      @Mixin NetworkOption network,
+      @Mixin Output output)
+      throws IOException, InterruptedException {
+    var keys = new ArrayList<SigningKey>();
+    for (var keyFile : keyFiles) {
+      keys.add(KeyFiles.read(keyFile));
+    }
+    var signing = new XtSigning(read(file), keys);
+    var prepared = network.queue().post(PATH + "/prepare", signing.request());
+    if (!prepared.path("wouldCommit").asBoolean(false)) {
+      throw new RefusedException(
+          "the xT would not commit, so nothing was signed. " + why(prepared));
+    }
+    var limit = new Wei(maxFee.max(BigDecimal.ZERO).movePointRight(18).toBigInteger());
+    var xt = signing.sign(prepared, limit, ThisMachine.now());
+    for (var place : prepared.path("unsafeAlone")) {
+      output.note(
+          "Transaction %s on chain %s does not use the mailbox, so it could also run alone."
+              .formatted(place.path("index").asInt(0), place.path("chainId").asLong(0)));
+    }
+    if (print) {
+      output.println(xt);
+      return;
+    }
+    var id = network.queue().post(PATH, xt).required("xtId").asString();
+    output.print(awaitBlocks(id, network, output));
+  }
+
+  private static JsonNode awaitBlocks(String xt, NetworkOption network, Output output)
+      throws InterruptedException {
+    output.note("Submitted xT " + xt);
+    var shown = "";
+    while (true) {
+      var report = network.queue().get(PATH + "/" + xt);
+      var status = report.path("status").asString("");
+      var line = status.equals("QUEUED") ? (status + " " + why(report)).strip() : status;
+      if (!line.equals(shown)) {
+        output.note(line);
+        shown = line;
+      }
+      if (IN_BLOCKS.contains(status)) {
+        return ((ObjectNode) report).retain("xtId", "status", "blocks");
+      }
+      if (report.path("final").asBoolean(false)) {
+        throw new RefusedException(("the xT ended " + status + ". " + why(report)).strip());
+      }
+      TimeUnit.MILLISECONDS.sleep(300);
+    }
+  }
+
+  private static String why(JsonNode answer) {
+    return answer.at("/reason/summary").asString("");
+  }
+
+  private static JsonNode read(String file) throws IOException {
     try {
       var bytes = file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
-      output.print(network.queue().post(PATH, JsonMapper.shared().readTree(bytes)));
+      return JsonMapper.shared().readTree(bytes);
     } catch (JacksonException e) {
       throw new RefusedException(file + " is not JSON: " + e.getOriginalMessage());
     } catch (NoSuchFileException _) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
@@ -112,6 +113,18 @@ public final class XtValidator {
         AdmissionRefusal.BAD_DEADLINE,
         "The deadline must lie within an hour after %s, but is %s"
             .formatted(now, binding.deadline()));
+  }
+
+  /**
+   * Checks what can be checked before an xT is signed.
+   *
+   * @param outline has the xT's chains, and stand-ins of the size of its transactions
+   */
+  public Optional<Refused> refusalOfUnsigned(XtSubmission outline, Instant deadline) {
+    var chains = new TreeSet<>(outline.transactions().stream().map(SubmittedLeg::chainId).toList());
+    return misshapen(outline)
+        .or(() -> objection(chains))
+        .or(() -> badDeadline(new XtBinding(Hash32.ZERO, deadline), clock.instant()));
   }
 
   /** Checks the number and the sizes of the legs. */

@@ -38,7 +38,7 @@ class OpenApiProblemResponses implements OpenApiCustomizer {
 
   private static List<ProblemType> of(String path, HttpMethod method) {
     var problems = new ArrayList<>(List.of(ProblemType.UNAVAILABLE));
-    if (path.contains("{") || method == HttpMethod.GET) {
+    if (path.contains("{") || method == HttpMethod.GET || path.endsWith("/prepare")) {
       problems.add(ProblemType.INVALID_PARAMETER);
     }
     if (path.contains("{")) {
@@ -66,7 +66,7 @@ class OpenApiProblemResponses implements OpenApiCustomizer {
         problems.add(RefusalProblems.of(refusal));
       }
     }
-    if (path.endsWith("/simulate")) {
+    if (path.endsWith("/simulate") || path.endsWith("/prepare")) {
       for (var kind : SimulationException.Kind.values()) {
         problems.add(RefusalProblems.of(kind));
       }

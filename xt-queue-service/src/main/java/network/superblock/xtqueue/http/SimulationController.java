@@ -2,38 +2,47 @@ package network.superblock.xtqueue.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.service.http.ProblemException;
+import network.superblock.service.http.ProblemType;
 import network.superblock.service.security.Caller;
 import network.superblock.xtqueue.QueueMeters;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidator;
+import network.superblock.xtqueue.simulation.PreparedXt;
 import network.superblock.xtqueue.simulation.SimulationException;
 import network.superblock.xtqueue.simulation.SimulationReport;
+import network.superblock.xtqueue.simulation.UnsignedXt;
+import network.superblock.xtqueue.simulation.XtPreparer;
 import network.superblock.xtqueue.simulation.XtSimulator;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Predicts whether a request would commit. */
+/** Predicts whether a request would commit, and prepares one for signing. */
 @RestController
-@RequestMapping("/api/v1/xts/simulate")
+@RequestMapping("/api/v1/xts")
 class SimulationController {
 
   private final XtValidator validator;
   private final XtSimulator simulator;
+  private final XtPreparer preparer;
   private final QueueMeters meters;
 
-  SimulationController(XtValidator validator, XtSimulator simulator, QueueMeters meters) {
+  SimulationController(
+      XtValidator validator, XtSimulator simulator, XtPreparer preparer, QueueMeters meters) {
     this.validator = validator;
     this.simulator = simulator;
+    this.preparer = preparer;
     this.meters = meters;
   }
 
-  @PostMapping(consumes = "application/json")
+  @PostMapping(path = "/simulate", consumes = "application/json")
   @Operation(
       summary = "Say whether a cross-chain transaction would commit, and why not",
       description =
@@ -43,26 +52,60 @@ class SimulationController {
     return simulator
         .simulate(Caller.of(exchange).name(), validator.validate(body).map(this::admissible))
         .doOnNext(report -> meters.simulated(report.wouldCommit() ? "commits" : "aborts"))
+        .transform(this::explained);
+  }
+
+  @PostMapping(path = "/simulate", consumes = "application/x-protobuf")
+  @Operation(summary = "Say whether an XTRequest would commit, and why not")
+  Mono<SimulationReport> simulateProtobuf(@RequestBody byte[] body, ServerWebExchange exchange) {
+    return simulate(ProtobufSubmissionReader.read(body), exchange);
+  }
+
+  @PostMapping(path = "/prepare", consumes = "application/json")
+  @Operation(
+      summary = "Turn unsigned calls into transactions that are ready to sign",
+      description =
+          "It runs the calls together, and fills in nonce, gas, fees and binding, or says why they"
+              + " would not commit. viem and web3.py sign the transactions as they are;"
+              + " ethers needs format=ethers.")
+  Mono<PreparedXt> prepare(
+      @RequestBody UnsignedXt body,
+      @RequestParam(defaultValue = "standard") String format,
+      ServerWebExchange exchange) {
+    var wanted =
+        switch (format) {
+          case "standard" -> PreparedXt.Format.STANDARD;
+          case "ethers" -> PreparedXt.Format.ETHERS;
+          default -> throw ProblemType.INVALID_PARAMETER.exception("format is standard or ethers");
+        };
+    var refusal = preparer.refusalOf(body);
+    if (refusal.isPresent()) {
+      throw refused(refusal.get());
+    }
+    return preparer
+        .prepare(Caller.of(exchange).name(), body, wanted)
+        .doOnNext(xt -> meters.simulated(xt.wouldCommit() ? "commits" : "aborts"))
+        .transform(this::explained);
+  }
+
+  private <T> Mono<T> explained(Mono<T> simulation) {
+    return simulation
         .doOnError(SimulationException.class, e -> meters.simulated(e.kind().name()))
         .onErrorMap(
             SimulationException.class,
             e -> RefusalProblems.of(e.kind()).exception(String.valueOf(e.getMessage())));
   }
 
-  @PostMapping(consumes = "application/x-protobuf")
-  @Operation(summary = "Say whether an XTRequest would commit, and why not")
-  Mono<SimulationReport> simulateProtobuf(@RequestBody byte[] body, ServerWebExchange exchange) {
-    return simulate(ProtobufSubmissionReader.read(body), exchange);
+  private ProblemException refused(AdmissionResult.Refused refusal) {
+    meters.simulated("refused");
+    return RefusalProblems.of(refusal.reason()).exception(refusal.detail());
   }
 
   private XtRequest admissible(XtValidation validation) {
     return switch (validation) {
       case XtValidation.Passed passed ->
           passed.objection().map(this::admissible).orElse(passed.xt());
-      case AdmissionResult.Refused(var reason, var detail) -> {
-        meters.simulated("refused");
-        throw RefusalProblems.of(reason).exception(detail);
-      }
+      case AdmissionResult.Refused refusal -> throw refused(refusal);
     };
   }
 }

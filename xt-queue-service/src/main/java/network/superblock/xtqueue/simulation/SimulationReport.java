@@ -13,10 +13,23 @@ import org.jspecify.annotations.Nullable;
  * Predicts the decision on an xT, on the rollups' current heads.
  *
  * @param reason why it would be aborted; absent if it would commit
+ * @param unsafeAlone the transactions that do not use the mailbox, and so could also run alone;
+ *     absent if it would not commit
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SimulationReport(
-    XtId xtId, boolean wouldCommit, @Nullable XtReason reason, List<VoteReport> votes) {
+    XtId xtId,
+    boolean wouldCommit,
+    @Nullable XtReason reason,
+    List<VoteReport> votes,
+    @Nullable List<TransactionPlace> unsafeAlone) {
+
+  /**
+   * Names a transaction of an xT.
+   *
+   * @param index its place in the rollup's leg, from 0
+   */
+  public record TransactionPlace(ChainId chainId, int index) {}
 
   /**
    * How far a leg came. One that failed or waits has a cause and the participant's own words. One
@@ -36,7 +49,13 @@ public record SimulationReport(
         xt.chains().stream()
             .map(chain -> vote(chain, machine.hasSucceeded(chain), refusals.get(chain)))
             .toList();
-    return new SimulationReport(xt.id(), reason == null, reason, votes);
+    if (reason != null) {
+      return new SimulationReport(xt.id(), false, reason, votes, null);
+    }
+    var unsafe =
+        xt.transactions().stream()
+            .flatMap(leg -> machine.unsafeAlone(leg.chain(), leg.transactions().size()));
+    return new SimulationReport(xt.id(), true, null, votes, unsafe.toList());
   }
 
   private static VoteReport vote(ChainId chain, boolean succeeded, @Nullable VoteRefusal refusal) {

@@ -1,21 +1,31 @@
 package network.superblock.xtqueue.simulation;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxDigest;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Decision.AbortReason;
 import network.superblock.protocol.message.ReasonText;
 import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.scp.ParticipantState;
 import network.superblock.protocol.scp.ParticipantState.AwaitingMessage;
@@ -24,7 +34,9 @@ import network.superblock.protocol.scp.ParticipantState.Executing;
 import network.superblock.protocol.scp.ParticipantState.Refused;
 import network.superblock.protocol.scp.ScpParticipant;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
+import network.superblock.xtqueue.simulation.SimulationReport.TransactionPlace;
 
 /**
  * Simulates an xT with all its participants in memory. In each round the caller has every sequencer
@@ -37,10 +49,15 @@ final class XtSimulationStateMachine {
   private static final InstanceId NEVER = new InstanceId(new Slot(0), new SequenceNumber(0));
 
   private final SortedMap<ChainId, ParticipantState> participants = new TreeMap<>();
+  private final Map<ChainId, SimulatedLeg> lastAnswers = new HashMap<>();
 
-  XtSimulationStateMachine(XtRequest xt) {
-    for (var chain : xt.chains()) {
-      participants.put(chain, ScpParticipant.start(Leg.of(NEVER, chain, xt)));
+  /** Only messages matter here, so the caller keeps the legs' transactions or unsigned calls. */
+  XtSimulationStateMachine(SortedSet<ChainId> chains) {
+    for (var chain : chains) {
+      var peers = new TreeSet<>(chains);
+      peers.remove(chain);
+      var leg = new Leg(NEVER, new XtId(Hash32.ZERO), chain, peers, List.of());
+      participants.put(chain, ScpParticipant.start(leg));
     }
   }
 
@@ -58,11 +75,12 @@ final class XtSimulationStateMachine {
   }
 
   /** Goes on with the answers to all questions of the round. */
-  void answered(SortedMap<ChainId, SimulationResult> answers) {
+  void answered(SortedMap<ChainId, SimulatedLeg> answers) {
     if (!answers.keySet().equals(questions().keySet())) {
       throw new IllegalArgumentException("answers to other questions: " + answers.keySet());
     }
-    answers.forEach(this::executed);
+    lastAnswers.putAll(answers);
+    answers.forEach((chain, answer) -> executed(chain, answer.result()));
   }
 
   private void executed(ChainId chain, SimulationResult result) {
@@ -162,6 +180,23 @@ final class XtSimulationStateMachine {
   /** Says whether a leg ran to its end and succeeded. */
   boolean hasSucceeded(ChainId chain) {
     return participants.get(chain) instanceof Executed;
+  }
+
+  /** Returns the messages that a leg has read, once it has succeeded. */
+  List<MailboxMessage> inboxOf(ChainId chain) {
+    return participants.get(chain) instanceof Executed leg ? leg.exchange().delivered() : List.of();
+  }
+
+  SimulatedLeg lastAnswerOf(ChainId chain) {
+    return requireNonNull(lastAnswers.get(chain));
+  }
+
+  /** Lists those of a leg's {@code count} transactions that were not seen to use the mailbox. */
+  Stream<TransactionPlace> unsafeAlone(ChainId chain, int count) {
+    var usage = lastAnswerOf(chain).transactions();
+    return IntStream.range(0, count)
+        .filter(index -> index >= usage.size() || !usage.get(index).usedMailbox())
+        .mapToObj(index -> new TransactionPlace(chain, index));
   }
 
   private static MailboxDigest digest(ParticipantState state, ChainId peer) {

@@ -2,16 +2,17 @@ package network.superblock.xtqueue.simulation;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.scp.ParticipantState.Executing;
-import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulatedLeg;
 import network.superblock.service.simulation.SimulationJson;
 import network.superblock.service.simulation.SimulationPurpose;
 import network.superblock.xtqueue.simulation.SimulationException.Kind;
@@ -91,12 +92,26 @@ public final class XtSimulator {
   }
 
   private Mono<SimulationReport> report(XtRequest xt, SimulationPurpose purpose) {
-    return play(new XtSimulationStateMachine(xt), purpose, 1)
+    return play(
+            new XtSimulationStateMachine(xt.chains()),
+            purpose,
+            (chain, inbox) -> new SimulateLegRequest(xt.transactionsOn(chain), inbox))
         .map(machine -> SimulationReport.of(xt, machine));
   }
 
+  /** Makes the question for a leg that gets these messages. */
+  interface Legs {
+    SimulateLegRequest question(ChainId chain, List<MailboxMessage> inbox);
+  }
+
+  /** Runs rounds until the machine has no more questions. */
+  Mono<XtSimulationStateMachine> play(
+      XtSimulationStateMachine machine, SimulationPurpose purpose, Legs legs) {
+    return play(machine, purpose, legs, 1);
+  }
+
   private Mono<XtSimulationStateMachine> play(
-      XtSimulationStateMachine machine, SimulationPurpose purpose, int round) {
+      XtSimulationStateMachine machine, SimulationPurpose purpose, Legs legs, int round) {
     var questions = machine.questions();
     if (questions.isEmpty()) {
       return Mono.just(machine);
@@ -106,22 +121,24 @@ public final class XtSimulator {
     }
     return Flux.fromIterable(questions.entrySet())
         // Errors are raised in chain order, so the result does not depend on who answers first.
-        .flatMapSequential(leg -> execute(leg.getKey(), leg.getValue(), purpose).materialize())
-        .<Map.Entry<ChainId, SimulationResult>>dematerialize()
+        .flatMapSequential(leg -> {
+          var question = legs.question(leg.getKey(), leg.getValue().exchange().delivered());
+          return execute(leg.getKey(), question, purpose).materialize();
+        })
+        .<Map.Entry<ChainId, SimulatedLeg>>dematerialize()
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
         .doOnNext(answers -> machine.answered(new TreeMap<>(answers)))
-        .flatMap(_ -> play(machine, purpose, round + 1));
+        .flatMap(_ -> play(machine, purpose, legs, round + 1));
   }
 
-  private Mono<Map.Entry<ChainId, SimulationResult>> execute(
-      ChainId chain, Executing leg, SimulationPurpose purpose) {
-    var question = new SimulateLegRequest(leg.leg().transactions(), leg.exchange().delivered());
+  private Mono<Map.Entry<ChainId, SimulatedLeg>> execute(
+      ChainId chain, SimulateLegRequest question, SimulationPurpose purpose) {
     return ask(
         chain,
         purpose,
         rpc -> {
           var answer = rpc.forward(SimulateLegRequest.METHOD, SimulationJson.write(question));
-          return Map.entry(chain, SimulationJson.answer(answer).result());
+          return Map.entry(chain, SimulationJson.answer(answer));
         });
   }
 

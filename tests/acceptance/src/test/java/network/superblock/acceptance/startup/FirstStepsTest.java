@@ -52,6 +52,7 @@ class FirstStepsTest {
           .contains(blocks("examples/README.md", "text"));
       assertThat(run(ROOT, "./superblock submit relay --print | ./superblock xt submit"))
           .contains("xtId");
+      run(ROOT, "./superblock submit bridge-no-funds || true");
       assertThat(run(ROOT, "./superblock xt list")).contains("ABORTED", "FINALIZED");
     } finally {
       devnet.destroy();

@@ -3,18 +3,22 @@ package network.superblock.acceptance.wallets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import network.superblock.cli.SuperblockCli;
 import network.superblock.contracts.L1Deployment;
+import network.superblock.contracts.RollupDeployment;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.demo.Demos;
@@ -54,6 +58,41 @@ class WalletsOnAnvilTest extends WalletsTest {
     var demos = new Demos(devnet.endpoints().sequencers(), new SecureRandom());
     var unknown = demos.newXt().add(A, key, body).add(new ChainId(5), key, body).sign();
     assertThat(refusal(XtApi.body(unknown))).contains("Chain 5 is not registered");
+  }
+
+  @Test
+  void theHandbooksExamplesWorkAsWritten() throws Exception {
+    var user = Accounts.user(10);
+    assertThat(send(user, snippet("json"))).contains("blocks");
+
+    var pingPong = RollupDeployment.by(Accounts.deployer().address()).pingPong().toString();
+    var java = ProcessHandle.current().info().command().orElseThrow();
+    var source = Files.writeString(data.resolve("SubmitXt.java"), snippet("java"));
+    var classPath =
+        Files.writeString(
+            data.resolve("class-path"), "-cp \"" + System.getProperty("java.class.path") + "\"");
+    for (var program :
+        List.of(
+            List.of("node", "--input-type=module", "-e", snippet("javascript"), "submit.mjs"),
+            List.of(java, "-XX:TieredStopAtLevel=1", "@" + classPath, source.toString()))) {
+      var command = new ArrayList<>(program);
+      command.addAll(List.of(user.privateKey(), pingPong));
+      var succeeded = succeeds(command.toArray(String[]::new));
+      var printed = Files.readString(data.resolve("script.log"));
+      assertThat(succeeded).as(printed).isTrue();
+      var id = Pattern.compile("0x\\p{XDigit}{64}").matcher(printed).results().findFirst();
+      awaitEvent(XtId.fromHex(id.orElseThrow().group()), "INCLUDED");
+    }
+  }
+
+  private String snippet(String language) throws IOException {
+    var page = Files.readString(Path.of("../../docs/rollups/submit.md"));
+    var found = Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(page).results();
+    return found
+        .findFirst()
+        .orElseThrow()
+        .group(1)
+        .replace("http://127.0.0.1:8080", devnet.endpoints().console().toString());
   }
 
   @Test

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,8 +17,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.cli.SuperblockCli;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.rest.XtApi;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.web3j.crypto.ContractUtils;
 
 /**
  * Drives the client libraries that people use against a real network. Each script in {@code
@@ -46,6 +51,15 @@ abstract class WalletsTest {
 
   /** The contract logs its call data, or reverts with it if the call brings ether. */
   private static final String ECHO = "0x60128060095f395ff3365f5f3734600e57602a365fa1005b365ffd";
+
+  /**
+   * The contract calls itself with one byte less until the data is empty, and then writes ten
+   * slots. It reverts if the inner call fails.
+   */
+  private static final String NESTING =
+      "0x602880600a5f395ff300"
+          + "36156018575f5f600136035f5f305af16016575f5ffd5b005b"
+          + "600a5b8080556001900380601b5700";
 
   Path data;
   Devnet devnet;
@@ -130,6 +144,44 @@ abstract class WalletsTest {
     }
   }
 
+  /** The contract needs several times the gas that it uses, since each call keeps 1/64 back. */
+  @Test
+  void theCommandLineSendsCallsThatNestDeeply() throws Exception {
+    var user = Accounts.user(9);
+    var a = new ChainClient(rpc(A), A.value());
+    var nonce = a.nonceOf(user.address());
+    var creation = a.send(a.sign(user, nonce, Optional.empty(), Bytes.fromHex(NESTING), 200_000));
+    await().atMost(LIMIT).until(() -> a.blockOf(creation).isPresent());
+    var contract = ContractUtils.generateContractAddress(user.address().toString(), nonce);
+    var calls =
+        """
+        {"legs": [{"chainId": %s, "calls": [{"to": "%s", "data": "0x%s"}]},
+                  {"chainId": %s, "calls": [{"to": "%s", "value": "1"}]}]}\
+        """
+            .formatted(A, contract, "00".repeat(100), B, contract);
+
+    assertThat(send(user, calls)).contains("blocks", "could also run alone");
+  }
+
+  /** Runs {@code superblock xt send}, which must succeed, and returns all that it printed. */
+  String send(DevKey user, String calls) throws IOException {
+    var key = Files.writeString(data.resolve("user.key"), user.privateKey());
+    var file = Files.writeString(data.resolve("calls.json"), calls);
+    var out = new StringWriter();
+    var code =
+        SuperblockCli.commandLine()
+            .setOut(new PrintWriter(out))
+            .setErr(new PrintWriter(out))
+            .execute(
+                "xt",
+                "send",
+                file.toString(),
+                "--key-file=" + key,
+                "--url=" + devnet.endpoints().console());
+    assertThat(code).as("%s", out).isZero();
+    return out.toString();
+  }
+
   private void play(String program, String script, int user) throws Exception {
     var succeeded =
         succeeds(
@@ -142,7 +194,7 @@ abstract class WalletsTest {
     assertThat(succeeded).as(Files.readString(data.resolve("script.log"))).isTrue();
   }
 
-  private boolean succeeds(String... command) throws IOException, InterruptedException {
+  boolean succeeds(String... command) throws IOException, InterruptedException {
     var process =
         new ProcessBuilder(command)
             .directory(Path.of("src/test/wallets").toFile())

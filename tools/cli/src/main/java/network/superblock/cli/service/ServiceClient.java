@@ -23,6 +23,9 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  /** The queue may take 20 s to prepare an xT. */
+  private static final Duration POST_TIMEOUT = Duration.ofSeconds(30);
+
   public ServiceClient(String name, URI at) {
     this(name, at, Optional.empty());
   }
@@ -40,7 +43,11 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
   public JsonNode post(String path, JsonNode body) {
     var publisher = BodyPublishers.ofString(body.toString());
     return required(
-        request(path).header("Content-Type", "application/json").POST(publisher).build());
+        request(path)
+            .timeout(POST_TIMEOUT)
+            .header("Content-Type", "application/json")
+            .POST(publisher)
+            .build());
   }
 
   public JsonNode post(String path) {

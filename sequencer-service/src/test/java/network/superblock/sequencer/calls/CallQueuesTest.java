@@ -1,0 +1,76 @@
+package network.superblock.sequencer.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.resilience4j.ratelimiter.RateLimiter;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.service.security.Caller;
+import network.superblock.service.simulation.SimulationPurpose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.http.HttpHeaders;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A double stands in for the client, so that an {@code eth_call} lasts as long as the test says.
+ */
+@Timeout(60)
+class CallQueuesTest {
+
+  private final CountDownLatch release = new CountDownLatch(1);
+  private final ExecutionClient client =
+      (ExecutionClient)
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(),
+              new Class<?>[] {ExecutionClient.class},
+              (_, _, call) -> {
+                if (call[0].equals("eth_call")) {
+                  release.await();
+                }
+                return JsonMapper.shared()
+                    .createObjectNode()
+                    .put("wasHeld", release.getCount() > 0);
+              });
+  private final PublicCalls calls =
+      new PublicCalls(
+          new PublicClient(client, Optional.empty()),
+          InstantSource.fixed(Instant.EPOCH),
+          Duration.ofSeconds(5));
+
+  @Test
+  void executionsRunOneAtATimeAndHoldUpNeitherReadsNorTheQueuesSimulations() {
+    var _ = call("hog", "eth_call", "latest");
+    var executions =
+        List.of(
+            call("a", "eth_estimateGas", "latest"),
+            call("b", "eth_getBalance", "pending"),
+            call("c", "eth_methodOfANewerClient", "latest"));
+    try {
+      assertThat(call("hog", "eth_getBalance", "latest").join()).isNotNull();
+      var queue = caller(SimulationPurpose.OFFER.callerName());
+      assertThat(calls.execute(queue, () -> "simulated").block()).isEqualTo("simulated");
+    } finally {
+      release.countDown();
+    }
+
+    assertThat(executions).noneMatch(answer -> answer.join().get("wasHeld").asBoolean());
+  }
+
+  private CompletableFuture<JsonNode> call(String caller, String method, String block) {
+    var parameters = JsonMapper.shared().createArrayNode().add("0x").add(block);
+    return calls.forward(caller(caller), method, parameters).toFuture();
+  }
+
+  private static Caller caller(String name) {
+    return new Caller(RateLimiter.ofDefaults(name), true, new HttpHeaders());
+  }
+}

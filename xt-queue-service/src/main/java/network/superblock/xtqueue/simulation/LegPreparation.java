@@ -1,0 +1,257 @@
+package network.superblock.xtqueue.simulation;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulatedLeg;
+import network.superblock.service.simulation.SimulationJson;
+import network.superblock.xtqueue.simulation.SimulationException.Kind;
+import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedCall;
+import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedLeg;
+
+/**
+ * Finds the gas limits, fees and nonces of a leg whose calls have succeeded in a simulation. It
+ * blocks on the leg's sequencer, and throws an {@link IllegalArgumentException} for an absurd
+ * answer. See docs/rollups/submit.md, "Prepare".
+ */
+final class LegPreparation {
+
+  /** The gas limits of a leg add up to at most this, as for one transaction (EIP-7825). */
+  private static final long LEG_GAS = 1 << 24;
+
+  private static final int GAS_TRIALS = 4;
+
+  /** The result for one leg. */
+  sealed interface Outcome {}
+
+  /** The transactions lack only the binding. */
+  record Ready(List<XtBinding.Unsigned> transactions) implements Outcome {}
+
+  record Refused(VoteRefusal refusal) implements Outcome {}
+
+  /**
+   * A sender's nonces.
+   *
+   * @param pending the first that its sequencer holds to be free
+   * @param waiting those from there on that waiting xTs have
+   */
+  record Nonces(long pending, Set<Long> waiting) {}
+
+  private final UnsignedLeg leg;
+  private final List<MailboxMessage> inbox;
+  private final SimulatedLeg first;
+  private final Map<Address, Nonces> known;
+
+  /**
+   * Starts from the leg's last run in the simulation.
+   *
+   * @param inbox the messages that it got
+   * @param known the nonces of each of its senders
+   */
+  LegPreparation(
+      UnsignedLeg leg, List<MailboxMessage> inbox, SimulatedLeg first, Map<Address, Nonces> known) {
+    this.leg = leg;
+    this.inbox = inbox;
+    this.first = first;
+    this.known = known;
+  }
+
+  Outcome run(JsonRpcClient sequencer) {
+    requireUsage(first);
+    // Half as much again covers the largest refund (EIP-3529) and a dozen nested calls (EIP-150).
+    var limits =
+        indexes()
+            .mapToLong(i -> call(i).gas() == null ? used(first, i) * 3 / 2 : call(i).ownGas())
+            .toArray();
+    for (var trial = 1; ; trial++) {
+      var answer = tryWith(sequencer, limits);
+      var suspects = shortOfGas(answer);
+      if (suspects.isEmpty()) {
+        return fill(sequencer, limits);
+      }
+      if (trial == GAS_TRIALS || !raise(limits, suspects)) {
+        if (answer.result() instanceof SimulationResult.Failed(var refusal)
+            && !refusal.isForNow()) {
+          return new Refused(refusal);
+        }
+        throw SimulationException.at(
+            leg.chainId(),
+            Kind.SEQUENCER_DECLINED,
+            "the calls have another result on each run; try again, or name their gas");
+      }
+    }
+  }
+
+  private SimulatedLeg tryWith(JsonRpcClient sequencer, long[] limits) {
+    var calls = indexes().mapToObj(i -> call(i).toSimulate(limits[i])).toList();
+    var question = SimulationJson.write(SimulateLegRequest.unsigned(calls, inbox));
+    return SimulationJson.answer(sequencer.forward(SimulateLegRequest.METHOD, question));
+  }
+
+  /** A contract may catch a call that ran out of gas, so success alone does not prove a limit. */
+  private List<Integer> shortOfGas(SimulatedLeg answer) {
+    if (answer.result() instanceof SimulationResult.Succeeded now
+        && first.result() instanceof SimulationResult.Succeeded before
+        && now.accesses().equals(before.accesses())) {
+      requireUsage(answer);
+      return indexes()
+          .filter(i -> Math.abs(used(answer, i) - used(first, i)) > used(first, i) / 10)
+          .boxed()
+          .toList();
+    }
+    if (answer.result() instanceof SimulationResult.Failed(var refusal)) {
+      var named = refusal.transaction().map(VoteRefusal.LegTransaction::index);
+      if (named.filter(index -> index < leg.calls().size()).isPresent()) {
+        return List.of(named.get());
+      }
+    }
+    return indexes().boxed().toList();
+  }
+
+  /** Gives the suspects up to five times their gas; false if none could get more. */
+  private boolean raise(long[] limits, List<Integer> suspects) {
+    var room = LEG_GAS - indexes().mapToLong(i -> limits[i] + XtBinding.ENTRY_GAS).sum();
+    var open = suspects.stream().filter(i -> call(i).gas() == null).toList();
+    if (open.isEmpty() || room < open.size()) {
+      return false;
+    }
+    for (var i : open) {
+      limits[i] += Math.min(4 * limits[i], room / open.size());
+    }
+    return true;
+  }
+
+  private Outcome fill(JsonRpcClient sequencer, long[] limits) {
+    var allGas = indexes().mapToLong(i -> limits[i] + XtBinding.ENTRY_GAS).sum();
+    if (allGas > LEG_GAS) {
+      var words = "its gas limits add up to %d; a leg may have %d".formatted(allGas, LEG_GAS);
+      return new Refused(new VoteRefusal(VoteRefusal.Cause.OVER_BUDGET, words));
+    }
+    var head = sequencer.forward("eth_getBlockByNumber", "latest", false);
+    var baseFee = number(Hex.integer(head.path("baseFeePerGas")));
+    // The tips still cover the coordinator if the base fee rises by half and the gas falls a fifth.
+    var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 4 / 5;
+    var covering = CoordinatorCost.sufficientTip(inbox, leastGas, Wei.of(baseFee * 3 / 2 + 1));
+    var nonces = nonces();
+    var transactions = new ArrayList<XtBinding.Unsigned>();
+    for (var i = 0; i < limits.length; i++) {
+      var call = call(i).toSimulate(limits[i]);
+      var own = requireNonNullElse(call(i).maxPriorityFeePerGas(), 0L);
+      var tip = Math.max(own, number(covering.amount()));
+      var body =
+          new Transaction(
+              Transaction.Type.DYNAMIC_FEE,
+              nonces.get(i),
+              limits[i] + XtBinding.ENTRY_GAS,
+              Wei.of(number(BigInteger.valueOf(2 * baseFee + tip))),
+              Wei.of(tip),
+              call.to(),
+              call.value(),
+              call.data(),
+              List.of());
+      transactions.add(new XtBinding.Unsigned(leg.chainId(), call.from(), body));
+    }
+    return unaffordable(sequencer, transactions)
+        .<Outcome>map(Refused::new)
+        .orElseGet(() -> new Ready(transactions));
+  }
+
+  private List<Long> nonces() {
+    var next = new HashMap<Address, Long>();
+    var nonces = new ArrayList<Long>();
+    for (var call : leg.calls()) {
+      var sender = requireNonNull(known.get(call.from()));
+      long free = next.getOrDefault(call.from(), sender.pending());
+      while (sender.waiting().contains(free)) {
+        free++;
+      }
+      var nonce = requireNonNullElse(call.nonce(), free);
+      next.put(call.from(), nonce + 1);
+      nonces.add(nonce);
+    }
+    return nonces;
+  }
+
+  static long pendingNonce(JsonRpcClient sequencer, Address sender) {
+    return number(
+        Hex.integer(sequencer.forward("eth_getTransactionCount", sender.toString(), "pending")));
+  }
+
+  /** An earlier call may bring the value of a later one, but gas must be there from the start. */
+  private static Optional<VoteRefusal> unaffordable(
+      JsonRpcClient sequencer, List<XtBinding.Unsigned> transactions) {
+    var balances = new HashMap<Address, BigInteger>();
+    var needed = new HashMap<Address, Wei>();
+    for (var i = 0; i < transactions.size(); i++) {
+      var sender = transactions.get(i).sender();
+      var body = transactions.get(i).body();
+      var cost = i == 0 ? body.maxCost() : body.feeCap().times(body.gasLimit());
+      var sum = needed.merge(sender, cost, Wei::plus);
+      var balance =
+          balances.computeIfAbsent(
+              sender,
+              _ -> Hex.integer(sequencer.forward("eth_getBalance", sender.toString(), "latest")));
+      if (balance.compareTo(sum.amount()) < 0) {
+        var words =
+            "insufficient funds: %s has %s wei and needs %s".formatted(sender, balance, sum);
+        return Optional.of(
+            new VoteRefusal(
+                VoteRefusal.Cause.INVALID_TRANSACTION,
+                words,
+                Optional.of(new VoteRefusal.LegTransaction(i, Hash32.ZERO)),
+                Bytes.EMPTY,
+                Optional.empty(),
+                Wei.ZERO));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void requireUsage(SimulatedLeg answer) {
+    var usage = answer.transactions();
+    if (usage.size() != leg.calls().size()
+        || usage.stream().anyMatch(each -> each.gasUsed() < 2 || each.gasUsed() > LEG_GAS)) {
+      throw new IllegalArgumentException("the gas does not fit the calls");
+    }
+  }
+
+  private static long number(BigInteger value) {
+    if (value.signum() < 0 || value.compareTo(BigInteger.valueOf(UnsignedXt.MAX_NUMBER)) > 0) {
+      throw new IllegalArgumentException("a nonce or a fee is out of range");
+    }
+    return value.longValue();
+  }
+
+  private static long used(SimulatedLeg answer, int index) {
+    return answer.transactions().get(index).gasUsed();
+  }
+
+  private UnsignedCall call(int index) {
+    return leg.calls().get(index);
+  }
+
+  private IntStream indexes() {
+    return IntStream.range(0, leg.calls().size());
+  }
+}

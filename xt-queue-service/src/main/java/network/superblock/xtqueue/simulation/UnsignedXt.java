@@ -1,0 +1,130 @@
+package network.superblock.xtqueue.simulation;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.xtqueue.admission.XtSubmission;
+import network.superblock.xtqueue.admission.XtSubmission.SubmittedLeg;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls of an xT that a user wants prepared for signing.
+ *
+ * @param deadline in seconds since 1970; absent for ten minutes from now
+ */
+public record UnsignedXt(List<UnsignedLeg> legs, @Nullable Long deadline) {
+
+  /** Each sender costs two calls to a sequencer. */
+  private static final int MAX_CALLS = 64;
+
+  /** A signature, the binding and the other fields add at most this many bytes to the data. */
+  private static final int ENVELOPE = 288;
+
+  /** JavaScript's numbers are exact up to this one. */
+  static final long MAX_NUMBER = (1L << 53) - 1;
+
+  /** The calls for one rollup, in order. */
+  public record UnsignedLeg(ChainId chainId, List<UnsignedCall> calls) {
+    public UnsignedLeg {
+      require(chainId, "chainId");
+      require(calls, "calls");
+      calls.forEach(call -> require(call, "calls"));
+    }
+  }
+
+  /**
+   * One call. Only {@code from} is required.
+   *
+   * @param to absent to create a contract
+   * @param value in wei, in decimal or 0x-hex
+   * @param gas the gas limit, with the binding's 6,200; absent to have it found
+   * @param nonce absent for the sender's next free one
+   * @param maxPriorityFeePerGas the lowest tip in wei; the answer has a higher one if it must
+   */
+  public record UnsignedCall(
+      Address from,
+      @Nullable Address to,
+      @Nullable String value,
+      @Nullable Bytes data,
+      @Nullable Long gas,
+      @Nullable Long nonce,
+      @Nullable Long maxPriorityFeePerGas) {
+
+    public UnsignedCall {
+      require(from, "from");
+      var _ = amount(value);
+      requireRange(gas, 21_000 + XtBinding.ENTRY_GAS, 1 << 24, "gas");
+      requireRange(nonce, 0, MAX_NUMBER, "nonce");
+      requireRange(maxPriorityFeePerGas, 0, MAX_NUMBER / 2, "maxPriorityFeePerGas");
+    }
+
+    /** The sequencer runs a call without the binding, so {@code gasLimit} leaves that out. */
+    SimulateLegRequest.Call toSimulate(long gasLimit) {
+      var input = requireNonNullElse(data, Bytes.EMPTY);
+      return new SimulateLegRequest.Call(
+          from, Optional.ofNullable(to), amount(value), input, gasLimit);
+    }
+
+    /** Returns the user's own limit without the binding's gas, or 0 if there is none. */
+    long ownGas() {
+      return gas == null ? 0 : gas - XtBinding.ENTRY_GAS;
+    }
+  }
+
+  public UnsignedXt {
+    require(legs, "legs");
+    legs.forEach(leg -> require(leg, "legs"));
+    if (legs.stream().mapToInt(leg -> leg.calls().size()).sum() > MAX_CALLS) {
+      throw new IllegalArgumentException("at most " + MAX_CALLS + " calls can be prepared");
+    }
+    requireRange(deadline, 0, 9_999_999_999L, "deadline");
+  }
+
+  /** Returns a submission with the same chains and sizes, to check against the queue's limits. */
+  XtSubmission outline() {
+    var sizes =
+        legs.stream()
+            .map(leg ->
+                new SubmittedLeg(
+                    leg.chainId(),
+                    leg.calls().stream()
+                        .map(
+                            call -> Bytes.of(new byte[call.toSimulate(0).data().size() + ENVELOPE]))
+                        .toList()));
+    return new XtSubmission(sizes.toList());
+  }
+
+  private static Wei amount(@Nullable String text) {
+    if (text == null) {
+      return Wei.ZERO;
+    }
+    if (text.matches("0x\\p{XDigit}{1,64}")) {
+      return new Wei(new BigInteger(text.substring(2), 16));
+    }
+    if (text.matches("[0-9]{1,77}")) {
+      return new Wei(new BigInteger(text));
+    }
+    throw new IllegalArgumentException("value must be a whole number of wei, in decimal or 0x-hex");
+  }
+
+  private static void requireRange(@Nullable Long number, long least, long most, String field) {
+    if (number != null && (number < least || number > most)) {
+      throw new IllegalArgumentException("%s must be from %d to %d".formatted(field, least, most));
+    }
+  }
+
+  // JSON may leave out anything, or say null.
+  private static void require(@Nullable Object value, String field) {
+    if (value == null) {
+      throw new IllegalArgumentException(field + " is missing or null");
+    }
+  }
+}
