@@ -510,7 +510,8 @@ SettledHeadsRise == [][\A r \in Rollups : settled'[r] >= settled[r]]_vars
 (* when it was sent.                                                         *)
 SentBlocksStay ==
   [][\A r \in Honest :
-       /\ refused[r] # "breaks" /\ ~overtaken[r] => UpTo(chain'[r], sent[r]) = UpTo(chain[r], sent[r])
+       /\ refused[r] # "breaks" /\ ~overtaken[r] =>
+            Len(chain'[r]) >= sent[r] /\ UpTo(chain'[r], sent[r]) = UpTo(chain[r], sent[r])
        /\ ~overtaken[r] /\ overtaken'[r] => sent[r] < Len(accepted'[r])]_vars
 
 -----------------------------------------------------------------------------
