@@ -120,6 +120,22 @@ tests:
               summary: xTs wait for more than two minutes.
               action: More xTs come than the chains they touch can take; or none starts (see NoLeader).
               runbook: docs/operators/alerts.md#queuegrowsold
+  - name: the queue cannot read the accounts of one rollup
+    interval: 1m
+    input_series:
+      - { series: 'superblock_queue_account_reads_total{chain="1",result="unanswered"}', values: '0+60x20' }
+      - { series: 'superblock_queue_account_reads_total{chain="2",result="unanswered"}', values: '0+1x20' }
+      - { series: 'superblock_queue_account_reads_total{chain="2",result="answered"}', values: '0+60x20' }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: QueueCannotReadAccounts, exp_alerts: [] }
+      - eval_time: 10m
+        alertname: QueueCannotReadAccounts
+        exp_alerts:
+          - exp_labels: { severity: warn, chain: "1" }
+            exp_annotations:
+              summary: The queue admits xTs of chain 1 without checking their funds.
+              action: Make sure that the queue reaches the endpoint that this rollup has registered.
+              runbook: docs/operators/alerts.md#queuecannotreadaccounts
   - name: a record is refused
     interval: 5s
     input_series:

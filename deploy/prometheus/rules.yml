@@ -165,6 +165,16 @@ groups:
           summary: xTs wait for more than two minutes.
           action: More xTs come than the chains they touch can take; or none starts (see NoLeader).
           runbook: docs/operators/alerts.md#queuegrowsold
+      - alert: QueueCannotReadAccounts
+        expr: >-
+          sum by (chain) (rate(superblock_queue_account_reads_total{result="unanswered"}[5m]))
+          / sum by (chain) (rate(superblock_queue_account_reads_total[5m])) > 0.5
+        for: 5m
+        labels: { severity: warn }
+        annotations:
+          summary: The queue admits xTs of chain {{ $labels.chain }} without checking their funds.
+          action: Make sure that the queue reaches the endpoint that this rollup has registered.
+          runbook: docs/operators/alerts.md#queuecannotreadaccounts
       - alert: DeadLetters
         expr: >-
           sum by (topic, reason) (

@@ -45,11 +45,17 @@ CREATE TABLE xt (
   l1_transaction bytea,
   -- Why it was aborted or queued again last, in JSON.
   reason text,
-  -- This rollup found a nonce too high at the last attempt.
-  nonce_gap_on bigint,
+  -- The lane in which it may be offered. Without one it is held back, and checked again at check_at.
+  lane text,
+  check_at timestamptz,
+  -- Whether it was offered since it got its lane. A newcomer is simulated before its first offer.
+  was_offered boolean NOT NULL DEFAULT false,
+  -- Whether it has ended before, and was submitted again.
+  resent boolean NOT NULL DEFAULT false,
+  -- The xT that has taken one of its nonces. A replaced xT is also withdrawn.
+  replaced_by bytea,
   -- The slot for which it is offered, until that slot decides it or is over.
   offered_slot bigint,
-  offered_at timestamptz NOT NULL DEFAULT '-infinity',
   ended_at timestamptz
 );
 
@@ -58,6 +64,8 @@ CREATE INDEX xt_status ON xt (status, seq);
 CREATE INDEX xt_instance ON xt (slot, sequence);
 CREATE INDEX xt_offered ON xt (offered_slot) WHERE offered_slot IS NOT NULL;
 CREATE INDEX xt_expiring ON xt (expires_at) WHERE status = 'QUEUED';
+CREATE INDEX xt_held_back ON xt (check_at, rank)
+  WHERE lane IS NULL AND status = 'QUEUED' AND offered_slot IS NULL;
 CREATE INDEX xt_superblock ON xt (superblock) WHERE superblock IS NOT NULL;
 CREATE INDEX xt_ended ON xt (ended_at) WHERE ended_at IS NOT NULL;
 
@@ -72,24 +80,29 @@ CREATE TABLE inclusion (
   PRIMARY KEY (slot, sequence, chain)
 );
 
--- The queue's order, for each chain: the xTs in QUEUED that are not offered.
+-- The queue's order, for each chain and lane: the xTs in QUEUED that have a lane and no offer.
 CREATE TABLE candidate (
   chain bigint NOT NULL,
+  lane text NOT NULL,
   rank bigint NOT NULL,
   xt bigint NOT NULL,
-  PRIMARY KEY (chain, rank, xt)
+  PRIMARY KEY (chain, lane, rank, xt)
 );
 
 -- Counts each signer's xTs in QUEUED or WITHDRAWING.
 CREATE TABLE signer (signer bytea PRIMARY KEY, waiting integer NOT NULL);
 
--- Each transaction of an xT has a row here.
+-- Each transaction of an xT that has not failed has a row here, so a nonce belongs to one xT.
 CREATE TABLE xt_nonce (
   chain bigint NOT NULL,
   signer bytea NOT NULL,
   nonce bigint NOT NULL,
   xt bigint NOT NULL,
-  PRIMARY KEY (chain, signer, nonce, xt)
+  -- In wei: for each gas, and the most that all its gas can cost.
+  tip numeric NOT NULL,
+  fee_cap numeric NOT NULL,
+  gas_cost numeric NOT NULL,
+  PRIMARY KEY (chain, signer, nonce)
 );
 
 CREATE INDEX xt_nonce_of_xt ON xt_nonce (xt);
@@ -107,16 +120,20 @@ CREATE TABLE xt_signer (
   PRIMARY KEY (signer, xt)
 );
 
--- Final aborts, which cost their signers rank for a while. Each xT counts once, however often
--- somebody sends it again.
-CREATE TABLE signer_abort (
+-- A signer has one reputation for each set of rollups. Both numbers decay from updated_at on.
+CREATE TABLE reputation (
   signer bytea NOT NULL,
-  at timestamptz NOT NULL,
-  xt bigint NOT NULL,
-  PRIMARY KEY (signer, xt)
+  chains bigint[] NOT NULL,
+  credit double precision NOT NULL,
+  failures double precision NOT NULL,
+  updated_at timestamptz NOT NULL,
+  PRIMARY KEY (signer, chains)
 );
 
-CREATE INDEX signer_abort_at ON signer_abort (at);
+CREATE INDEX reputation_updated ON reputation (updated_at);
+
+-- The faults that were counted. Each counts once for an xT, however often somebody sends it again.
+CREATE TABLE penalty (binding bytea NOT NULL, fault text NOT NULL, PRIMARY KEY (binding, fault));
 
 CREATE TABLE event (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,

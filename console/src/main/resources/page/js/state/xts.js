@@ -4,7 +4,7 @@ const KEPT = 12;
 const EVENTS_KEPT = 40;
 
 export const STEPS = ['QUEUED', 'STARTED', 'COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'];
-const FAILURES = new Set(['ABORTED', 'EXPIRED', 'WITHDRAWN']);
+const FAILURES = new Set(['ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED']);
 
 export const noXts = { order: [], byId: {} };
 
@@ -76,7 +76,7 @@ function placeOf(index, reached, failed, status) {
 
 function lastStep(xt) {
   const places = xt.events.map((each) => STEPS.indexOf(each.status));
-  // A list tells no events, but only what was started is voted down.
+  // A list tells no events. An aborted xT has failed at the vote, or in the queue's simulation of it.
   return Math.max(xt.status === 'ABORTED' ? 1 : 0, ...places);
 }
 
@@ -92,4 +92,5 @@ const LABELS = {
   ABORTED: 'aborted',
   EXPIRED: 'expired',
   WITHDRAWN: 'withdrawn',
+  REPLACED: 'replaced by an xT with a higher tip',
 };

@@ -10,6 +10,7 @@ import java.net.http.WebSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.ethereum.transaction.AccessListEntry;
@@ -27,6 +30,8 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.queue.AccountStates;
+import network.superblock.service.simulation.AccountsJson;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -151,6 +156,20 @@ class JsonRpcTest {
     fails(-32602, sequencer.call("eth_getTransactionCount", 5, "pending"));
     fails(-32602, sequencer.call("eth_sendRawTransaction"));
     fails(-32602, sequencer.call("eth_sendRawTransaction", "dead"));
+  }
+
+  @Test
+  void reportsABoundedNumberOfAccountsInOneCall() {
+    var nobody = Address.fromHex("fe".repeat(20));
+    var most = Collections.nCopies(AccountsJson.MAX_ACCOUNTS, nobody);
+
+    var answer = sequencer.call(AccountsJson.METHOD, AccountsJson.question(most)).path("result");
+
+    var states = AccountsJson.states(new ChainId(1), most, answer);
+    assertThat(states.states().values()).containsExactly(new AccountStates.State(0, Wei.ZERO));
+    var tooMany = Collections.nCopies(most.size() + 1, nobody);
+    fails(-32602, sequencer.call(AccountsJson.METHOD, AccountsJson.question(tooMany)));
+    fails(-32602, sequencer.call(AccountsJson.METHOD, List.of(5)));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package network.superblock.xtqueue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.inbox.Inbox;
@@ -12,10 +13,12 @@ import network.superblock.service.inbox.Inboxes;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.tracing.XtTracer;
 import network.superblock.xtqueue.admission.AdmissionResult;
+import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.simulation.AccountReader;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -32,9 +35,10 @@ public final class AdmissionBatcher implements AutoCloseable {
   private static final int MAX_BYTES_PER_BATCH = 4 << 20;
 
   private record PendingAdmission(
-      Passed request, int bytes, CompletableFuture<AdmissionResult> answer) {}
+      BatchAdmission.Request request, int bytes, CompletableFuture<AdmissionResult> answer) {}
 
   private final XtValidator validator;
+  private final AccountReader accounts;
   private final QueueStore store;
   private final QueueMeters meters;
   private final XtTracer tracer;
@@ -43,11 +47,13 @@ public final class AdmissionBatcher implements AutoCloseable {
 
   AdmissionBatcher(
       XtValidator validator,
+      AccountReader accounts,
       QueueStore store,
       Inboxes inboxes,
       QueueMeters meters,
       XtTracer tracer) {
     this.validator = validator;
+    this.accounts = accounts;
     this.store = store;
     this.meters = meters;
     this.tracer = tracer;
@@ -63,7 +69,8 @@ public final class AdmissionBatcher implements AutoCloseable {
         .validate(submission)
         .flatMap(validation ->
             switch (validation) {
-              case Passed passed -> Mono.fromFuture(enqueue(passed));
+              case Passed passed ->
+                  withAccounts(passed).flatMap(it -> Mono.fromFuture(enqueue(it)));
               case AdmissionResult.Refused refused -> Mono.<AdmissionResult>just(refused);
             })
         .onErrorMap(
@@ -77,11 +84,18 @@ public final class AdmissionBatcher implements AutoCloseable {
     inbox.close();
   }
 
-  private CompletableFuture<AdmissionResult> enqueue(Passed request) {
+  /** An xT with an objection may name any chain, so no sequencer is asked about it. */
+  private Mono<BatchAdmission.Request> withAccounts(Passed xt) {
+    var states =
+        xt.objection().isPresent() ? Mono.just(AccountStates.UNKNOWN) : accounts.read(xt.nonces());
+    return states.map(found -> new BatchAdmission.Request(xt, found));
+  }
+
+  private CompletableFuture<AdmissionResult> enqueue(BatchAdmission.Request request) {
     var waiting =
         new PendingAdmission(
             request,
-            Math.toIntExact(RequestLimits.sizeOf(request.xt())),
+            Math.toIntExact(RequestLimits.sizeOf(request.xt().xt())),
             new CompletableFuture<>());
     if (freeBytes.tryAcquire(waiting.bytes())) {
       if (inbox.offer(waiting)) {
@@ -113,7 +127,7 @@ public final class AdmissionBatcher implements AutoCloseable {
 
   private void answer(PendingAdmission waiting, AdmissionResult admission) {
     if (admission instanceof AdmissionResult.Queued(var xt)) {
-      tracer.admitted(xt, waiting.request().receivedAt());
+      tracer.admitted(xt, waiting.request().xt().receivedAt());
     }
     waiting.answer().complete(admission);
   }

@@ -5,12 +5,13 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.superblock.ethereum.ChainId;
+import java.util.function.Consumer;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.queue.OfferPlanner;
 import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
@@ -18,40 +19,84 @@ import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.protocol.queue.XtEventApplier;
+import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.kafka.OutgoingMessage;
 import network.superblock.service.kafka.TopicWriter;
+import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.postgres.OfferRepository;
+import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.simulation.SimulationReport;
+import network.superblock.xtqueue.simulation.XtSimulator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** Connects one leadership's {@link OfferPlanner} to Postgres and Kafka. */
 final class OfferWriter {
 
+  private static final Logger log = LoggerFactory.getLogger(OfferWriter.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final TopicWriter topic;
   private final XtHaltSwitch haltSwitch;
   private final QueueMeters meters;
+  private final OfferRepository rows;
+  private final XtSimulator simulator;
   private final OfferPlanner planner;
   private final AtomicBoolean hasWriteFailed = new AtomicBoolean();
 
+  /** Makes a writer. It tells {@code aborted} about each xT that fails its simulation. */
   OfferWriter(
       OfferRepository rows,
+      QueueStore store,
+      Consumer<XtTransition> aborted,
+      XtSimulator simulator,
       Lease lease,
       TopicWriter topic,
       OfferRules rules,
       XtHaltSwitch haltSwitch,
       QueueMeters meters) {
+    this.rows = rows;
+    this.simulator = simulator;
     this.topic = topic;
     this.haltSwitch = haltSwitch;
     this.meters = meters;
-    this.planner = new OfferPlanner(rules, new PostgresOffers(rows, lease, meters));
+    this.planner = new OfferPlanner(rules, new PostgresOffers(rows, store, aborted, lease, meters));
   }
 
   void folded(List<XtEventApplier.XtChange> changes) {
     planner.folded(changes);
+  }
+
+  /** The end of a simulation; see {@link OfferPlanner#simulated}. */
+  record Simulated(XtId xt, Optional<Decision.AbortReason> failure) {}
+
+  /** Returns the simulations that are due. None of them fails, and each gives one result. */
+  List<Mono<Simulated>> takeSimulations() {
+    return planner.takeSimulations().stream().map(this::simulate).toList();
+  }
+
+  private Mono<Simulated> simulate(XtId xt) {
+    return rows.request(xt)
+        .timeout(TIMEOUT)
+        .flatMap(simulator::beforeOffer)
+        .map(SimulationReport::finalFailure)
+        .doOnNext(failure -> meters.simulatedBeforeOffer(failure.isEmpty() ? "passed" : "failed"))
+        .doOnError(failure -> {
+          meters.simulatedBeforeOffer("unanswered");
+          log.debug("{} is offered without a simulation: {}", xt, Failures.describe(failure));
+        })
+        .onErrorComplete()
+        .defaultIfEmpty(Optional.empty())
+        .map(failure -> new Simulated(xt, failure));
+  }
+
+  void simulated(Simulated result, Instant now) {
+    planner.simulated(result.xt(), result.failure(), now);
   }
 
   /** Writes the offers and withdrawals that are due, and does not wait for Kafka's answer. */
@@ -74,7 +119,12 @@ final class OfferWriter {
         });
   }
 
-  private record PostgresOffers(OfferRepository rows, Lease lease, QueueMeters meters)
+  private record PostgresOffers(
+      OfferRepository rows,
+      QueueStore store,
+      Consumer<XtTransition> aborted,
+      Lease lease,
+      QueueMeters meters)
       implements OfferPlanner.Store {
 
     @Override
@@ -88,15 +138,20 @@ final class OfferWriter {
     }
 
     @Override
-    public List<WaitingXt> candidates(SortedSet<ChainId> chains, Instant now, int perChain) {
-      return list(rows.candidates(new JsonRows(chains), now, perChain));
+    public List<WaitingXt> candidates(List<OfferPlanner.Room> rooms, Instant now) {
+      return list(rows.candidates(new JsonRows(rooms), now));
     }
 
     @Override
-    public List<MarkedOffer> mark(List<XtId> xts, Slot slot, Instant now) {
-      var marked = list(rows.mark(new JsonRows(xts), slot, now, lease.epoch()));
+    public void abort(XtId xt, Decision.AbortReason reason, Instant now) {
+      store.abort(xt, reason, now).forEach(aborted);
+    }
+
+    @Override
+    public List<MarkedOffer> mark(List<XtId> xts, Slot slot) {
+      var marked = list(rows.mark(new JsonRows(xts), slot, lease.epoch()));
       Failpoints.reach("xt-queue.offer-marked");
-      meters.offered(marked.size());
+      marked.forEach(each -> meters.offered(each.offer().lane()));
       return marked;
     }
 

@@ -23,12 +23,15 @@ import network.superblock.service.postgres.LeaderLoop;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
+import network.superblock.xtqueue.simulation.XtSimulator;
 import network.superblock.xtqueue.xt.XtReason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.context.annotation.Scope;
 import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 
 /** Folds the topics into the store, keeps the publisher supplied with offers, and expires xTs. */
 @Component
@@ -47,16 +50,24 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record StoreChanged() implements Input {}
 
+  private record Simulated(OfferWriter.Simulated result) implements Input {}
+
+  private record HeldBackChecked() implements Input {}
+
   /** A timer cannot be cancelled, so it says for when it was set. */
   private record Ticked(Instant due) implements Input {}
 
   private final QueueStore store;
   private final TopicClients topics;
   private final OfferWriter offers;
+  private final HeldBackChecks heldBack;
   private final InstantSource clock;
   private final QueueMeters meters;
   private final Lease lease;
   private final AtomicBoolean isNoticePending = new AtomicBoolean();
+  private final Disposable.Swap checking = Disposables.swap();
+
+  private boolean isChecking;
   private LogPosition position;
   private OpenSlot slot;
   private Instant tickedAt = Instant.MIN;
@@ -70,6 +81,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       TopicClients topics,
       OfferRepository offerRows,
       TopicWriter offerTopic,
+      XtSimulator simulator,
+      HeldBackChecks heldBack,
       XtQueueProperties queue,
       XtHaltSwitch haltSwitch,
       InstantSource clock,
@@ -77,11 +90,21 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     super(new InboxOptions("queue", /* capacity= */ 4096, /* maxBatch= */ 512));
     this.store = store;
     this.topics = topics;
+    this.heldBack = heldBack;
     this.clock = clock;
     this.meters = meters;
     this.lease = store.takeOver();
     this.offers =
-        new OfferWriter(offerRows, lease, offerTopic, queue.offerRules(), haltSwitch, meters);
+        new OfferWriter(
+            offerRows,
+            store,
+            this::report,
+            simulator,
+            lease,
+            offerTopic,
+            queue.offerRules(),
+            haltSwitch,
+            meters);
     this.position = lease.position();
     this.slot = store.openSlot();
   }
@@ -105,6 +128,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     onClose(
         topics.read("outcomes", Set.of(Topic.BLOCK_VERDICT, Topic.SUPERBLOCK), offsets, outcomes)
             ::close);
+    onClose(checking::dispose);
     inbox().at(Instant.EPOCH, new Ticked(Instant.EPOCH));
   }
 
@@ -132,6 +156,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           isNoticePending.set(false);
           mayHaveWaiting = true;
         }
+        case Simulated(var result) -> offers.simulated(result, clock.instant());
+        case HeldBackChecked _ -> isChecking = false;
         case SlotRead _, TopicRead _, Ticked _ -> {}
       }
     }
@@ -149,6 +175,19 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
     if (mayHaveWaiting) {
       offers.writeDue(slot, clock.instant());
+      startChecks();
+    }
+  }
+
+  /** Starts the work that waits for sequencers. Its results come back as inputs. */
+  private void startChecks() {
+    for (var simulation : offers.takeSimulations()) {
+      simulation.subscribe(result -> inbox().at(Instant.EPOCH, new Simulated(result)));
+    }
+    if (!isChecking) {
+      isChecking = true;
+      var round = heldBack.round().thenReturn(new HeldBackChecked());
+      checking.replace(round.subscribe(checked -> inbox().at(Instant.EPOCH, checked)));
     }
   }
 

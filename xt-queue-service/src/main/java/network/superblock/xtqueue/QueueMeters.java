@@ -5,6 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.queue.XtTransition;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.AdmissionResult;
@@ -63,8 +65,21 @@ public final class QueueMeters {
     meters.counter("superblock.queue.events", "event", tag(transition.name())).increment();
   }
 
-  void offered(int xts) {
-    meters.counter("superblock.queue.offers").increment(xts);
+  void offered(Lane lane) {
+    meters.counter("superblock.queue.offers", "lane", tag(lane.name())).increment();
+  }
+
+  /** Counts a simulation before an offer: passed, failed, or unanswered. */
+  void simulatedBeforeOffer(String result) {
+    meters.counter("superblock.queue.offer.simulations", "result", result).increment();
+  }
+
+  /** Counts an xT whose accounts on a chain were asked for. */
+  public void accountsRead(ChainId chain, boolean wasAnswered) {
+    var result = wasAnswered ? "answered" : "unanswered";
+    meters
+        .counter("superblock.queue.account.reads", "chain", chain.toString(), "result", result)
+        .increment();
   }
 
   void withdrawn(long offers) {

@@ -14,12 +14,9 @@ import org.springframework.validation.annotation.Validated;
  * @param maxWaiting how many xTs wait at most
  * @param maxPerSigner how many of them one signer may have waiting
  * @param maxHeadStart how far ahead of its arrival the highest tip can move an xT
- * @param abortPenalty how far back each recent abort of its signers moves an xT
- * @param maxPenalty how far back aborts can move it in all
- * @param abortMemory how long an abort counts
  * @param retention how long an xT that has ended is kept; beyond what a settlement rollback can
  *     reach back
- * @param maxOffers how many offers are open at a time
+ * @param maxOffers how many offers of each lane are open at a time
  * @param maxOffersPerChain how many of them touch one chain; no bundle is larger
  * @param reserveAfter how old a blocked xT becomes before no lower-ranked one may take its chains;
  *     the slot service has the same setting
@@ -30,9 +27,6 @@ public record XtQueueProperties(
     @DefaultValue("100000") int maxWaiting,
     @DefaultValue("1000") int maxPerSigner,
     @DefaultValue("60s") Duration maxHeadStart,
-    @DefaultValue("2s") Duration abortPenalty,
-    @DefaultValue("60s") Duration maxPenalty,
-    @DefaultValue("10m") @DurationMin(nanos = 0) Duration abortMemory,
     @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
     @DefaultValue("1024") int maxOffers,
     @DefaultValue("256") int maxOffersPerChain,
@@ -40,11 +34,11 @@ public record XtQueueProperties(
 
   public XtQueueProperties {
     var _ = new OfferRules(maxOffers, maxOffersPerChain, reserveAfter);
-    var _ = new QueueRules(maxWaiting, maxPerSigner, maxHeadStart, abortPenalty, maxPenalty);
+    var _ = new QueueRules(maxWaiting, maxPerSigner, maxHeadStart);
   }
 
   public QueueRules queueRules() {
-    return new QueueRules(maxWaiting, maxPerSigner, maxHeadStart, abortPenalty, maxPenalty);
+    return new QueueRules(maxWaiting, maxPerSigner, maxHeadStart);
   }
 
   public OfferRules offerRules() {

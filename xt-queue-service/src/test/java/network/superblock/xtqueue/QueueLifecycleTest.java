@@ -181,7 +181,7 @@ class QueueLifecycleTest {
   }
 
   @Test
-  void aNonceThatIsTooHighWaitsForTheXtBeforeIt() {
+  void anXtWaitsForTheXtWithTheNonceBefore() {
     var wallet = new Wallet(182);
     // The third rollup is in no slot, so this xT stays in the queue.
     var first = wallet.xt(B, Wallet.C);
@@ -190,15 +190,14 @@ class QueueLifecycleTest {
     scene.submit(first);
     scene.submit(second);
     assertThat(client.text(nonces)).isEqualTo("[1,2]");
-    publisher.awaitStart(second.id());
 
-    publisher.votesAgainst(second.id(), B, VoteRefusal.Cause.NONCE_TOO_HIGH);
     scene.nextSlot();
     scene.settle(scene.submitted(183));
-    assertThat(client.timeline(second.id())).isEqualTo("QUEUED STARTED REQUEUED");
-    assertThat(client.xt(second.id()).at("/reason/cause").asString()).isEqualTo("NONCE_TOO_HIGH");
+    assertThat(client.timeline(second.id())).isEqualTo("QUEUED");
+    assertThat(client.xt(second.id()).get("heldBack").asBoolean()).isTrue();
 
     scene.withdraw(first.id());
+    scene.nextSlot();
     scene.settle(second.id());
     assertThat(client.text(nonces)).isEqualTo("[2]");
   }
@@ -315,6 +314,10 @@ class QueueLifecycleTest {
   @Test
   void aHigherTipDoesNotOvertakeTheWalletsEarlierNonce() {
     var wallet = new Wallet(484);
+    // Only a signer with credit has several xTs offered at a time, and gains from its tips.
+    var earlier = wallet.xt(Wallet.A, B);
+    assertThat(client.submit(earlier).status()).isEqualTo(202);
+    scene.settle(earlier.id());
     var xts = List.of(wallet.xt(BigInteger.ONE, Wallet.A, B), wallet.xt(Wallet.A, B));
     xts.forEach(xt -> scene.submit(xt));
 

@@ -124,7 +124,9 @@ final class QueueScene {
 
   /** Counts the aborts that move the wallet's next xTs back in the queue. */
   int penaltiesOf(Wallet wallet) throws SQLException {
-    var sql = "SELECT count(*) FROM xt_queue_service.signer_abort WHERE signer = ?";
+    var sql =
+        "SELECT count(*) FROM xt_queue_service.penalty JOIN xt_queue_service.xt USING (binding)"
+            + " WHERE fault = 'FAILED' AND ? = ANY (signers)";
     try (var connection =
             DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
         var query = connection.prepareStatement(sql)) {

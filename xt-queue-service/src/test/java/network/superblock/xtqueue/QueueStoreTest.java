@@ -2,7 +2,6 @@ package network.superblock.xtqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigInteger;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
@@ -33,19 +33,24 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.NonceUse;
+import network.superblock.protocol.queue.OfferPlanner;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.testkit.TestNetwork;
-import network.superblock.xtqueue.admission.XtValidation;
+import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
@@ -83,15 +88,13 @@ class QueueStoreTest {
       for (var i = 0; i < BATCHES; i++) {
         store.admit(
             IntStream.range(i * BATCH, (i + 1) * BATCH).mapToObj(n -> request(n, now)).toList());
-        var found = offers.candidates(new JsonRows(List.of(Wallet.A, Wallet.B)), now, BATCH);
+        var rooms =
+            Stream.of(Lane.values()).map(lane -> new OfferPlanner.Room(Wallet.A, lane, BATCH));
+        var found = offers.candidates(new JsonRows(rooms.toList()), now);
         var ids = new JsonRows(found.map(WaitingXt::id).toStream().toList());
-        assertThat(offers.mark(ids, SLOT, now, deposed.epoch()).toStream()).isEmpty();
+        assertThat(offers.mark(ids, SLOT, deposed.epoch()).toStream()).isEmpty();
         var marked =
-            offers
-                .mark(ids, SLOT, now, lease.epoch())
-                .toStream()
-                .map(row -> row.offer().xt())
-                .toList();
+            offers.mark(ids, SLOT, lease.epoch()).toStream().map(row -> row.offer().xt()).toList();
         foldUntilFinalized(store, lease, i, marked, now);
       }
       assertThat(query("SELECT count(*) FROM xt WHERE status = 'FINALIZED'"))
@@ -151,7 +154,7 @@ class QueueStoreTest {
     }
   }
 
-  private static Passed request(int number, Instant now) {
+  private static BatchAdmission.Request request(int number, Instant now) {
     var raw = List.of(TestPublisher.hash("" + number).bytes());
     var xt =
         new XtRequest(
@@ -159,10 +162,12 @@ class QueueStoreTest {
     var signer = Address.fromHex("%040x".formatted(number % 64));
     var nonces =
         xt.chains().stream()
-            .map(chain -> new XtValidation.LegNonce(chain, signer, number))
+            .map(chain ->
+                new NonceUse(new Account(chain, signer), number * 2L, Wei.ZERO, Wei.ZERO, Wei.ZERO))
             .toList();
     var binding = new XtBinding(xt.id().hash(), Instant.ofEpochSecond(now.getEpochSecond() + 600));
-    return new Passed(xt, xt.id(), binding, nonces, BigInteger.ONE, now, Optional.empty());
+    var passed = new Passed(xt, xt.id(), binding, nonces, now, Optional.empty());
+    return new BatchAdmission.Request(passed, AccountStates.UNKNOWN);
   }
 
   private List<String> query(String sql) throws SQLException {

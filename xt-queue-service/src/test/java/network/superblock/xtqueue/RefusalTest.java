@@ -45,7 +45,7 @@ class RefusalTest {
     var queue =
         new ManualRegistry()
             .queue(network, "queue")
-            .set("superblock.queue.max-waiting", 4)
+            .set("superblock.queue.max-waiting", 40)
             .set("superblock.queue.max-per-signer", 2);
     client = new QueueClient(queue.start());
     client.awaitReady();
@@ -129,6 +129,7 @@ class RefusalTest {
 
   @Test
   void refusesWhatTheQueueHasNoRoomFor() {
+    // No sequencer answers here, so new signers get only a tenth of the places.
     var first = new Wallet(24).xt(A, B);
     assertThat(client.submit(first).status()).isEqualTo(202);
     for (var i = 25; i < 28; i++) {

@@ -1,6 +1,7 @@
 package network.superblock.xtqueue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toMap;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -15,7 +16,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.AccountsJson;
 import network.superblock.service.simulation.QueueToken;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulatedLeg;
@@ -33,6 +40,8 @@ final class ScriptedSequencer implements AutoCloseable {
   private volatile String token = "";
   private volatile Function<SimulateLegRequest, String> script =
       _ -> error(-32601, "no such method");
+
+  private volatile Function<List<Address>, String> accounts = _ -> error(-32601, "no such method");
 
   ScriptedSequencer() {
     try {
@@ -74,6 +83,19 @@ final class ScriptedSequencer implements AutoCloseable {
     script = _ -> rest;
   }
 
+  /** Answers for the accounts with these nonces and balances. */
+  void reports(ChainId chain, Wei baseFee, Function<Address, AccountStates.State> states) {
+    reports(asked -> {
+      var found = asked.stream().collect(toMap(each -> new Account(chain, each), states));
+      var answer = AccountsJson.answer(asked, new AccountStates(Map.of(chain, baseFee), found));
+      return "\"result\":" + answer;
+    });
+  }
+
+  void reports(Function<List<Address>, String> rest) {
+    accounts = rest;
+  }
+
   static String error(int code, String message) {
     return "\"error\":{\"code\":%d,\"message\":\"%s\"}".formatted(code, message);
   }
@@ -91,6 +113,9 @@ final class ScriptedSequencer implements AutoCloseable {
   }
 
   private String answer(JsonNode request) {
+    if (request.path("method").asString("").equals(AccountsJson.METHOD)) {
+      return accounts.apply(AccountsJson.addresses(request.path("params").get(0)));
+    }
     if (!request.path("method").asString("").equals(SimulateLegRequest.METHOD)) {
       var result = results.get(request.path("method").asString(""));
       return result == null ? error(-32601, "no such method") : "\"result\":" + result;

@@ -20,6 +20,7 @@ import network.superblock.protocol.binding.XtBinding;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.calls.PublicCalls;
 import network.superblock.service.security.Caller;
+import network.superblock.service.simulation.AccountsJson;
 import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationJson;
 import org.springframework.stereotype.Component;
@@ -79,6 +80,7 @@ final class RpcMethods {
                   .objectNode()
                   .put("networkId", network.value())
                   .put("mailbox", mailbox.toString()));
+      case AccountsJson.METHOD -> calls.read(caller, client -> accounts(client, given.path(0)));
       case "eth_accounts", "eth_requestAccounts" -> Mono.just(NODES.arrayNode());
       case "eth_getTransactionCount" ->
           given.path(1).equals(NODES.stringNode("pending"))
@@ -188,6 +190,11 @@ final class RpcMethods {
             instanceof TransactionDecoding.Refused refused
         ? refused.message()
         : "transaction type not supported";
+  }
+
+  private static JsonNode accounts(ExecutionClient client, JsonNode question) {
+    var accounts = parsed(() -> AccountsJson.addresses(question));
+    return AccountsJson.answer(accounts, client.accounts(accounts));
   }
 
   private static Bytes bytes(ArrayNode given) {

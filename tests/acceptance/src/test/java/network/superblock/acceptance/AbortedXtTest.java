@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.stream.IntStream;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
@@ -31,6 +32,11 @@ class AbortedXtTest {
 
   AbortedXtTest(TestDevnet network) {
     this.network = network;
+    // The queue does not simulate the xTs of these users, because each has had a commit.
+    IntStream.rangeClosed(6, 9)
+        .mapToObj(user -> network.send(Demo.PINGPONG, Accounts.user(user)))
+        .toList()
+        .forEach(sent -> network.queue().finalized(sent.request().id()));
     this.bridge = send(Demo.BRIDGE_NO_FUNDS, Accounts.user(5));
     this.unsent = send(Demo.RECEIVE_WITHOUT_SEND, Accounts.user(6));
     this.unread = send(Demo.UNREAD_WRITE, Accounts.user(7));
@@ -55,22 +61,27 @@ class AbortedXtTest {
 
   @Test
   void anXtThatWaitsForAMessageThatNobodySendsAborts() {
-    assertVotedDown(assertLeftNoTrace(unsent), B, "MESSAGE_MISSING");
+    assertVotedDown(assertRanAndLeftNoTrace(unsent), B, "MESSAGE_MISSING");
   }
 
   @Test
   void aWriteThatNobodyReadsAbortsAtTheVote() {
-    assertMailboxesDiffer(assertLeftNoTrace(unread));
+    assertMailboxesDiffer(assertRanAndLeftNoTrace(unread));
   }
 
   @Test
   void readsInAnotherOrderAbortAtTheVote() {
-    assertMailboxesDiffer(assertLeftNoTrace(disordered));
+    assertMailboxesDiffer(assertRanAndLeftNoTrace(disordered));
   }
 
   @Test
   void aWriteToAChainThatTakesNoPartAbortsAtTheVote() {
-    assertVotedDown(assertLeftNoTrace(astray), A, "WRITE_TO_NON_PARTICIPANT");
+    assertVotedDown(assertRanAndLeftNoTrace(astray), A, "WRITE_TO_NON_PARTICIPANT");
+  }
+
+  private JsonNode assertRanAndLeftNoTrace(Case sent) {
+    assertThat(Queue.namesOf(sent.xt().end())).contains("STARTED");
+    return assertLeftNoTrace(sent);
   }
 
   /** The reason that the user reads, of an xT that nothing is left of. */

@@ -194,9 +194,12 @@ class ManyAtOnceTest {
     assertThat(started.stream().filter(xt -> closed.contains(xt.slot())))
         .containsExactlyElementsOf(
             decided.stream().filter(xt -> closed.contains(xt.slot())).sorted().toList());
+    // Only an xT that has failed the queue's simulation never reaches the publisher.
+    var ran =
+        sentXts.stream().filter(xt -> commits(xt) || Queue.namesOf(xt.end()).contains("STARTED"));
     assertThat(relay.decided())
         .flatMap(Decided::xts)
-        .containsAll(sentXts.stream().map(sentXt -> sentXt.request().id()).toList());
+        .containsAll(ran.map(sentXt -> sentXt.request().id()).toList());
   }
 
   private BigInteger supply(Heads head) {

@@ -1,113 +1,95 @@
 package network.superblock.xtqueue.admission;
 
-import static java.util.Objects.requireNonNull;
-
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Optional;
+import java.util.TreeMap;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.messages.MessageCodec;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.AdmissionRefusal;
+import network.superblock.protocol.queue.Clearance;
+import network.superblock.protocol.queue.NonceBook;
+import network.superblock.protocol.queue.Objection;
 import network.superblock.protocol.queue.QueueOrder;
 import network.superblock.protocol.queue.QueueRules;
+import network.superblock.protocol.queue.ReputationBook;
+import network.superblock.protocol.queue.Standing;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.admission.AdmissionResult.Refused;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 
-/** Applies the queue's limits to one batch of requests, in their order of arrival. */
+/** Applies the queue's rules to one batch of requests, in their order of arrival. */
 public final class BatchAdmission {
 
-  /** Counts a signer's waiting xTs and recent aborts. */
-  public record SignerLoad(Address signer, int waiting, int aborts) {}
-
-  /** The rank of the xT that uses the nonce before this one. */
-  public record EarlierRank(ChainId chain, Address signer, long nonce, long rank) {}
+  /** A well-formed xT, and its accounts as far as the sequencers have answered. */
+  public record Request(Passed xt, AccountStates accounts) {}
 
   /** The stored xT that has this binding hash. Copies with other signatures share its row. */
   public record KnownXt(
       Hash32 binding, XtId id, StatusName status, boolean failed, boolean withdrawn) {}
 
-  /** The row of an xT that enters the queue. */
-  public record NewXt(
-      XtId id,
-      Hash32 binding,
-      Bytes request,
-      SortedSet<ChainId> chains,
-      List<Address> signers,
-      List<XtValidation.LegNonce> nonces,
-      long rank,
-      Instant queuedAt,
-      Instant expiresAt) {}
+  /** An xT that enters the queue. */
+  public record NewXt(XtId id, Passed request, long rank, Clearance clearance) {}
 
-  private final QueueRules rules;
-  private final boolean paused;
-  private final int waiting;
-  private final Map<Hash32, KnownXt> known = new HashMap<>();
-  private final Map<Address, SignerLoad> loads = new HashMap<>();
-  private final Map<XtValidation.LegNonce, Long> earlierRanks = new HashMap<>();
-  private final List<NewXt> entered = new ArrayList<>();
+  /** A waiting xT gives its place to a new one. */
+  public record Replacement(XtId id, XtId replacedBy) {}
 
   /**
-   * Starts from the stored state of the queue.
+   * The stored state of the queue, as far as the batch needs it.
    *
    * @param known the batch's xTs that the queue has seen before
-   * @param loads one for each signer in the batch
+   * @param waitingOfSigners how many xTs each signer in the batch has waiting
    */
-  public BatchAdmission(
-      QueueRules rules,
+  public record Stored(
       boolean paused,
       int waiting,
       List<KnownXt> known,
-      List<SignerLoad> loads,
-      List<EarlierRank> ranks) {
+      Map<Address, Integer> waitingOfSigners,
+      ReputationBook reputations,
+      NonceBook nonces) {}
+
+  private final QueueRules rules;
+  private final Stored stored;
+  private final NonceBook nonces;
+  private final Map<Hash32, KnownXt> known = new HashMap<>();
+  private final Map<Address, Integer> waitingOfSigners;
+  private final List<NewXt> entered = new ArrayList<>();
+  private final List<Replacement> replacements = new ArrayList<>();
+
+  public BatchAdmission(QueueRules rules, Stored stored) {
     this.rules = rules;
-    this.paused = paused;
-    this.waiting = waiting;
-    known.forEach(xt -> this.known.put(xt.binding(), xt));
-    loads.forEach(load -> this.loads.put(load.signer(), load));
-    for (var each : ranks) {
-      earlierRanks.put(
-          new XtValidation.LegNonce(each.chain(), each.signer(), each.nonce()), each.rank());
-    }
+    this.stored = stored;
+    this.nonces = stored.nonces();
+    this.waitingOfSigners = new HashMap<>(stored.waitingOfSigners());
+    stored.known().forEach(xt -> known.put(xt.binding(), xt));
   }
 
-  public AdmissionResult admit(Passed request) {
-    var stored = known.get(request.binding().hash());
-    if (stored != null && stored.withdrawn() && stored.failed()) {
+  public AdmissionResult admit(Request request) {
+    var xt = request.xt();
+    var before = known.get(xt.binding().hash());
+    if (before != null && before.withdrawn() && before.failed()) {
       return new Refused(
-          AdmissionRefusal.WITHDRAWN, "A signer or an operator has withdrawn xT " + stored.id());
+          AdmissionRefusal.WITHDRAWN, "xT " + before.id() + " was withdrawn or replaced");
     }
-    if (stored != null && !stored.failed()) {
-      return new AdmissionResult.AlreadyKnown(stored.id(), stored.status());
+    if (before != null && !before.failed()) {
+      return new AdmissionResult.AlreadyKnown(before.id(), before.status());
     }
-    if (paused) {
+    if (stored.paused()) {
       return new Refused(AdmissionRefusal.ADMISSION_PAUSED, "An operator has paused the admission");
     }
-    if (request.objection().isPresent()) {
-      return request.objection().get();
+    if (xt.objection().isPresent()) {
+      return xt.objection().get();
     }
-    if (waiting + entered.size() >= rules.maxQueued()) {
-      return new Refused(
-          AdmissionRefusal.QUEUE_FULL,
-          "The queue holds " + rules.maxQueued() + " xTs; try again later");
+    var objection = objectionTo(request, before != null);
+    if (objection.isPresent()) {
+      return new Refused(objection.get().reason(), objection.get().detail());
     }
-    var signers = request.signers().stream().map(each -> requireNonNull(loads.get(each))).toList();
-    for (var load : signers) {
-      if (load.waiting() >= rules.maxPerSigner()) {
-        return new Refused(
-            AdmissionRefusal.SIGNER_LIMIT,
-            "%d xTs signed by %s wait already".formatted(rules.maxPerSigner(), load.signer()));
-      }
-    }
-    var id = stored == null ? request.id() : stored.id();
-    enter(id, request, signers);
+    var id = before == null ? xt.id() : before.id();
+    enter(id, request);
     return new AdmissionResult.Queued(id);
   }
 
@@ -115,38 +97,47 @@ public final class BatchAdmission {
     return entered;
   }
 
-  private void enter(XtId id, Passed request, List<SignerLoad> signers) {
-    var binding = request.binding().hash();
-    known.put(binding, new KnownXt(binding, id, StatusName.QUEUED, false, false));
-    for (var load : signers) {
-      loads.put(load.signer(), new SignerLoad(load.signer(), load.waiting() + 1, load.aborts()));
-    }
-    var aborts = signers.stream().mapToInt(SignerLoad::aborts).max().orElse(0);
-    entered.add(
-        new NewXt(
-            id,
-            binding,
-            MessageCodec.encodeXtRequest(request.xt()),
-            request.xt().chains(),
-            request.signers(),
-            request.nonces(),
-            rank(request, aborts),
-            request.receivedAt(),
-            request.binding().deadline()));
+  public List<Replacement> replacements() {
+    return replacements;
   }
 
-  /** A higher tip must not move an xT ahead of its wallet's earlier nonce. */
-  private long rank(Passed request, int aborts) {
-    var rank = QueueOrder.rank(request.receivedAt(), request.lowestTip(), aborts, rules);
-    for (var nonce : request.nonces()) {
-      rank = Math.max(rank, earlierRanks.getOrDefault(nonce, Long.MIN_VALUE) + 1);
+  private Optional<Objection> objectionTo(Request request, boolean isResent) {
+    var xt = request.xt();
+    var standing = stored.reputations().standingOf(xt.signed(), xt.receivedAt());
+    if (standing == Standing.BANNED) {
+      return Optional.of(
+          new Objection(
+              AdmissionRefusal.SIGNER_BANNED,
+              "Too many xTs of one of its signers have failed; try again in some minutes"));
     }
-    for (var each : request.nonces()) {
-      earlierRanks.merge(
-          new XtValidation.LegNonce(each.chain(), each.signer(), each.nonce() + 1),
-          rank,
-          Math::min);
+    var objection =
+        request
+            .accounts()
+            .objectionTo(xt.nonces())
+            .or(() -> nonces.objectionTo(xt.nonces(), request.accounts(), isResent));
+    // A replacement needs no place of its own.
+    if (objection.isPresent() || !nonces.replacedBy(xt.nonces()).isEmpty()) {
+      return objection;
     }
-    return rank;
+    var ofSigners = new TreeMap<Address, Integer>();
+    xt.signers().forEach(signer -> ofSigners.put(signer, waitingOfSigners.getOrDefault(signer, 0)));
+    var isVerified = request.accounts().covers(xt.nonces());
+    return rules.objectionTo(standing, isVerified, stored.waiting() + entered.size(), ofSigners);
+  }
+
+  private void enter(XtId id, Request request) {
+    var xt = request.xt();
+    var now = xt.receivedAt();
+    var binding = xt.binding().hash();
+    known.put(binding, new KnownXt(binding, id, StatusName.QUEUED, false, false));
+    xt.signers().forEach(signer -> waitingOfSigners.merge(signer, 1, Integer::sum));
+    nonces.replacedBy(xt.nonces()).forEach(old -> replacements.add(new Replacement(old, id)));
+
+    var lane = stored.reputations().laneOf(xt.signed(), now);
+    var earned = QueueOrder.rank(now, request.accounts().lowestTip(xt.nonces()), lane, rules);
+    var rank = nonces.rank(id, xt.nonces(), earned);
+    var clearance = nonces.clear(id, xt.nonces(), lane, request.accounts(), now, now);
+    nonces.take(id, xt.nonces());
+    entered.add(new NewXt(id, xt, rank, clearance));
   }
 }

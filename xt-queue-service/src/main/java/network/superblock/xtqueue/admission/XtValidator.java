@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.admission;
 
-import java.math.BigInteger;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -10,12 +9,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.AdmissionRefusal;
+import network.superblock.protocol.queue.NonceUse;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.RollupDirectory;
@@ -78,8 +79,7 @@ public final class XtValidator {
     // The objection comes first, so that a rollup cannot become known after its mailbox was
     // skipped.
     var objection = objection(xt.chains()).or(() -> badDeadline(bound.binding(), now));
-    var nonces = new ArrayList<XtValidation.LegNonce>();
-    var tips = new TreeSet<BigInteger>();
+    var nonces = new ArrayList<NonceUse>();
     for (var leg : bound.legs()) {
       var elsewhere =
           mailboxes.mailboxOf(leg.chain()).flatMap(own -> bound.checkMailbox(leg.chain(), own));
@@ -87,12 +87,11 @@ public final class XtValidator {
         return refusal(elsewhere.get());
       }
       for (var signed : leg.transactions()) {
-        nonces.add(new XtValidation.LegNonce(leg.chain(), signed.sender(), signed.nonce()));
-        tips.add(signed.body().highestTip().amount());
+        objection = objection.or(() -> neverValid(leg.chain(), signed));
+        nonces.add(NonceUse.of(leg.chain(), signed));
       }
     }
-    return new XtValidation.Passed(
-        xt, xt.id(), bound.binding(), nonces, tips.first(), now, objection);
+    return new XtValidation.Passed(xt, xt.id(), bound.binding(), nonces, now, objection);
   }
 
   private static Refused refusal(BindingCheck.Refused refused) {
@@ -103,6 +102,24 @@ public final class XtValidator {
           case UNBOUND -> AdmissionRefusal.UNBOUND;
         };
     return new Refused(reason, refused.message());
+  }
+
+  /** Finds what makes a transaction invalid in every block. */
+  private static Optional<Refused> neverValid(ChainId chain, SignedTransaction signed) {
+    var body = signed.body();
+    var minimum = body.minimumGas();
+    if (body.gasLimit() < minimum) {
+      return refuse(
+          AdmissionRefusal.GAS_TOO_LOW,
+          "Transaction %s on chain %s has a gas limit of %d, and needs at least %d"
+              .formatted(signed.hash(), chain, body.gasLimit(), minimum));
+    }
+    if (body.feeCap().compareTo(body.tipCap()) < 0) {
+      return refuse(
+          AdmissionRefusal.FEE_TOO_LOW,
+          "Transaction %s on chain %s has a fee cap below its tip".formatted(signed.hash(), chain));
+    }
+    return Optional.empty();
   }
 
   private static Optional<Refused> badDeadline(XtBinding binding, Instant now) {

@@ -25,6 +25,16 @@ final class RefusalProblems {
       case UNBOUND -> invalid(refusal, "A transaction is not bound to this xT");
       case BAD_DEADLINE -> invalid(refusal, "The deadline is past or too far away");
       case WITHDRAWN -> type(refusal, HttpStatus.CONFLICT, "The xT has been withdrawn");
+      case GAS_TOO_LOW -> invalid(refusal, "A gas limit is below the intrinsic gas");
+      case FEE_TOO_LOW -> invalid(refusal, "A fee cap is too low");
+      case INSUFFICIENT_FUNDS -> invalid(refusal, "A signer cannot pay for the gas");
+      case NONCE_TOO_LOW -> invalid(refusal, "A nonce is used");
+      case NONCE_TOO_HIGH -> invalid(refusal, "Too many earlier nonces are missing");
+      case NONCE_TAKEN -> type(refusal, HttpStatus.CONFLICT, "Another xT holds a nonce");
+      case REPLACEMENT_UNDERPRICED ->
+          type(refusal, HttpStatus.CONFLICT, "The tip is too low to replace a waiting xT");
+      case SIGNER_BANNED ->
+          type(refusal, HttpStatus.TOO_MANY_REQUESTS, "Too many xTs of a signer have failed");
       case TOO_LARGE ->
           type(refusal, HttpStatus.CONTENT_TOO_LARGE, "The transactions are too large");
       case SIGNER_LIMIT ->

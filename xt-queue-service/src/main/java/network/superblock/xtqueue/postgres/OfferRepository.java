@@ -1,20 +1,26 @@
 package network.superblock.xtqueue.postgres;
 
 import java.time.Instant;
+import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.service.postgres.JsonRows;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** Finds and marks the xTs to offer. It does not take the queue's lock, so admission goes on. */
 public interface OfferRepository extends Repository<XtRow, Long> {
 
+  record StoredRequest(Bytes request) {}
+
   String OFFERS =
       """
-      SELECT id, request, signers, rank, queued_at, expires_at, offered_slot,
+      SELECT id, request, signers, rank, queued_at, expires_at, offered_slot, lane,
              earlier_attempts + attempts AS starts, status = 'QUEUED' AS queued
       """;
 
@@ -23,58 +29,63 @@ public interface OfferRepository extends Repository<XtRow, Long> {
 
   @Query(
       """
-      SELECT id, rank, chains, queued_at FROM xt
+      SELECT id, rank, chains, queued_at, lane, was_offered FROM xt
       WHERE offered_slot = :slot AND (:all OR withdrawn)
       """)
   Flux<WaitingXt> toWithdraw(Slot slot, boolean all);
 
   /**
-   * Finds the best xTs of each chain that has room, among those whose rollups are all in the slot.
+   * Finds the best xTs for each chain and lane with room, among those whose rollups are all in the
+   * slot.
    *
    * <p>After two aborts an xT runs only once a slot, and from the fifth on each wait is twice as
    * long. Only its deadline ends it, and until then it must not keep its rollups busy.
-   *
-   * <p>An xT whose nonce was too high waits for the xT with the nonce before, and for at least 2,
-   * 8, 32 and 128 s, since that nonce may be an ordinary transaction's. Anybody can put the
-   * signer's old transaction into an xT, so it waits only after a rollup's vote, and for 128 s at
-   * most.
    */
   @Query(
       """
-      SELECT DISTINCT best.* FROM jsonb_array_elements_text(:room) AS room(chain), LATERAL (
+      SELECT DISTINCT best.*
+      FROM jsonb_to_recordset(:rooms) AS room(chain bigint, lane text, places int), LATERAL (
         SELECT x.* FROM candidate c, LATERAL (
-          SELECT id, rank, chains, queued_at FROM xt x
+          SELECT id, rank, chains, queued_at, lane, was_offered FROM xt x
           WHERE seq = c.xt AND chains <@ (SELECT chains FROM queue) AND expires_at > :now
-            AND CASE WHEN nonce_gap_on IS NULL
-                THEN attempts < 2 OR slot + 2 ^ greatest(attempts - 4, 0) <= (SELECT slot FROM queue)
-                ELSE offered_at + interval '0.5 s' * 4 ^ least(attempts, 4) <= :now
-                  AND (offered_at + interval '128 s' <= :now OR NOT EXISTS (
-                    SELECT FROM (SELECT signer, min(nonce) - 1 AS nonce FROM xt_nonce
-                                 WHERE xt = x.seq AND chain = x.nonce_gap_on
-                                 GROUP BY signer) AS wanted
-                    JOIN xt_nonce n USING (signer, nonce) JOIN xt earlier ON earlier.seq = n.xt
-                    WHERE n.chain = x.nonce_gap_on AND earlier.status IN ('QUEUED', 'STARTED')))
-                END
+            AND (attempts < 2 OR slot + 2 ^ greatest(attempts - 4, 0) <= (SELECT slot FROM queue))
           LIMIT 1) x
-        WHERE c.chain = room.chain::bigint ORDER BY c.rank, c.xt LIMIT :perChain) AS best
+        WHERE c.chain = room.chain AND c.lane = room.lane
+        ORDER BY c.rank, c.xt LIMIT room.places) AS best
       """)
-  Flux<WaitingXt> candidates(JsonRows room, Instant now, int perChain);
+  Flux<WaitingXt> candidates(JsonRows rooms, Instant now);
 
-  /** Marks and returns those of the xTs that are still queued. A deposed leader marks none. */
+  /** Returns the stored request of an xT. */
+  @Query("SELECT request FROM xt WHERE id = :id")
+  Mono<StoredRequest> storedRequest(XtId id);
+
+  /** Returns an xT's transactions; empty if it is not known. */
+  default Mono<XtRequest> request(XtId id) {
+    return storedRequest(id).map(stored -> XtRow.request(stored.request()));
+  }
+
+  /**
+   * Marks and returns those of the xTs that may still be offered. A deposed leader marks none. It
+   * skips an xT that is just being replaced, because waiting for it could be a deadlock.
+   */
   @Query(
       """
       WITH marked AS (
-        UPDATE xt SET offered_slot = :slot, offered_at = :now
-        WHERE id = ANY (ARRAY(SELECT jsonb_array_elements_text(:ids)::bytea))
-          AND status IS NOT DISTINCT FROM 'QUEUED' -- Unlike "=", this cannot pick the index on status.
+        UPDATE xt SET offered_slot = :slot, was_offered = true
+        WHERE seq = ANY (ARRAY(
+            SELECT seq FROM xt
+            WHERE id = ANY (ARRAY(SELECT jsonb_array_elements_text(:ids)::bytea))
+              AND status IS NOT DISTINCT FROM 'QUEUED' -- Unlike "=", this cannot pick the index on status.
+              AND lane IS NOT NULL AND offered_slot IS NULL
+            FOR UPDATE SKIP LOCKED))
           AND EXISTS (SELECT FROM topic_position WHERE epoch = :epoch FOR SHARE)
         RETURNING *
       ), dequeued AS (
         DELETE FROM candidate
-        WHERE (chain, rank, xt) IN (SELECT unnest(chains), rank, seq FROM marked)
+        WHERE (chain, lane, rank, xt) IN (SELECT unnest(chains), lane, rank, seq FROM marked)
       )
       """
           + OFFERS
           + "FROM marked ORDER BY rank, seq")
-  Flux<MarkedOffer> mark(JsonRows ids, Slot slot, Instant now, long epoch);
+  Flux<MarkedOffer> mark(JsonRows ids, Slot slot, long epoch);
 }

@@ -8,7 +8,6 @@ import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.BatchAdmission;
-import network.superblock.xtqueue.admission.BatchAdmission.SignerLoad;
 import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
@@ -50,26 +49,16 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + " WHERE binding = ANY (ARRAY(SELECT jsonb_array_elements_text(:bindings)::bytea))")
   Flux<BatchAdmission.KnownXt> known(JsonRows bindings);
 
+  /** Marks xTs as replaced, and so as withdrawn. It locks them, as {@link #markWithdrawn} does. */
   @Query(
       """
-      SELECT s.signer, coalesce((SELECT waiting FROM signer WHERE signer = s.signer), 0) AS waiting,
-             (SELECT count(*) FROM signer_abort WHERE signer = s.signer AND at > :since) AS aborts
-      FROM (SELECT DISTINCT jsonb_array_elements_text(:signers)::bytea AS signer) s
-      """)
-  Flux<SignerLoad> loads(JsonRows signers, Instant since);
-
-  /** Finds the ranks of the unsettled xTs whose nonces come right before these. */
-  @Query(
+      UPDATE xt x SET withdrawn = true, replaced_by = i.successor
+      FROM (SELECT id AS replaced, replaced_by AS successor
+            FROM jsonb_to_recordset(:replacements) AS r(id bytea, replaced_by bytea)) i
+      WHERE x.id = i.replaced RETURNING
       """
-      SELECT i.*, x.rank
-      FROM jsonb_to_recordset(:nonces) AS i(chain bigint, signer bytea, nonce bigint), LATERAL (
-        SELECT min((SELECT rank FROM xt
-                    WHERE seq = n.xt AND ended_at IS NULL AND superblock IS NULL)) AS rank
-        FROM xt_nonce n
-        WHERE n.chain = i.chain AND n.signer = i.signer AND n.nonce = i.nonce - 1) x
-      WHERE x.rank IS NOT NULL
-      """)
-  Flux<BatchAdmission.EarlierRank> earlierRanks(JsonRows nonces);
+          + XtRow.COLUMNS)
+  Flux<XtRow> markReplaced(JsonRows replacements);
 
   /** Queues new xTs. An xT that has failed enters again in its old row. */
   @Query(
@@ -77,18 +66,19 @@ interface QueueRepository extends Repository<XtRow, Long> {
       WITH input AS (
         SELECT * FROM jsonb_to_recordset(:xts) AS i(id bytea, binding bytea, request bytea,
           chains bigint[], signers bytea[], nonces jsonb, rank bigint, queued_at timestamptz,
-          expires_at timestamptz)
+          expires_at timestamptz, lane text, check_at timestamptz)
       ), entered AS (
         INSERT INTO xt (id, binding, request, chains, signers, rank, queued_at, expires_at, status,
-          attempts)
-        SELECT id, binding, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0
+          attempts, lane, check_at)
+        SELECT id, binding, request, chains, signers, rank, queued_at, expires_at, 'QUEUED', 0,
+          lane, check_at
         FROM input
         ON CONFLICT (id) DO UPDATE SET
           status = 'QUEUED', attempts = 0, earlier_attempts = xt.earlier_attempts + xt.attempts,
           rank = excluded.rank, queued_at = excluded.queued_at,
           slot = NULL, sequence = NULL, reason = NULL, offered_slot = NULL, ended_at = NULL,
-          nonce_gap_on = NULL
-        RETURNING seq, id, chains, signers, rank, queued_at
+          lane = excluded.lane, check_at = excluded.check_at, was_offered = false, resent = true
+        RETURNING seq, id, chains, signers, rank, queued_at, lane
       ), events AS (
         INSERT INTO event (xt, at, name, status, attempts)
         SELECT seq, queued_at, 'QUEUED', 'QUEUED', 0 FROM entered ORDER BY seq
@@ -97,11 +87,14 @@ interface QueueRepository extends Repository<XtRow, Long> {
       ), by_signer AS (
         INSERT INTO xt_signer SELECT unnest(signers), seq FROM entered ON CONFLICT DO NOTHING
       ), candidates AS (
-        INSERT INTO candidate SELECT unnest(chains), rank, seq FROM entered
+        INSERT INTO candidate SELECT unnest(chains), lane, rank, seq FROM entered
+        WHERE lane IS NOT NULL
       ), by_nonce AS (
-        INSERT INTO xt_nonce SELECT n.chain, n.signer, n.nonce, seq
+        INSERT INTO xt_nonce SELECT n.chain, n.signer, n.nonce, seq, n.tip, n.fee_cap, n.gas_cost
         FROM entered JOIN input USING (id), jsonb_populate_recordset(NULL::xt_nonce, nonces) n
-        ON CONFLICT DO NOTHING
+        ON CONFLICT (chain, signer, nonce) DO UPDATE SET
+          xt = excluded.xt, tip = excluded.tip, fee_cap = excluded.fee_cap,
+          gas_cost = excluded.gas_cost
       ), counts AS (
         INSERT INTO signer SELECT s, count(*) FROM entered, unnest(signers) s GROUP BY s
         ON CONFLICT (signer) DO UPDATE SET waiting = signer.waiting + excluded.waiting
@@ -118,6 +111,9 @@ interface QueueRepository extends Repository<XtRow, Long> {
       XTS
           + "WHERE status = 'QUEUED' AND offered_slot IS NULL AND expires_at <= :now LIMIT :limit FOR UPDATE")
   Flux<XtRow> lockExpired(Instant now, int limit);
+
+  @Query(XTS + "WHERE id = :id AND status = 'QUEUED' AND offered_slot IS NULL FOR UPDATE")
+  Flux<XtRow> lockUnlessOffered(XtId id);
 
   @Query(XTS + WITH_IDS)
   Flux<XtRow> withIds(JsonRows ids);
@@ -146,35 +142,36 @@ interface QueueRepository extends Repository<XtRow, Long> {
           superblock = u.superblock, l1_transaction = u.l1_transaction,
           offered_slot = u.offered_slot,
           reason = CASE WHEN u.at IS NULL THEN x.reason ELSE u.reason END,
-          nonce_gap_on = CASE WHEN u.at IS NULL THEN x.nonce_gap_on ELSE u.nonce_gap_on END,
           ended_at = CASE WHEN u.final THEN coalesce(x.ended_at, u.at) END
         FROM jsonb_to_recordset(:xts) AS u(seq bigint, status text, final boolean, attempts int,
           slot bigint, sequence bigint, superblock bigint, l1_transaction bytea,
-          offered_slot bigint, at timestamptz, reason text, nonce_gap_on bigint, waiting int)
+          offered_slot bigint, at timestamptz, reason text, waiting int)
         WHERE x.seq = u.seq
-        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.ended_at,
-          u.waiting
+        RETURNING x.seq, x.chains, x.signers, x.rank, x.status, x.offered_slot, x.lane, u.waiting
       ), dequeued AS (
-        DELETE FROM candidate WHERE (chain, rank, xt) IN (
-          SELECT unnest(chains), rank, seq FROM changed WHERE waiting = -1)
+        DELETE FROM candidate WHERE (chain, lane, rank, xt) IN (
+          SELECT unnest(chains), lane, rank, seq FROM changed WHERE waiting = -1)
       ), requeued AS (
-        INSERT INTO candidate SELECT unnest(chains), rank, seq FROM changed
-        WHERE status = 'QUEUED' AND offered_slot IS NULL ON CONFLICT DO NOTHING
-      ), aborted AS (
-        INSERT INTO signer_abort SELECT unnest(signers), ended_at, seq FROM changed
-        WHERE status = 'ABORTED' ON CONFLICT DO NOTHING
-      ), counts AS (
-        INSERT INTO signer
-        SELECT s, sum(waiting) FROM changed, unnest(signers) s WHERE waiting <> 0 GROUP BY s
-        ON CONFLICT (signer) DO UPDATE SET waiting = signer.waiting + excluded.waiting
-      ), events AS (
-        INSERT INTO event (xt, at, name, status, attempts, slot, sequence, superblock,
-          l1_transaction, reason)
-        SELECT xt, at, name, status, attempts, slot, sequence, superblock, l1_transaction, reason
-        FROM jsonb_populate_recordset(NULL::event, :events)
-      )
-      UPDATE queue SET waiting = waiting + (SELECT sum(waiting) FROM changed)
-      """)
+        INSERT INTO candidate SELECT unnest(chains), lane, rank, seq FROM changed
+        WHERE status = 'QUEUED' AND offered_slot IS NULL AND lane IS NOT NULL ON CONFLICT DO NOTHING
+      ), freed AS (
+        DELETE FROM xt_nonce WHERE xt = ANY (ARRAY(SELECT seq FROM changed WHERE status IN
+      """
+          + XtRow.FAILED
+          + """
+                ))
+          ), counts AS (
+            INSERT INTO signer
+            SELECT s, sum(waiting) FROM changed, unnest(signers) s WHERE waiting <> 0 GROUP BY s
+            ON CONFLICT (signer) DO UPDATE SET waiting = signer.waiting + excluded.waiting
+          ), events AS (
+            INSERT INTO event (xt, at, name, status, attempts, slot, sequence, superblock,
+              l1_transaction, reason)
+            SELECT xt, at, name, status, attempts, slot, sequence, superblock, l1_transaction, reason
+            FROM jsonb_populate_recordset(NULL::event, :events)
+          )
+          UPDATE queue SET waiting = waiting + (SELECT sum(waiting) FROM changed)
+          """)
   Mono<Void> save(JsonRows xts, JsonRows events);
 
   @Query(
@@ -216,8 +213,9 @@ interface QueueRepository extends Repository<XtRow, Long> {
         DELETE FROM xt WHERE seq = ANY (ARRAY(
           SELECT seq FROM xt WHERE ended_at < :before AND expires_at < :now
           ORDER BY ended_at LIMIT :limit))
-        RETURNING seq, chains, signers
+        RETURNING seq, binding, chains, signers
       ),
+      penalties AS (DELETE FROM penalty USING old WHERE penalty.binding = old.binding),
       by_chain AS (DELETE FROM xt_chain WHERE (chain, xt) IN (SELECT unnest(chains), seq FROM old)),
       by_signer AS (
         DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)),
@@ -231,7 +229,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
   /** Deletes the rows that no xT needs any more. */
   @Query(
       """
-      WITH aborts AS (DELETE FROM signer_abort WHERE at < :abortsBefore),
+      WITH reputations AS (DELETE FROM reputation WHERE updated_at < :reputationsBefore),
       signers AS (DELETE FROM signer WHERE waiting = 0),
       inclusions AS (
         DELETE FROM inclusion
@@ -239,5 +237,5 @@ interface QueueRepository extends Repository<XtRow, Long> {
       DELETE FROM superblock s
       WHERE seen_at < :before AND NOT EXISTS (SELECT FROM xt WHERE xt.superblock = s.number)
       """)
-  Mono<Void> pruneRest(Instant before, Instant abortsBefore);
+  Mono<Void> pruneRest(Instant before, Instant reputationsBefore);
 }

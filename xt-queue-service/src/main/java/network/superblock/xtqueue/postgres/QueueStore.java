@@ -9,14 +9,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.protocol.queue.RecordBatch;
+import network.superblock.protocol.queue.Reputation;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.queue.SuperblockEntry;
 import network.superblock.protocol.queue.XtEvent;
@@ -30,7 +31,6 @@ import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.xtqueue.XtQueueProperties;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.BatchAdmission;
-import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.springframework.stereotype.Component;
@@ -53,6 +53,7 @@ public final class QueueStore {
   private static final Duration FOLD_TIMEOUT = Duration.ofMinutes(1);
 
   private final QueueRepository rows;
+  private final SignerBooks signers;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
   private final XtQueueProperties queue;
@@ -60,10 +61,12 @@ public final class QueueStore {
 
   QueueStore(
       QueueRepository rows,
+      SignerBooks signers,
       TopicPositions positions,
       TransactionalOperator transactions,
       XtQueueProperties queue) {
     this.rows = rows;
+    this.signers = signers;
     this.positions = positions;
     this.transactions = transactions;
     this.queue = queue;
@@ -71,31 +74,45 @@ public final class QueueStore {
   }
 
   /** Admits a batch in one transaction, and returns the answers in the order of the requests. */
-  public List<AdmissionResult> admit(List<Passed> requests) {
-    var known = rows.known(JsonRows.of(requests, each -> each.binding().hash())).collectList();
-    var signers = new JsonRows(requests.stream().flatMap(each -> each.signers().stream()).toList());
-    var loads =
-        rows.loads(signers, requests.getLast().receivedAt().minus(queue.abortMemory()))
-            .collectList();
-    var nonces = new JsonRows(requests.stream().flatMap(each -> each.nonces().stream()).toList());
-    var ranks = rows.earlierRanks(nonces).collectList();
+  public List<AdmissionResult> admit(List<BatchAdmission.Request> requests) {
+    var known = rows.known(JsonRows.of(requests, each -> each.xt().binding().hash())).collectList();
+    var now = requests.getLast().xt().receivedAt();
     var work =
         rows.lock()
-            .flatMap(row ->
-                Mono.zip(known, loads, ranks)
-                    .map(found ->
-                        new BatchAdmission(
-                            queue.queueRules(),
-                            row.paused(),
-                            row.waiting(),
-                            found.getT1(),
-                            found.getT2(),
-                            found.getT3())))
-            .flatMap(batch -> {
+            .flatMap(row -> known.flatMap(xts -> signers.load(requests, row, xts)))
+            .flatMap(stored -> {
+              var batch = new BatchAdmission(queue.queueRules(), stored);
               var answers = requests.stream().map(batch::admit).toList();
-              return new JsonRows(batch.entered()).ifAny(rows::enter).then(Mono.just(answers));
+              return replace(batch.replacements(), now)
+                  .thenMany(JsonRows.of(batch.entered(), NewXtRow::of).ifAny(rows::enter))
+                  .then(Mono.just(answers));
             });
     return result(transactions.transactional(work));
+  }
+
+  private Flux<Void> replace(List<BatchAdmission.Replacement> replacements, Instant now) {
+    return new JsonRows(replacements)
+        .ifAny(all ->
+            rows.markReplaced(all)
+                .collectList()
+                .flatMap(xts -> save(foldOf(xts, List.of(), List.of()).withdrawAll(now), now)));
+  }
+
+  /** Aborts an xT that has failed its simulation, unless it has left the queue or is offered. */
+  public List<XtTransition> abort(XtId id, Decision.AbortReason reason, Instant now) {
+    var event = new XtEvent.FailedSimulation(reason);
+    var work = rows.lockUnlessOffered(id).collectList().flatMap(xts -> apply(xts, event, now));
+    return result(locked(work)).transitions();
+  }
+
+  /** Lists the xTs that are held back and due for a check, by rank. */
+  public Mono<List<HeldBackXt>> heldBack(Instant now, int limit) {
+    return signers.due(now, limit).timeout(TIMEOUT);
+  }
+
+  /** Gives each of the xTs its lane if it may be offered now, or the time of its next check. */
+  public Mono<Void> check(List<HeldBackXt> xts, AccountStates accounts, Instant now) {
+    return locked(signers.check(xts, accounts, now)).timeout(TIMEOUT);
   }
 
   /** Closes or opens the admission on all replicas. */
@@ -154,7 +171,7 @@ public final class QueueStore {
    */
   public int prune(Lease lease, LogPosition position, Instant now) {
     var before = now.minus(queue.retention());
-    var rest = rows.pruneRest(before, now.minus(queue.abortMemory()));
+    var rest = rows.pruneRest(before, now.minus(Reputation.MEMORY));
     var work =
         rows.pruneXts(before, now, PORTION)
             .delayUntil(count -> count < PORTION ? rest : Mono.empty());
@@ -197,8 +214,10 @@ public final class QueueStore {
 
   private Mono<Void> save(XtEventApplier fold, Instant now) {
     var events = JsonRows.of(fold.transitions(), NewEvent::of);
+    var changes = fold.changes();
     return Flux.concat(
-            JsonRows.of(fold.changes(), XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
+            signers.account(changes, now),
+            JsonRows.of(changes, XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
             new JsonRows(fold.newInclusions()).ifAny(rows::addInclusions),
             JsonRows.of(List.copyOf(fold.superblocks()), SuperblockRow::of)
                 .ifAny(all -> rows.saveSuperblocks(all, now)))
@@ -240,7 +259,6 @@ public final class QueueStore {
       Optional<Slot> offeredSlot,
       Optional<Instant> at,
       Optional<String> reason,
-      Optional<ChainId> nonceGapOn,
       int waiting) {
 
     static XtUpdate of(XtEventApplier.XtChange change) {
@@ -260,10 +278,6 @@ public final class QueueStore {
           xt.offeredIn(),
           last.map(XtTransition::at),
           reason.map(XtReason::toJson),
-          reason
-              .filter(
-                  why -> why.cause() == VoteRefusal.Cause.NONCE_TOO_HIGH && why.blamed() == null)
-              .map(why -> why.chains().getFirst()),
           (xt.isWaiting() ? 1 : 0) - (change.before().isWaiting() ? 1 : 0));
     }
   }

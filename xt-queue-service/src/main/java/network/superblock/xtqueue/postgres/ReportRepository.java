@@ -8,6 +8,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Lane;
 import network.superblock.service.http.StreamEvent;
 import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtReport;
@@ -23,7 +24,7 @@ import reactor.core.publisher.Mono;
 /** The queries behind the REST API and the metrics. */
 public interface ReportRepository extends Repository<ReportRepository.ReportRow, Long> {
 
-  String COLUMNS = "SELECT binding, signers, queued_at," + XtRow.COLUMNS;
+  String COLUMNS = "SELECT binding, signers, queued_at, lane," + XtRow.COLUMNS;
   String PAGE = " AND (:status IS NULL OR status = :status) ORDER BY seq DESC LIMIT :limit";
   String EVENTS =
       "SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt WHERE e.id > :after";
@@ -38,6 +39,8 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       List<Address> signers,
       Instant queuedAt,
       Instant expiresAt,
+      @Nullable Lane lane,
+      @Nullable XtId replacedBy,
       @Nullable String reason,
       @Nullable Bytes request) {}
 
@@ -99,11 +102,9 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
   /** Lists the nonces, from {@code first} on, that an account has in xTs which have not failed. */
   @Query(
       """
-      SELECT DISTINCT nonce FROM xt_nonce n JOIN xt ON seq = n.xt
-      WHERE chain = :chain AND signer = :signer AND nonce >= :first AND status NOT IN
-      """
-          + XtRow.FAILED
-          + " ORDER BY nonce LIMIT 10000")
+      SELECT nonce FROM xt_nonce WHERE chain = :chain AND signer = :signer AND nonce >= :first
+      ORDER BY nonce LIMIT 10000
+      """)
   Flux<Long> nonces(ChainId chain, Address signer, long first);
 
   @Query(EVENTS + " ORDER BY e.id LIMIT :limit")
@@ -126,9 +127,12 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       """)
   Mono<Long> lastAdmission(XtId xt);
 
+  /** An xT that is held back waits for its own signer, so its age says nothing about the queue. */
   @Query(
       """
-      SELECT waiting, (SELECT min(queued_at) FROM xt WHERE status = 'QUEUED') AS oldest FROM queue
+      SELECT waiting,
+        (SELECT min(queued_at) FROM xt WHERE status = 'QUEUED' AND lane IS NOT NULL) AS oldest
+      FROM queue
       """)
   Mono<Depth> depth();
 

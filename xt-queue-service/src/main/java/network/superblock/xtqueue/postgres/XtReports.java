@@ -98,6 +98,7 @@ public final class XtReports {
         row.request() != null && row.columns().wasCommitted()
             ? XtSubmission.of(XtRow.request(row.request())).transactions()
             : null;
+    var isQueued = row.columns().status() == StatusName.QUEUED;
     return new XtReport(
         row.id(),
         row.binding(),
@@ -106,6 +107,9 @@ public final class XtReports {
         row.signers(),
         row.queuedAt(),
         row.expiresAt(),
+        isQueued ? row.lane() : null,
+        (isQueued && row.lane() == null) ? true : null,
+        row.replacedBy(),
         XtReason.fromJson(row.reason()),
         blocks.isEmpty() ? null : blocks,
         legs,

@@ -29,16 +29,17 @@ record XtRow(
     SortedSet<ChainId> chains,
     Instant expiresAt,
     boolean withdrawn,
+    boolean replaced,
     XtStatusColumns columns,
     @Nullable String reason,
     @Nullable Slot offeredSlot) {
 
   static final String COLUMNS =
       " seq, id, chains, expires_at, withdrawn, status, attempts, slot, sequence, superblock,"
-          + " l1_transaction, reason, offered_slot ";
+          + " l1_transaction, reason, offered_slot, replaced_by ";
 
   /** An xT in one of these statuses has ended, and no rollup has executed it. */
-  static final String FAILED = "('ABORTED', 'EXPIRED', 'WITHDRAWN')";
+  static final String FAILED = "('ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED')";
 
   XtEntry entry(Map<InstanceId, List<Inclusion>> inclusions) {
     var blocks = new TreeMap<ChainId, BlockRef>();
@@ -51,7 +52,8 @@ record XtRow(
         id,
         new XtLifecycle.XtConstraints(chains, expiresAt, withdrawn),
         status,
-        Optional.ofNullable(offeredSlot));
+        Optional.ofNullable(offeredSlot),
+        replaced);
   }
 
   static XtRequest request(Bytes stored) {

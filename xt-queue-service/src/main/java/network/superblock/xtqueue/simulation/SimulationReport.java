@@ -2,8 +2,10 @@ package network.superblock.xtqueue.simulation;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.xtqueue.xt.XtReason;
@@ -41,6 +43,13 @@ public record SimulationReport(
       boolean commits,
       VoteRefusal.@Nullable Cause cause,
       @Nullable String detail) {}
+
+  /** Returns why the xT would be aborted for good. A missing earlier nonce may still come. */
+  public Optional<Decision.AbortReason> finalFailure() {
+    return Optional.ofNullable(reason)
+        .map(XtReason::toAbortReason)
+        .filter(why -> !why.mayRunAgain());
+  }
 
   static SimulationReport of(XtRequest xt, XtSimulationStateMachine machine) {
     var reason = machine.objection().map(XtReason::of).orElse(null);

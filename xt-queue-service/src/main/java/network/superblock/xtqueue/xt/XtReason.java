@@ -89,6 +89,9 @@ public record XtReason(
     if (event instanceof XtEvent.DecidedAs(_, Decision.Abort(var reason, _))) {
       return Optional.of(of(reason));
     }
+    if (event instanceof XtEvent.FailedSimulation(var reason)) {
+      return Optional.of(of(reason));
+    }
     if (event instanceof XtEvent.RolledBackTo) {
       return Optional.of(
           about(Kind.ROLLED_BACK, "its superblock was rolled back on L1", List.of(), null));

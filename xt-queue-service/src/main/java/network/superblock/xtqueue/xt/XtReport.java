@@ -12,6 +12,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Lane;
 import network.superblock.xtqueue.admission.XtSubmission;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param bindingHash what a signer signs to withdraw it
  * @param deadline the latest timestamp of a block that may hold it
  * @param reason why it was aborted or queued again last
+ * @param lane how far the queue trusts it, while it is queued and may be offered
+ * @param heldBack true while it is queued but waits for an earlier nonce, or for a new check
+ * @param replacedBy the xT that has taken one of its nonces
  * @param blocks the accepted blocks that hold it, as far as they are known
  * @param transactions absent until the xT is decided 1: before, anyone could submit a leg alone
  * @param bundles the instances that it shared with other xTs; absent in lists
@@ -35,6 +39,9 @@ public record XtReport(
     List<Address> signers,
     Instant queuedAt,
     Instant deadline,
+    @Nullable Lane lane,
+    @Nullable Boolean heldBack,
+    @Nullable XtId replacedBy,
     @Nullable XtReason reason,
     @Nullable List<XtBlock> blocks,
     @Nullable List<XtSubmission.SubmittedLeg> transactions,

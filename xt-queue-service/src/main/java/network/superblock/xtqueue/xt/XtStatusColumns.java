@@ -40,6 +40,7 @@ public record XtStatusColumns(
       case XtStatus.Aborted _ -> ended(name);
       case XtStatus.Expired _ -> ended(name);
       case XtStatus.Withdrawn _ -> ended(name);
+      case XtStatus.Replaced _ -> ended(name);
     };
   }
 
@@ -86,6 +87,7 @@ public record XtStatusColumns(
       case ABORTED -> new XtStatus.Aborted(known(reason).toAbortReason());
       case EXPIRED -> new XtStatus.Expired();
       case WITHDRAWN -> new XtStatus.Withdrawn();
+      case REPLACED -> new XtStatus.Replaced();
     };
   }
 
@@ -121,7 +123,7 @@ public record XtStatusColumns(
   @JsonProperty("final")
   public boolean hasEnded() {
     return switch (status) {
-      case FINALIZED, ABORTED, EXPIRED, WITHDRAWN -> true;
+      case FINALIZED, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> true;
       case QUEUED, WITHDRAWING, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED -> false;
     };
   }
@@ -130,7 +132,7 @@ public record XtStatusColumns(
   public boolean wasCommitted() {
     return switch (status) {
       case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED -> true;
-      case QUEUED, WITHDRAWING, STARTED, ABORTED, EXPIRED, WITHDRAWN -> false;
+      case QUEUED, WITHDRAWING, STARTED, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> false;
     };
   }
 }

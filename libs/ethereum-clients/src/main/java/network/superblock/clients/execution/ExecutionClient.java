@@ -9,6 +9,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.CallFrame;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 
@@ -73,6 +74,9 @@ public interface ExecutionClient {
 
   /** Calls a read-only method for a user. The answer reflects only adopted blocks. */
   JsonNode read(String method, Object... parameters);
+
+  /** Reads the nonces and balances of accounts at the head, and its base fee, in one exchange. */
+  AccountStates accounts(List<Address> accounts);
 
   /** Lists the nonces of a sender's transactions in the mempool, also those behind a gap. */
   List<Long> mempoolNonces(Address sender);

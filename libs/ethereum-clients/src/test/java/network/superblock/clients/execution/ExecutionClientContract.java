@@ -1,5 +1,6 @@
 package network.superblock.clients.execution;
 
+import static java.util.Objects.requireNonNull;
 import static network.superblock.clients.execution.TestClient.ALICE;
 import static network.superblock.clients.execution.TestClient.BOB;
 import static network.superblock.clients.execution.TestClient.CAROL;
@@ -13,6 +14,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,10 +35,12 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.ethereum.trie.AccountState;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.ethereum.trie.ProofResult.Present;
 import network.superblock.ethereum.trie.StateProof;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -409,6 +413,23 @@ public abstract class ExecutionClientContract {
           assertThat(client.mempoolNonces(ALICE.address())).contains(payment.nonce());
         });
     adopt(List.of(payment));
+  }
+
+  @Test
+  void accountsAreThoseOfTheHeadAndNotOfATrial() {
+    var payment = node.pay(ALICE, Address.fromHex("fd".repeat(20)));
+    build(List.of(payment));
+    var nobody = Address.fromHex("fe".repeat(20));
+
+    var accounts = client.accounts(List.of(ALICE.address(), nobody));
+
+    var states = new HashMap<Address, AccountStates.State>();
+    accounts.states().forEach((account, state) -> states.put(account.signer(), state));
+    var alice = requireNonNull(states.get(ALICE.address()));
+    assertThat(alice.nonce()).isEqualTo(payment.nonce());
+    assertThat(alice.balance()).isGreaterThan(Wei.ZERO);
+    assertThat(states).containsEntry(nobody, new AccountStates.State(0, Wei.ZERO));
+    assertThat(accounts.baseFees().values()).containsExactly(new Wei(client.head().baseFee()));
   }
 
   /** Builds a block of exactly these transactions and adopts it. */

@@ -91,6 +91,25 @@ public record Transaction(
     return feeCap.times(gasLimit).plus(value);
   }
 
+  /**
+   * Returns the lowest gas limit that a client accepts on Prague or later: the intrinsic gas, or
+   * the floor for calldata of EIP-7623 if that is higher.
+   */
+  public long minimumGas() {
+    var tokens = 0L;
+    for (var each : data.toArray()) {
+      tokens += each == 0 ? 1 : 4;
+    }
+    var intrinsic = 21_000 + 4 * tokens + 25_000L * authorizations.size();
+    if (recipient.isEmpty()) {
+      intrinsic += 32_000 + 2L * Math.ceilDiv(data.size(), 32);
+    }
+    for (var entry : accessList) {
+      intrinsic += 2_400 + 1_900L * entry.storageKeys().size();
+    }
+    return Math.max(intrinsic, 21_000 + 10 * tokens);
+  }
+
   /** Returns the highest tip for one gas. Before EIP-1559 that is the whole gas price. */
   public Wei highestTip() {
     return tipCap.min(feeCap);

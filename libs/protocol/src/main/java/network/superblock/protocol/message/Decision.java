@@ -41,7 +41,7 @@ public sealed interface Decision {
     public boolean isCausedByAnXt() {
       return !reason.mayRunAgain()
           || isForNonceGap()
-          || (reason instanceof AbortReason.TimedOut(var silent) && silent.isEmpty());
+          || (reason instanceof AbortReason.TimedOut timeout && timeout.isOwnFault());
     }
 
     /** The queue offers no xT with a nonce gap, so its signer has made the gap afterwards. */

@@ -15,6 +15,20 @@ public enum AdmissionRefusal {
   TOO_LARGE,
   TOO_MANY_CHAINS,
   TOO_MANY_TRANSACTIONS,
+  /** A gas limit is below the transaction's intrinsic gas. */
+  GAS_TOO_LOW,
+  /** A fee cap is below the base fee, or below the transaction's own tip. */
+  FEE_TOO_LOW,
+  /** A balance does not cover the gas of all the signer's xTs. */
+  INSUFFICIENT_FUNDS,
+  NONCE_TOO_LOW,
+  NONCE_TOO_HIGH,
+  /** An xT that cannot be replaced holds a nonce. It may still fail, which frees the nonce. */
+  NONCE_TAKEN,
+  /** A waiting xT holds a nonce, and the tip is not 10 % higher. */
+  REPLACEMENT_UNDERPRICED,
+  /** Too many xTs of a signer have failed lately. */
+  SIGNER_BANNED,
   QUEUE_FULL,
   /** One of the signers has too many xTs waiting. */
   SIGNER_LIMIT,

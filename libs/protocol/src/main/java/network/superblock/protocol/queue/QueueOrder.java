@@ -1,18 +1,21 @@
 package network.superblock.protocol.queue;
 
 import java.math.BigInteger;
-import java.time.Duration;
 import java.time.Instant;
+import network.superblock.protocol.message.Lane;
 
 /**
  * Ranks xTs by a virtual arrival time, which is fixed at admission. A higher tip makes it earlier,
- * and recent aborts of the signers make it later. A waiting xT therefore outranks all newcomers in
- * the end, and a database can index the order.
+ * but only up to a limit. A waiting xT therefore outranks all later ones in the end, and a database
+ * can index the order.
  */
 public final class QueueOrder {
 
   // Tips from 1 wei to 2^50 wei (about 1,126 gwei) spread over the whole head start.
   private static final int TIP_BITS = 50;
+
+  /** A signer without credit may never pay its tip, so every such tip counts as 1 gwei. */
+  private static final BigInteger TIP_OF_A_NEWCOMER = BigInteger.TEN.pow(9);
 
   private QueueOrder() {}
 
@@ -21,23 +24,15 @@ public final class QueueOrder {
    *
    * @param lowestTip the lowest effective tip (wei per gas) signed in any leg: nothing unsigned can
    *     buy priority
-   * @param recentAborts how often xTs of the signers were voted down lately
+   * @param lane the lane that its signers have earned
    */
-  public static long rank(
-      Instant queuedAt, BigInteger lowestTip, int recentAborts, QueueRules rules) {
+  public static long rank(Instant queuedAt, BigInteger lowestTip, Lane lane, QueueRules rules) {
     if (lowestTip.signum() < 0) {
       throw new IllegalArgumentException("a tip is not negative");
     }
-    if (recentAborts < 0) {
-      throw new IllegalArgumentException("a count is not negative");
-    }
+    var tip = lane == Lane.NEWCOMER ? TIP_OF_A_NEWCOMER : lowestTip;
     var headStart =
-        rules.maxHeadStart().toMillis() * Math.min(lowestTip.bitLength(), TIP_BITS) / TIP_BITS;
-    return queuedAt.toEpochMilli() - headStart + penalty(recentAborts, rules).toMillis();
-  }
-
-  private static Duration penalty(int recentAborts, QueueRules rules) {
-    var penalty = rules.abortPenalty().multipliedBy(recentAborts);
-    return penalty.compareTo(rules.maxPenalty()) < 0 ? penalty : rules.maxPenalty();
+        rules.maxHeadStart().toMillis() * Math.min(tip.bitLength(), TIP_BITS) / TIP_BITS;
+    return queuedAt.toEpochMilli() - headStart;
   }
 }

@@ -1,39 +1,71 @@
 package network.superblock.protocol.queue;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
 
 /**
- * The limits of the queue.
+ * The limits of the queue. See docs/protocol.md, "Admission".
  *
  * @param maxQueued how many xTs wait at most
  * @param maxPerSigner how many of them one signer may have waiting
  * @param maxHeadStart how far ahead of its arrival the highest tip can move an xT; a later xT gains
  *     no more than this, so nothing waits for ever
- * @param abortPenalty how far back each recent abort of its signers moves an xT
- * @param maxPenalty how far back aborts can move it in all
  */
-public record QueueRules(
-    int maxQueued,
-    int maxPerSigner,
-    Duration maxHeadStart,
-    Duration abortPenalty,
-    Duration maxPenalty) {
+public record QueueRules(int maxQueued, int maxPerSigner, Duration maxHeadStart) {
 
   private static final int MAX_QUEUED = 100_000;
   private static final int MAX_PER_SIGNER = 1_000;
   private static final Duration MAX_HEAD_START = Duration.ofSeconds(60);
-  private static final Duration ABORT_PENALTY = Duration.ofSeconds(2);
-  private static final Duration MAX_PENALTY = Duration.ofSeconds(60);
+
+  /** This is THROTTLED_ENTITY_MEMPOOL_COUNT of ERC-7562. */
+  private static final int FEW_PER_SIGNER = 4;
 
   public static final QueueRules DEFAULT =
-      new QueueRules(MAX_QUEUED, MAX_PER_SIGNER, MAX_HEAD_START, ABORT_PENALTY, MAX_PENALTY);
+      new QueueRules(MAX_QUEUED, MAX_PER_SIGNER, MAX_HEAD_START);
 
   public QueueRules {
     if (maxQueued < 1 || maxPerSigner < 1) {
       throw new IllegalArgumentException("the queue must allow at least one of each");
     }
-    if (maxHeadStart.isNegative() || abortPenalty.isNegative() || maxPenalty.isNegative()) {
-      throw new IllegalArgumentException("head start and penalties must not be negative");
+    if (maxHeadStart.isNegative()) {
+      throw new IllegalArgumentException("the head start must not be negative");
     }
+  }
+
+  /**
+   * Checks that the queue has a place for one more xT. The less an xT has proven, the sooner the
+   * queue is full for it, so free xTs cannot lock out signers who have paid.
+   *
+   * @param isVerified whether the sequencers have reported all its accounts
+   * @param waiting how many xTs wait in all
+   * @param waitingOfSigners how many of them each of its signers has
+   */
+  public Optional<Objection> objectionTo(
+      Standing standing, boolean isVerified, int waiting, Map<Address, Integer> waitingOfSigners) {
+    var tenth = Math.ceilDiv(maxQueued, 10);
+    var places =
+        switch (standing) {
+          case BANNED, THROTTLED, NEW -> isVerified ? Math.ceilDiv(maxQueued, 2) : tenth;
+          case GOOD -> maxQueued - maxQueued / 4;
+          case ESTABLISHED -> maxQueued;
+        };
+    if (waiting >= places) {
+      return Objection.of(
+          AdmissionRefusal.QUEUE_FULL,
+          "The queue takes this xT only while fewer than " + places + " wait; try again later");
+    }
+    var isLimited =
+        standing == Standing.THROTTLED || (standing != Standing.ESTABLISHED && waiting >= tenth);
+    var limit = isLimited ? Math.min(FEW_PER_SIGNER, maxPerSigner) : maxPerSigner;
+    for (var signer : waitingOfSigners.entrySet()) {
+      if (signer.getValue() >= limit) {
+        return Objection.of(
+            AdmissionRefusal.SIGNER_LIMIT,
+            "%d xTs signed by %s wait already".formatted(signer.getValue(), signer.getKey()));
+      }
+    }
+    return Optional.empty();
   }
 }

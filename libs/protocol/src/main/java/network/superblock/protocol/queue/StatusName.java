@@ -12,7 +12,8 @@ public enum StatusName {
   FINALIZED,
   ABORTED,
   EXPIRED,
-  WITHDRAWN;
+  WITHDRAWN,
+  REPLACED;
 
   public static StatusName of(XtStatus status) {
     return switch (status) {
@@ -27,6 +28,7 @@ public enum StatusName {
       case XtStatus.Aborted _ -> ABORTED;
       case XtStatus.Expired _ -> EXPIRED;
       case XtStatus.Withdrawn _ -> WITHDRAWN;
+      case XtStatus.Replaced _ -> REPLACED;
     };
   }
 }

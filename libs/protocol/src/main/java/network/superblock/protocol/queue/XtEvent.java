@@ -48,6 +48,9 @@ public sealed interface XtEvent {
   /** The user withdraws the xT. {@code offered} says whether it has an open offer. */
   record WithdrawalRequested(boolean offered) implements XtEvent {}
 
+  /** The queue's simulation shows that the xT would be aborted. It has no open offer. */
+  record FailedSimulation(Decision.AbortReason reason) implements XtEvent {}
+
   /** The xT has expired. If it has an open offer, the current slot may still start it. */
   record ExpiryPassed(boolean offered) implements XtEvent {}
 }

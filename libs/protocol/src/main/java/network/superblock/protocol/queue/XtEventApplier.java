@@ -105,6 +105,14 @@ public final class XtEventApplier {
     return this;
   }
 
+  /** Withdraws every loaded xT, as its user or a replacement asks. */
+  public XtEventApplier withdrawAll(Instant at) {
+    for (var id : loaded.keySet()) {
+      apply(id, new XtEvent.WithdrawalRequested(entry(id).offeredIn().isPresent()), at);
+    }
+    return this;
+  }
+
   public List<XtChange> changes() {
     var byXt = transitions.stream().collect(groupingBy(each -> each.xt().id()));
     var changes = new ArrayList<XtChange>();

@@ -61,6 +61,7 @@ public final class XtLifecycle {
       case When(Withdrawing s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
       case When(Queued s, WithdrawalRequested e) ->
           e.offered() ? new Withdrawing(s.attempts()) : new Withdrawn();
+      case When(Queued _, XtEvent.FailedSimulation e) -> new Aborted(e.reason());
       case When(Withdrawing _, SlotStarted _) -> new Withdrawn();
       case When(Queued _, SlotStarted _) when isExpired -> new Expired();
       case When(Queued _, ExpiryPassed e) when !e.offered() && isExpired -> new Expired();
@@ -119,6 +120,7 @@ public final class XtLifecycle {
           When(_, ReorgedOut _),
           When(_, RolledBackTo _),
           When(_, SlotStarted _),
+          When(_, XtEvent.FailedSimulation _),
           When(_, WithdrawalRequested _),
           When(_, ExpiryPassed _) ->
           status;

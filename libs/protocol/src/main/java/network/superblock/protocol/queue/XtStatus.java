@@ -69,10 +69,13 @@ public sealed interface XtStatus {
   record Finalized(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
       implements Final {}
 
-  /** It was decided 0 through its own fault. */
+  /** It was decided 0 through its own fault, or failed its simulation. */
   record Aborted(AbortReason reason) implements XtStatus {}
 
   record Expired() implements XtStatus {}
 
   record Withdrawn() implements XtStatus {}
+
+  /** Another xT has taken one of its nonces with a higher tip. */
+  record Replaced() implements XtStatus {}
 }

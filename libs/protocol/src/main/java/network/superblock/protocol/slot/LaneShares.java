@@ -35,6 +35,9 @@ final class LaneShares {
    */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
+  /** An xT that is started again and again gets no more of the better lanes' time for free. */
+  private static final int ATTEMPTS_IN_ITS_LANE = 3;
+
   private record LaneOnChain(Lane lane, ChainId chain) {}
 
   private record Pause(Instant until, boolean isAfterWaste) {}
@@ -59,8 +62,11 @@ final class LaneShares {
     demoted.clear();
   }
 
-  /** Returns the offer's lane, or the lowest if one of its signers was at fault in this slot. */
+  /** Returns the offer's lane, or the lowest if it keeps failing or a signer was at fault. */
   Lane laneOf(XtOffer offer) {
+    if (offer.attempt() >= ATTEMPTS_IN_ITS_LANE) {
+      return Lane.NEWCOMER;
+    }
     if (demoted.isEmpty()) {
       return offer.lane();
     }

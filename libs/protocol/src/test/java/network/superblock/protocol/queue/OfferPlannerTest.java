@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.TransactionRequest;
@@ -75,12 +77,45 @@ class OfferPlannerTest {
     assertThat(due(XtTraffic.HALTED)).containsExactly(new XtWithdrawal(SLOT, XT.id()));
   }
 
+  @Test
+  void offersANewcomerOnlyAfterItsSimulation() {
+    store.lane = Lane.NEWCOMER;
+
+    assertThat(due(XtTraffic.OPEN)).isEmpty();
+    assertThat(planner.takeSimulations()).containsExactly(XT.id());
+    assertThat(due(XtTraffic.OPEN)).isEmpty();
+    assertThat(planner.takeSimulations()).isEmpty();
+
+    planner.simulated(XT.id(), Optional.empty(), NOW);
+    assertThat(due(XtTraffic.OPEN)).containsExactly(OFFER);
+  }
+
+  @Test
+  void aFailedSimulationAbortsTheXtAndPausesTheNextOne() {
+    store.lane = Lane.NEWCOMER;
+    var reason = new Decision.AbortReason.MailboxMismatch(new ChainId(1), new ChainId(2));
+    var open = new OpenSlot(SLOT, XT.chains());
+    due(XtTraffic.OPEN);
+    planner.takeSimulations();
+
+    planner.simulated(XT.id(), Optional.of(reason), NOW.plusMillis(100));
+
+    assertThat(store.aborted).containsExactly(XT.id());
+    // This store lists the same xT again, as if it were the next one.
+    assertThat(planner.due(open, XtTraffic.OPEN, NOW.plusMillis(399))).isEmpty();
+    assertThat(planner.takeSimulations()).isEmpty();
+    assertThat(planner.due(open, XtTraffic.OPEN, NOW.plusMillis(400))).isEmpty();
+    assertThat(planner.takeSimulations()).hasSize(1);
+  }
+
   private List<ProtocolMessage> due(XtTraffic traffic) {
     return planner.due(new OpenSlot(SLOT, XT.chains()), traffic, NOW);
   }
 
   private static final class StoreOfOneXt implements OfferPlanner.Store {
 
+    final List<XtId> aborted = new ArrayList<>();
+    Lane lane = Lane.ESTABLISHED;
     boolean isMarked;
 
     @Override
@@ -94,12 +129,19 @@ class OfferPlannerTest {
     }
 
     @Override
-    public List<WaitingXt> candidates(SortedSet<ChainId> chains, Instant now, int perChain) {
-      return isMarked ? List.of() : List.of(new WaitingXt(XT.id(), 1, XT.chains(), NOW));
+    public List<WaitingXt> candidates(List<OfferPlanner.Room> rooms, Instant now) {
+      return isMarked
+          ? List.of()
+          : List.of(new WaitingXt(XT.id(), 1, XT.chains(), NOW, lane, false));
     }
 
     @Override
-    public List<MarkedOffer> mark(List<XtId> xts, Slot slot, Instant now) {
+    public void abort(XtId xt, Decision.AbortReason reason, Instant now) {
+      aborted.add(xt);
+    }
+
+    @Override
+    public List<MarkedOffer> mark(List<XtId> xts, Slot slot) {
       isMarked = true;
       return offered(slot);
     }

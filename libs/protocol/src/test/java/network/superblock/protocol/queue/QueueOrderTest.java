@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.time.Instant;
+import network.superblock.protocol.message.Lane;
 import org.junit.jupiter.api.Test;
 
 class QueueOrderTest {
@@ -13,28 +14,30 @@ class QueueOrderTest {
 
   @Test
   void aHigherTipGoesFirst() {
-    assertThat(rank(NOON, GWEI.multiply(BigInteger.TEN), 0)).isLessThan(rank(NOON, GWEI, 0));
+    assertThat(rank(NOON, GWEI.multiply(BigInteger.TEN))).isLessThan(rank(NOON, GWEI));
   }
 
   @Test
   void amongEqualTipsTheOlderGoesFirst() {
-    assertThat(rank(NOON, GWEI, 0)).isLessThan(rank(NOON.plusMillis(1), GWEI, 0));
+    assertThat(rank(NOON, GWEI)).isLessThan(rank(NOON.plusMillis(1), GWEI));
   }
 
   @Test
   void nothingStarves() {
-    var poor = rank(NOON, BigInteger.ZERO, 1_000);
-    var latest = NOON.plus(QueueRules.DEFAULT.maxHeadStart()).plus(QueueRules.DEFAULT.maxPenalty());
+    var poor = rank(NOON, BigInteger.ZERO);
+    var latest = NOON.plus(QueueRules.DEFAULT.maxHeadStart());
 
-    assertThat(poor).isLessThan(rank(latest.plusMillis(1), BigInteger.TWO.pow(200), 0));
+    assertThat(poor).isLessThan(rank(latest.plusMillis(1), BigInteger.TWO.pow(200)));
   }
 
   @Test
-  void anAbortMovesItBack() {
-    assertThat(rank(NOON, GWEI, 0)).isLessThan(rank(NOON, GWEI, 1));
+  void aNewcomersTipBuysNothing() {
+    var huge = QueueOrder.rank(NOON, BigInteger.TWO.pow(50), Lane.NEWCOMER, QueueRules.DEFAULT);
+
+    assertThat(huge).isEqualTo(rank(NOON, GWEI));
   }
 
-  private static long rank(Instant queuedAt, BigInteger tip, int aborts) {
-    return QueueOrder.rank(queuedAt, tip, aborts, QueueRules.DEFAULT);
+  private static long rank(Instant queuedAt, BigInteger tip) {
+    return QueueOrder.rank(queuedAt, tip, Lane.GOOD, QueueRules.DEFAULT);
   }
 }

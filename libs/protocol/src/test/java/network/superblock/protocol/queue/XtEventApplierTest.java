@@ -70,7 +70,8 @@ class XtEventApplierTest {
   void queue() {
     var constraints = new XtLifecycle.XtConstraints(XT.chains(), NOW.plusSeconds(600));
     entries.put(
-        XT.id(), new XtEntry(1, XT.id(), constraints, new XtStatus.Queued(0), Optional.of(SLOT)));
+        XT.id(),
+        new XtEntry(1, XT.id(), constraints, new XtStatus.Queued(0), Optional.of(SLOT), false));
   }
 
   static Stream<List<ProtocolMessage>> orders() {

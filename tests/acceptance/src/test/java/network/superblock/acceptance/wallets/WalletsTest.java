@@ -132,7 +132,7 @@ abstract class WalletsTest {
                       user.signingKey(),
                       ChainClient.unsigned(BigInteger.ZERO, self, Bytes.EMPTY, gas))
                   .sign());
-      await().atMost(LIMIT).until(() -> queue.report(xt).toString().contains("NONCE_TOO_HIGH"));
+      await().atMost(LIMIT).until(() -> queue.report(xt).path("heldBack").asBoolean(false));
 
       // The sequencer leaves the xT's nonce out if the queue takes over 2 s to answer.
       await().atMost(LIMIT).untilAsserted(() -> assertThat(b.nonceOf(user.address())).isEqualTo(1));

@@ -2,6 +2,7 @@ package network.superblock.simulator.queue;
 
 import static java.util.Objects.requireNonNull;
 
+import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,11 +16,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
@@ -28,7 +31,11 @@ import network.superblock.protocol.queue.OfferPlanner;
 import network.superblock.protocol.queue.OfferPlanner.MarkedOffer;
 import network.superblock.protocol.queue.OfferWindow.WaitingXt;
 import network.superblock.protocol.queue.OpenSlot;
+import network.superblock.protocol.queue.QueueOrder;
+import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.RecordBatch;
+import network.superblock.protocol.queue.ReputationBook;
+import network.superblock.protocol.queue.Standing;
 import network.superblock.protocol.queue.SuperblockEntry;
 import network.superblock.protocol.queue.XtEntry;
 import network.superblock.protocol.queue.XtEvent;
@@ -47,14 +54,25 @@ final class MemoryQueueStore implements OfferPlanner.Store {
 
   private static final class Row {
     final XtRequest request;
+    final ReputationBook.SignedXt signed;
     final long rank;
     final Instant queuedAt;
     XtEntry entry;
+    Lane lane;
+    boolean wasOffered;
     int attempts;
     Slot lastStartedIn = new Slot(0);
 
-    Row(XtRequest request, long rank, Instant queuedAt, XtEntry entry) {
+    Row(
+        XtRequest request,
+        ReputationBook.SignedXt signed,
+        Lane lane,
+        long rank,
+        Instant queuedAt,
+        XtEntry entry) {
       this.request = request;
+      this.signed = signed;
+      this.lane = lane;
       this.rank = rank;
       this.queuedAt = queuedAt;
       this.entry = entry;
@@ -82,6 +100,7 @@ final class MemoryQueueStore implements OfferPlanner.Store {
   private final Map<XtId, Row> xts = new LinkedHashMap<>();
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();
   private final List<Inclusion> inclusions = new ArrayList<>();
+  private final ReputationBook reputations = new ReputationBook(Map.of(), List.of());
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
 
   OpenSlot openSlot() {
@@ -94,12 +113,30 @@ final class MemoryQueueStore implements OfferPlanner.Store {
     return statuses;
   }
 
-  /** Queues an xT, unless it is known. */
-  void admit(XtRequest xt, long rank, Instant now, Instant expiresAt) {
+  /** Queues an xT, unless it is known or a signer is banned. No xT waits for a nonce here. */
+  void admit(XtRequest xt, List<Address> signers, BigInteger tip, Instant now, Instant expiresAt) {
+    var signed = new ReputationBook.SignedXt(xt.id().hash(), signers, xt.chains());
+    if (reputations.standingOf(signed, now) == Standing.BANNED) {
+      return;
+    }
+    var lane = reputations.laneOf(signed, now);
+    var rank = QueueOrder.rank(now, tip, lane, QueueRules.DEFAULT);
     var constraints = new XtLifecycle.XtConstraints(xt.chains(), expiresAt);
     var entry =
-        new XtEntry(xts.size(), xt.id(), constraints, new XtStatus.Queued(0), Optional.empty());
-    xts.putIfAbsent(entry.id(), new Row(xt, rank, now, entry));
+        new XtEntry(
+            xts.size(), xt.id(), constraints, new XtStatus.Queued(0), Optional.empty(), false);
+    xts.putIfAbsent(entry.id(), new Row(xt, signed, lane, rank, now, entry));
+  }
+
+  XtRequest request(XtId id) {
+    return row(id).request;
+  }
+
+  @Override
+  public void abort(XtId xt, Decision.AbortReason reason, Instant now) {
+    if (row(xt).isCandidate()) {
+      apply(List.of(row(xt).entry), new XtEvent.FailedSimulation(reason), now);
+    }
   }
 
   void withdraw(XtId id, Instant now) {
@@ -116,7 +153,7 @@ final class MemoryQueueStore implements OfferPlanner.Store {
   }
 
   /** Stores the effects of a batch, and returns the xTs that have changed. */
-  List<XtEventApplier.XtChange> fold(RecordBatch batch) {
+  List<XtEventApplier.XtChange> fold(RecordBatch batch, Instant now) {
     var affectedSuperblocks =
         superblocks.values().stream()
             .filter(each ->
@@ -130,7 +167,7 @@ final class MemoryQueueStore implements OfferPlanner.Store {
             affectedSuperblocks,
             inclusions.stream().filter(each -> batch.instances.contains(each.instance())).toList());
     openSlot = batch.openedSlot().orElse(openSlot);
-    return save(fold.on(batch));
+    return save(fold.on(batch), now);
   }
 
   @Override
@@ -146,9 +183,9 @@ final class MemoryQueueStore implements OfferPlanner.Store {
         .toList();
   }
 
-  /** Answers as {@code OfferRepository.candidates} does, but lets no xT wait for a nonce. */
+  /** Answers as {@code OfferRepository.candidates} does. */
   @Override
-  public List<WaitingXt> candidates(SortedSet<ChainId> chains, Instant now, int perChain) {
+  public List<WaitingXt> candidates(List<OfferPlanner.Room> rooms, Instant now) {
     var ready =
         xts.values().stream()
             .filter(row -> row.isCandidate() && !row.isExpiredAt(now))
@@ -156,20 +193,26 @@ final class MemoryQueueStore implements OfferPlanner.Store {
             .filter(row -> row.hasWaitedIn(openSlot.slot()))
             .sorted(BY_RANK)
             .toList();
-    return chains.stream()
-        .flatMap(
-            chain -> ready.stream().filter(row -> row.chains().contains(chain)).limit(perChain))
+    return rooms.stream()
+        .flatMap(room ->
+            ready.stream()
+                .filter(row -> row.lane == room.lane() && row.chains().contains(room.chain()))
+                .limit(room.places()))
         .distinct()
-        .map(row -> new WaitingXt(row.entry.id(), row.rank, row.chains(), row.queuedAt))
+        .map(row ->
+            new WaitingXt(
+                row.entry.id(), row.rank, row.chains(), row.queuedAt, row.lane, row.wasOffered))
         .toList();
   }
 
   @Override
-  public List<MarkedOffer> mark(List<XtId> ids, Slot slot, Instant now) {
+  public List<MarkedOffer> mark(List<XtId> ids, Slot slot) {
     var rows = ids.stream().map(this::row).filter(Row::isCandidate).sorted(BY_RANK).toList();
     for (var row : rows) {
       var xt = row.entry;
-      row.entry = new XtEntry(xt.seq(), xt.id(), xt.constraints(), xt.status(), Optional.of(slot));
+      row.entry =
+          new XtEntry(xt.seq(), xt.id(), xt.constraints(), xt.status(), Optional.of(slot), false);
+      row.wasOffered = true;
     }
     return rows.stream().map(MemoryQueueStore::offerOf).toList();
   }
@@ -193,14 +236,19 @@ final class MemoryQueueStore implements OfferPlanner.Store {
   }
 
   private void apply(Collection<XtEntry> entries, XtEvent event, Instant now) {
-    save(new XtEventApplier(lifecycle, entries, List.of(), List.of()).applyToAll(event, now));
+    save(new XtEventApplier(lifecycle, entries, List.of(), List.of()).applyToAll(event, now), now);
   }
 
-  private List<XtEventApplier.XtChange> save(XtEventApplier fold) {
+  private List<XtEventApplier.XtChange> save(XtEventApplier fold, Instant now) {
     var changes = fold.changes();
     for (var change : changes) {
       var row = row(change.after().id());
       row.entry = change.after();
+      reputations.apply(change, row.signed, now);
+      if (ReputationBook.losesLane(change)) {
+        row.lane = reputations.laneOf(row.signed, now);
+        row.wasOffered = false;
+      }
       for (var transition : change.transitions()) {
         if (transition.xt().status() instanceof XtStatus.Started(var attempts, var instance)) {
           row.attempts = attempts;
@@ -226,8 +274,8 @@ final class MemoryQueueStore implements OfferPlanner.Store {
             row.rank,
             row.queuedAt,
             xt.constraints().expiresAt(),
-            List.of(),
-            Lane.ESTABLISHED);
+            row.signed.signers(),
+            row.lane);
     return new MarkedOffer(offer, xt.status() instanceof XtStatus.Queued);
   }
 

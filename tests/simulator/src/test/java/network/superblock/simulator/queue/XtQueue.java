@@ -4,18 +4,20 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import network.superblock.ethereum.Address;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
+import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.OfferPlanner;
 import network.superblock.protocol.queue.OfferRules;
-import network.superblock.protocol.queue.QueueOrder;
-import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.XtStatus;
 import network.superblock.protocol.queue.XtTraffic;
@@ -30,14 +32,16 @@ import network.superblock.simulator.kafka.Topics;
  */
 public final class XtQueue {
 
-  private static final QueueRules RULES = QueueRules.DEFAULT;
   private static final int TICK_MILLIS = 1_000;
+  private static final int SIMULATION_MILLIS = 20;
 
   private final Topics topics;
   private final OfferRules offerRules;
   private final MemoryQueueStore store = new MemoryQueueStore();
   private final Map<Partition<?>, Long> positions = new HashMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
+  // By default every xT passes, so that bad xTs of all kinds reach the publisher.
+  private Function<XtRequest, Optional<Decision.AbortReason>> simulation = _ -> Optional.empty();
   private Optional<Leader> leader = Optional.empty();
 
   public XtQueue(Topics topics, OfferRules offerRules) {
@@ -52,11 +56,15 @@ public final class XtQueue {
     next.start();
   }
 
+  /** Sets what the simulation before an offer finds wrong with an xT. */
+  public void simulateWith(Function<XtRequest, Optional<Decision.AbortReason>> next) {
+    simulation = next;
+  }
+
   /** Takes a user's request; a known one changes nothing. */
-  public void submit(XtRequest xt, int tip, Duration expiresIn) {
+  public void submit(XtRequest xt, List<Address> signers, int tip, Duration expiresIn) {
     var now = leader().process.now();
-    var rank = QueueOrder.rank(now, BigInteger.valueOf(tip), 0, RULES);
-    store.admit(xt, rank, now, now.plus(expiresIn));
+    store.admit(xt, signers, BigInteger.valueOf(tip), now, now.plus(expiresIn));
     leader().storeChanged();
   }
 
@@ -125,6 +133,11 @@ public final class XtQueue {
       for (var message : offers.due(store.openSlot(), XtTraffic.OPEN, process.now())) {
         topics.xts().send(process, message);
       }
+      for (var xt : offers.takeSimulations()) {
+        var failure = simulation.apply(store.request(xt));
+        process.after(
+            SIMULATION_MILLIS, () -> step(() -> offers.simulated(xt, failure, process.now())));
+      }
     }
 
     private void foldIfAccepted(Published entry, Instant at) {
@@ -139,7 +152,7 @@ public final class XtQueue {
       var batch = new RecordBatch();
       batch.add(message, at);
       if (!batch.isEmpty()) {
-        offers.folded(store.fold(batch));
+        offers.folded(store.fold(batch, process.now()));
       }
     }
   }

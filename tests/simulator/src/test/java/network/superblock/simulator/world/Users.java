@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
@@ -76,6 +77,13 @@ final class Users {
     return xt;
   }
 
+  /** Signs an xT of a wallet that may have sent others. */
+  XtRequest request(XtKind kind, List<ChainId> chains, Address wallet, long nonce) {
+    var xt = kind.request(number++, wallet, nonce, chains, dice, world.stage().transactions());
+    kinds.put(xt.id(), kind);
+    return xt;
+  }
+
   /** Returns the kind of each xT, except those whose legs were also sent alone. */
   Map<XtId, XtKind> kinds() {
     return kinds;
@@ -109,7 +117,13 @@ final class Users {
     if (kind != XtKind.UNBOUND) {
       world.stage().transactions().bind(xt, kind == XtKind.LATE ? Instant.EPOCH : deadline);
     }
-    world.xts().submit(xt, tip, Duration.between(now, deadline));
+    var signers =
+        xt.transactions().stream()
+            .flatMap(leg -> leg.transactions().stream())
+            .map(raw -> world.stage().transactions().read(raw).sender())
+            .distinct()
+            .toList();
+    world.xts().submit(xt, signers, tip, Duration.between(now, deadline));
   }
 
   private void submit() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
@@ -109,6 +110,18 @@ public enum XtKind {
    * @param number unlike every other's
    */
   public XtRequest request(int number, List<ChainId> chains, Dice dice, Transactions transactions) {
+    return request(
+        number, Transaction.account(FIRST_ACCOUNT + number), 0, chains, dice, transactions);
+  }
+
+  /** A request of this kind from a wallet that has this next nonce on all the chains. */
+  XtRequest request(
+      int number,
+      Address sender,
+      long nonce,
+      List<ChainId> chains,
+      Dice dice,
+      Transactions transactions) {
     var members = new ArrayList<>(chains);
     while (members.size() > (this == RING ? 3 : 2)) {
       members.remove(dice.between(0, members.size() - 1));
@@ -118,17 +131,24 @@ public enum XtKind {
     }
     var legs = new ArrayList<TransactionRequest>();
     for (var i = 0; i < members.size(); i++) {
-      legs.add(new TransactionRequest(members.get(i), leg(number, members, i, transactions)));
+      legs.add(
+          new TransactionRequest(
+              members.get(i), leg(number, sender, nonce, members, i, transactions)));
     }
     return new XtRequest(legs);
   }
 
-  private List<Bytes> leg(int number, List<ChainId> members, int place, Transactions transactions) {
+  private List<Bytes> leg(
+      int number,
+      Address sender,
+      long first,
+      List<ChainId> members,
+      int place,
+      Transactions transactions) {
     var signed = new ArrayList<Bytes>();
-    var sender = Transaction.account(FIRST_ACCOUNT + number);
     for (var part = 0; part < (this == LONG ? 2 : 1); part++) {
       var call = new Call.Script(number, ops(members, place, part));
-      var nonce = this == WRONG_NONCE && place == 1 ? 7 : part;
+      var nonce = first + (this == WRONG_NONCE && place == 1 ? 7 : part);
       var transaction =
           this == WITHOUT_TIP && place == 1
               ? new Transaction(sender, nonce, GAS, call, Wei.ZERO)

@@ -2,6 +2,7 @@ package network.superblock.bench.admission;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -46,6 +47,8 @@ class BenchedQueueService {
     settings.put("server.port", 0);
     settings.put("superblock.security.profile", "devnet");
     settings.put("superblock.security.limit.per-address", 1_000_000);
+    // No xT ever leaves this queue, and a crowded one would limit its new signers.
+    settings.put("superblock.queue.max-waiting", 1_000_000);
     settings.put("server.address", "127.0.0.1");
     settings.put("spring.kafka.bootstrap-servers", kafka);
     settings.put("superblock.postgres.url", postgres(database));
@@ -93,9 +96,13 @@ class BenchedQueueService {
     return () -> XtTraffic.OPEN;
   }
 
-  /** Names no sequencer: only simulations need one, and the benchmark runs none. */
   @Bean
-  SequencerEndpoints sequencerEndpoints() {
-    return _ -> Optional.empty();
+  FundedAccounts sequencer() throws IOException {
+    return new FundedAccounts();
+  }
+
+  @Bean
+  SequencerEndpoints sequencerEndpoints(FundedAccounts sequencer) {
+    return _ -> Optional.of(sequencer.endpoint());
   }
 }

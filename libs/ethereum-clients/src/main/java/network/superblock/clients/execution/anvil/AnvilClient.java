@@ -41,6 +41,7 @@ import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -135,6 +136,12 @@ public final class AnvilClient implements ExecutionClient {
     endTrial();
     ArrayNode given = JsonMapper.shared().valueToTree(parameters);
     return filters.answer(method, given).orElseGet(() -> reads.answer(method, given));
+  }
+
+  @Override
+  public synchronized AccountStates accounts(List<Address> accounts) {
+    endTrial();
+    return rpc.accounts(accounts);
   }
 
   @Override

@@ -41,6 +41,7 @@ import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
@@ -372,6 +373,11 @@ public final class GethClient implements ExecutionClient {
   @Override
   public JsonNode read(String method, Object... parameters) {
     return rpc.forward(method, parameters);
+  }
+
+  @Override
+  public AccountStates accounts(List<Address> accounts) {
+    return rpc.accounts(accounts);
   }
 
   @Override

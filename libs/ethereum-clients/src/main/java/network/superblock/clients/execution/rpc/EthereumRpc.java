@@ -20,10 +20,13 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.jsonrpc.UnauthorizedException;
 import network.superblock.protocol.message.BlockEvidence.StorageProof;
+import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.AccountStates;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
@@ -75,6 +78,25 @@ public final class EthereumRpc {
     var answers = callAll(calls);
     requireChain(answers.get(0));
     return BlockReader.header(answers.get(1));
+  }
+
+  /** Reads the nonces and balances of accounts at the head, and its base fee. */
+  public AccountStates accounts(List<Address> accounts) {
+    var calls = new ArrayList<Call>();
+    for (var account : accounts) {
+      calls.add(Call.of("eth_getTransactionCount", account.toString(), LATEST));
+      calls.add(Call.of("eth_getBalance", account.toString(), LATEST));
+    }
+    calls.add(Call.of("eth_getBlockByNumber", LATEST, false));
+    var answers = callAll(calls);
+    var states = new HashMap<Account, AccountStates.State>();
+    for (var i = 0; i < accounts.size(); i++) {
+      var nonce = Hex.quantity(answers.get(2 * i));
+      var balance = new Wei(Hex.integer(answers.get(2 * i + 1)));
+      states.put(new Account(chain, accounts.get(i)), new AccountStates.State(nonce, balance));
+    }
+    var baseFee = new Wei(Hex.integer(Hex.required(answers.getLast(), "baseFeePerGas")));
+    return new AccountStates(Map.of(chain, baseFee), states);
   }
 
   public void requireChain() {

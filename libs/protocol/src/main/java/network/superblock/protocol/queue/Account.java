@@ -1,0 +1,13 @@
+package network.superblock.protocol.queue;
+
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+
+/** A signer on one rollup, where it has a nonce and a balance. */
+public record Account(ChainId chain, Address signer) {
+
+  /** Names the account for people. */
+  public String text() {
+    return signer + " on chain " + chain;
+  }
+}

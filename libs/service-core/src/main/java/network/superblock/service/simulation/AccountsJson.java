@@ -1,0 +1,101 @@
+package network.superblock.service.simulation;
+
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.AccountStates;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * The JSON of {@code superblock_getAccounts}, with which the queue reads many nonces and balances
+ * in one call. Its parameter is a list of addresses. Its result is {@code {"baseFee": "0x7",
+ * "accounts": [{"nonce": "0x0", "balance": "0x0"}]}}, in the same order.
+ */
+public final class AccountsJson {
+
+  public static final String METHOD = "superblock_getAccounts";
+
+  /** One call names at most this many addresses. */
+  public static final int MAX_ACCOUNTS = 128;
+
+  private static final Pattern QUANTITY = Pattern.compile("0x\\p{XDigit}{1,64}");
+
+  private AccountsJson() {}
+
+  public static JsonNode question(List<Address> accounts) {
+    var list = JsonNodeFactory.instance.arrayNode();
+    accounts.forEach(account -> list.add(account.toString()));
+    return list;
+  }
+
+  /**
+   * Reads the parameter.
+   *
+   * @throws IllegalArgumentException if it is no list of addresses, or too long
+   */
+  public static List<Address> addresses(JsonNode question) {
+    if (!question.isArray() || question.size() > MAX_ACCOUNTS) {
+      throw new IllegalArgumentException("expected at most " + MAX_ACCOUNTS + " addresses");
+    }
+    return question.valueStream().map(each -> Address.fromHex(text(each))).toList();
+  }
+
+  /** Writes the result. {@code states} holds one chain, and all the accounts. */
+  public static JsonNode answer(List<Address> accounts, AccountStates states) {
+    var chain = states.baseFees().entrySet().iterator().next();
+    var answer = JsonNodeFactory.instance.objectNode().put("baseFee", hex(chain.getValue()));
+    var list = answer.putArray("accounts");
+    for (var account : accounts) {
+      var state = states.stateOf(new Account(chain.getKey(), account)).orElseThrow();
+      list.addObject()
+          .put("nonce", "0x" + Long.toHexString(state.nonce()))
+          .put("balance", hex(state.balance()));
+    }
+    return answer;
+  }
+
+  /**
+   * Reads the result, which a hostile rollup may have written.
+   *
+   * @throws IllegalArgumentException if it is not an answer for these accounts
+   */
+  public static AccountStates states(ChainId chain, List<Address> accounts, JsonNode answer) {
+    var list = answer.path("accounts");
+    if (!list.isArray() || list.size() != accounts.size()) {
+      throw new IllegalArgumentException("the answer is about other accounts");
+    }
+    var states = new HashMap<Account, AccountStates.State>();
+    for (var i = 0; i < accounts.size(); i++) {
+      var nonce = quantity(list.get(i).path("nonce"));
+      if (nonce.bitLength() >= Long.SIZE) {
+        throw new IllegalArgumentException("a nonce is too large");
+      }
+      var balance = new Wei(quantity(list.get(i).path("balance")));
+      states.put(
+          new Account(chain, accounts.get(i)), new AccountStates.State(nonce.longValue(), balance));
+    }
+    return new AccountStates(Map.of(chain, new Wei(quantity(answer.path("baseFee")))), states);
+  }
+
+  private static String hex(Wei amount) {
+    return "0x" + amount.amount().toString(16);
+  }
+
+  private static BigInteger quantity(JsonNode node) {
+    if (!QUANTITY.matcher(text(node)).matches()) {
+      throw new IllegalArgumentException("expected a quantity of at most 256 bits");
+    }
+    return new BigInteger(text(node).substring(2), 16);
+  }
+
+  private static String text(JsonNode node) {
+    return node.isString() ? node.stringValue() : "";
+  }
+}

@@ -1,0 +1,63 @@
+package network.superblock.xtqueue.postgres;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedSet;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.messages.MessageCodec;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.queue.NonceUse;
+import network.superblock.xtqueue.admission.BatchAdmission;
+
+/** The columns of an xT that enters the queue, with its rows of {@code xt_nonce}. */
+record NewXtRow(
+    XtId id,
+    Hash32 binding,
+    Bytes request,
+    SortedSet<ChainId> chains,
+    List<Address> signers,
+    List<NonceRow> nonces,
+    long rank,
+    Instant queuedAt,
+    Instant expiresAt,
+    @JsonUnwrapped ClearanceColumns clearance) {
+
+  record NonceRow(
+      ChainId chain,
+      Address signer,
+      long nonce,
+      BigInteger tip,
+      BigInteger feeCap,
+      BigInteger gasCost) {
+
+    static NonceRow of(NonceUse use) {
+      return new NonceRow(
+          use.account().chain(),
+          use.account().signer(),
+          use.nonce(),
+          use.tip().amount(),
+          use.feeCap().amount(),
+          use.gasCost().amount());
+    }
+  }
+
+  static NewXtRow of(BatchAdmission.NewXt entering) {
+    var request = entering.request();
+    return new NewXtRow(
+        entering.id(),
+        request.binding().hash(),
+        MessageCodec.encodeXtRequest(request.xt()),
+        request.xt().chains(),
+        request.signers(),
+        request.nonces().stream().map(NonceRow::of).toList(),
+        entering.rank(),
+        request.receivedAt(),
+        request.binding().deadline(),
+        ClearanceColumns.of(entering.clearance()));
+  }
+}

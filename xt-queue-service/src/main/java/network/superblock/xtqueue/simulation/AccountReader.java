@@ -1,0 +1,170 @@
+package network.superblock.xtqueue.simulation;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.NonceUse;
+import network.superblock.service.lifecycle.UnavailableException;
+import network.superblock.service.simulation.AccountsJson;
+import network.superblock.service.simulation.SimulationPurpose;
+import network.superblock.xtqueue.QueueMeters;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Reads nonces and balances from the rollups' sequencers. Each rollup has one call at a time, and
+ * the accounts that gather meanwhile share the next one. Nothing is cached, so a user who has just
+ * sent a transaction or got funds gets a true answer. Safe for many threads.
+ */
+@Component
+public final class AccountReader {
+
+  /** A call costs far more than an account in it, so a busy queue lets accounts gather. */
+  private static final Duration BETWEEN_CALLS = Duration.ofMillis(20);
+
+  private static final int ENOUGH_FOR_A_CALL = 32;
+  private static final int MAX_WAITING = 8192;
+
+  private record Question(List<Address> accounts, CompletableFuture<AccountStates> answer) {}
+
+  private final XtSimulator sequencers;
+  private final QueueMeters meters;
+  private final Duration patience;
+  private final Map<ChainId, Line> lines = new ConcurrentHashMap<>();
+
+  AccountReader(
+      XtSimulator sequencers, QueueMeters meters, Optional<XtSimulator.Timeouts> timeouts) {
+    this.sequencers = sequencers;
+    this.meters = meters;
+    this.patience = timeouts.map(XtSimulator.Timeouts::call).orElse(Duration.ofSeconds(1));
+  }
+
+  /**
+   * Reads the accounts of one xT within a second. The result lacks the rollups that are away, slow,
+   * or give no proper answer. It fails as unavailable if too many accounts wait for one of them.
+   *
+   * @param uses names only registered chains
+   */
+  public Mono<AccountStates> read(List<NonceUse> uses) {
+    var byChain =
+        uses.stream().map(NonceUse::account).distinct().collect(groupingBy(Account::chain));
+    return Flux.fromIterable(byChain.entrySet())
+        .flatMap(leg -> read(leg.getKey(), leg.getValue()))
+        .collectList()
+        .map(AccountStates::of);
+  }
+
+  private Mono<AccountStates> read(ChainId chain, List<Account> accounts) {
+    var question =
+        new Question(accounts.stream().map(Account::signer).toList(), new CompletableFuture<>());
+    lines.computeIfAbsent(chain, Line::new).add(question);
+    // The timeout cancels the future, and so takes the question out of its line.
+    return Mono.fromFuture(question.answer())
+        .timeout(patience, Mono.just(AccountStates.UNKNOWN))
+        .doOnNext(states -> meters.accountsRead(chain, !states.states().isEmpty()));
+  }
+
+  /** The questions that wait for one rollup. */
+  private final class Line {
+
+    private final ChainId chain;
+    private final Queue<Question> questions = new ArrayDeque<>();
+    private int waiting;
+    private boolean isCalling;
+    private boolean isResting;
+
+    Line(ChainId chain) {
+      this.chain = chain;
+    }
+
+    synchronized void add(Question question) {
+      if (waiting + question.accounts().size() > MAX_WAITING) {
+        throw new UnavailableException("too many xTs wait for the sequencer of chain " + chain);
+      }
+      questions.add(question);
+      waiting += question.accounts().size();
+      callIfDue();
+    }
+
+    private synchronized void callIfDue() {
+      if (isCalling || (isResting && waiting < ENOUGH_FOR_A_CALL)) {
+        return;
+      }
+      var batch = takeBatch();
+      if (batch.isEmpty()) {
+        return;
+      }
+      isCalling = true;
+      if (!isResting) {
+        isResting = true;
+        Mono.delay(BETWEEN_CALLS).subscribe(_ -> rested());
+      }
+      call(batch.stream().flatMap(each -> each.accounts().stream()).distinct().toList())
+          // The answers go on without this lock.
+          .publishOn(Schedulers.parallel())
+          .subscribe(states -> {
+            called();
+            batch.forEach(each -> each.answer().complete(only(each.accounts(), states)));
+          });
+    }
+
+    private List<Question> takeBatch() {
+      var batch = new ArrayList<Question>();
+      var room = AccountsJson.MAX_ACCOUNTS;
+      while (!questions.isEmpty() && questions.element().accounts().size() <= room) {
+        var question = questions.remove();
+        waiting -= question.accounts().size();
+        if (!question.answer().isDone()) {
+          batch.add(question);
+          room -= question.accounts().size();
+        }
+      }
+      return batch;
+    }
+
+    private Mono<AccountStates> call(List<Address> accounts) {
+      var question = AccountsJson.question(accounts);
+      return sequencers
+          .ask(
+              chain,
+              SimulationPurpose.OFFER,
+              rpc ->
+                  AccountsJson.states(chain, accounts, rpc.forward(AccountsJson.METHOD, question)))
+          .onErrorReturn(AccountStates.UNKNOWN);
+    }
+
+    private AccountStates only(List<Address> accounts, AccountStates all) {
+      var states = new HashMap<Account, AccountStates.State>();
+      for (var signer : accounts) {
+        var account = new Account(chain, signer);
+        all.stateOf(account).ifPresent(state -> states.put(account, state));
+      }
+      return new AccountStates(all.baseFees(), states);
+    }
+
+    private synchronized void called() {
+      isCalling = false;
+      callIfDue();
+    }
+
+    private synchronized void rested() {
+      isResting = false;
+      callIfDue();
+    }
+  }
+}

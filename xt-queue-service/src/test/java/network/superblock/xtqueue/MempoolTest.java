@@ -1,0 +1,331 @@
+package network.superblock.xtqueue;
+
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.xtqueue.Wallet.A;
+import static network.superblock.xtqueue.Wallet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.Account;
+import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.queue.NonceBook;
+import network.superblock.protocol.scp.SimulationResult;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The queue admits as a mempool does, and simulates the xTs of signers without credit. */
+@Timeout(240)
+class MempoolTest {
+
+  private static final long GWEI = 1_000_000_000;
+  private static final long GAS = 100_000;
+  private static final long FEE_CAP = 10 * GWEI;
+  private static final AccountStates.State RICH =
+      new AccountStates.State(0, Wei.of(GWEI).times(GWEI));
+  private static final SimulationResult PASSES = new SimulationResult.Succeeded(List.of());
+  private static final AtomicInteger WALLETS = new AtomicInteger(9_000);
+
+  private final QueueScene scene = QueueScene.shared();
+  private final QueueClient client = scene.client;
+  private final TestPublisher publisher = scene.publisher;
+  @AutoClose private final ScriptedSequencer a = new ScriptedSequencer();
+  @AutoClose private final ScriptedSequencer b = new ScriptedSequencer();
+  private final Map<Account, AccountStates.State> accounts = new ConcurrentHashMap<>();
+  private final AtomicInteger simulations = new AtomicInteger();
+  private final Wallet wallet = new Wallet(WALLETS.incrementAndGet());
+  private volatile SimulationResult onB = PASSES;
+  private int signed;
+
+  @BeforeEach
+  void connect() {
+    Map.of(A, a, B, b)
+        .forEach((chain, sequencer) -> {
+          sequencer.reports(
+              chain, Wei.of(GWEI), each -> accounts.getOrDefault(new Account(chain, each), RICH));
+          scene.registry.sequencers.put(chain, sequencer.endpoint());
+        });
+    scene.nextSlot();
+    a.simulates(_ -> PASSES);
+    b.simulates(_ -> {
+      simulations.incrementAndGet();
+      return onB;
+    });
+  }
+
+  @AfterEach
+  void clear() {
+    scene.registry.sequencers.clear();
+    scene.clear();
+  }
+
+  @Test
+  void refusesAKeyWithoutFundsWhateverItsTip() {
+    has(B, 0, 0);
+
+    assertRefused(xt(wallet, 0, 1L << 50, 1L << 50, GAS), 422, "insufficient-funds");
+  }
+
+  @Test
+  void theBalanceMustCoverTheGasOfAllWaitingXts() {
+    has(B, 0, 2 * GAS * FEE_CAP);
+    submit(xt(1));
+    submit(xt(2));
+
+    assertRefused(xt(3), 422, "insufficient-funds");
+    // A replacement needs only the funds that it frees.
+    submit(xt(2, 2 * GWEI));
+  }
+
+  @Test
+  void refusesWhatNoBlockWouldTake() {
+    has(A, 5, GWEI * GWEI);
+    has(B, 5, GWEI * GWEI);
+
+    assertRefused(xt(4), 422, "nonce-too-low");
+    assertRefused(xt(5 + NonceBook.MAX_GAP + 1), 422, "nonce-too-high");
+    assertRefused(xt(wallet, 5, 0, GWEI - 1, GAS), 422, "fee-too-low");
+    assertRefused(xt(wallet, 5, FEE_CAP + 1, FEE_CAP, GAS), 422, "fee-too-low");
+    var twice = Wallet.builder(Wallet.LIFETIME);
+    List.of(A, A, B).forEach(chain -> twice.add(chain, wallet.key(), call(5, GWEI, FEE_CAP, GAS)));
+    assertRefused(twice.sign(), 422, "nonce-too-low");
+    assertRefused(xt(wallet, 5, GWEI, FEE_CAP, 20_000), 422, "gas-too-low");
+    submit(xt(5 + NonceBook.MAX_GAP));
+  }
+
+  @Test
+  void aTipThatIsTenPercentHigherReplacesAWaitingXtForGood() throws SQLException {
+    var first = xt(1);
+    submit(first);
+
+    assertRefused(xt(1, GWEI * 11 / 10 - 1), 409, "replacement-underpriced");
+    var second = submit(xt(1, GWEI * 11 / 10));
+
+    assertThat(client.timeline(first.id())).isEqualTo("QUEUED REPLACED");
+    assertThat(client.xt(first.id()).get("replacedBy").asString()).isEqualTo(second.toString());
+    assertThat(client.submit(first).type()).isEqualTo("withdrawn");
+    assertThat(scene.penaltiesOf(wallet)).isZero();
+  }
+
+  @Test
+  void anOfferedXtIsReplacedAtOnceButAStartedOneIsNot() {
+    var busy = submit(xt(new Wallet(WALLETS.incrementAndGet()), 0, GWEI, FEE_CAP, GAS));
+    publisher.awaitStart(busy);
+    var first = submit(xt(0));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> {
+          publisher.takeOffers();
+          return publisher.offered().contains(first);
+        });
+
+    var second = submit(xt(0, 2 * GWEI));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> {
+          publisher.takeOffers();
+          return publisher.offered().contains(second);
+        });
+    publisher.votesFor(busy);
+    scene.awaitStatus(second, "STARTED");
+
+    assertRefused(xt(0, 4 * GWEI), 409, "nonce-taken");
+    scene.settle(second);
+    assertRefused(xt(0, 4 * GWEI), 422, "nonce-too-low");
+    assertThat(client.timeline(first)).isEqualTo("QUEUED WITHDRAWING REPLACED");
+  }
+
+  @Test
+  void aStrangerWhoResendsAFailedXtNeitherReplacesNorBlocksItsSigner() {
+    onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
+    var failed = xt(0, 5 * GWEI);
+    scene.awaitStatus(submit(failed), "ABORTED");
+    onB = PASSES;
+    submit(failed);
+
+    var own = submit(xt(0));
+
+    assertThat(client.xt(failed.id()).get("replacedBy").asString()).isEqualTo(own.toString());
+
+    var other = new Wallet(WALLETS.incrementAndGet());
+    onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
+    var generous = xt(other, 0, 5 * GWEI, FEE_CAP, GAS);
+    scene.awaitStatus(submit(generous), "ABORTED");
+    onB = PASSES;
+    submit(xt(other, 0, GWEI, FEE_CAP, GAS));
+    assertRefused(generous, 409, "nonce-taken");
+  }
+
+  @Test
+  void anXtThatFailsItsSimulationNeverReachesThePublisher() {
+    onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
+
+    var xt = submit(xt(0));
+
+    scene.awaitStatus(xt, "ABORTED");
+    assertThat(client.timeline(xt)).isEqualTo("QUEUED ABORTED");
+    assertThat(client.xt(xt).at("/reason/cause").asString()).isEqualTo("EXECUTION_FAILED");
+    publisher.poll();
+    assertThat(publisher.offered()).doesNotContain(xt);
+  }
+
+  @Test
+  void aKeyWhoseXtsWaitForNobodysMessageIsThrottledAndThenBanned() {
+    onB = failure(VoteRefusal.Cause.MESSAGE_MISSING);
+    for (var i = 0; i < 11; i++) {
+      awaitAbort(submit(xt(0)));
+    }
+    LongStream.rangeClosed(2, 5).forEach(nonce -> submit(xt(nonce)));
+    assertRefused(xt(6), 429, "signer-limit");
+    scene.withdraw(submit(xt(5, 2 * GWEI)));
+
+    for (var i = 11; i < 51; i++) {
+      awaitAbort(submit(xt(0)));
+    }
+
+    assertRefused(xt(0), 429, "signer-banned");
+  }
+
+  @Test
+  void aSimulationWithoutAnAnswerIsNotTheXtsFault() throws SQLException {
+    onB = failure(VoteRefusal.Cause.NODE_UNAVAILABLE);
+
+    scene.settle(submit(xt(0)));
+
+    assertThat(scene.penaltiesOf(wallet)).isZero();
+  }
+
+  @Test
+  void aNewWalletsRowOfXtsIsSimulatedOnceAndOneFaultEndsItsStanding() {
+    var xts = LongStream.range(0, 4).mapToObj(nonce -> submit(xt(nonce))).toList();
+    scene.settle(xts.getFirst());
+    publisher.commitAll(xts.subList(1, 4));
+    assertThat(simulations).hasValue(1);
+
+    var bad = submit(xt(4));
+    assertThat(client.xt(bad).get("lane").asString()).isEqualTo("GOOD");
+    publisher.awaitStart(bad);
+    publisher.votesAgainst(bad, B);
+    scene.awaitStatus(bad, "ABORTED");
+
+    has(A, 4, GWEI * GWEI);
+    has(B, 4, GWEI * GWEI);
+    assertThat(client.xt(submit(xt(4))).get("lane").asString()).isEqualTo("NEWCOMER");
+  }
+
+  @Test
+  void anXtBehindANonceGapIsNotOfferedUntilAnOrdinaryTransactionFillsIt() {
+    var xt = submit(xt(1));
+    has(A, 1, GWEI * GWEI);
+    scene.nextSlot();
+    scene.settle(submit(xt(new Wallet(WALLETS.incrementAndGet()), 0, GWEI, FEE_CAP, GAS)));
+    assertThat(client.xt(xt).get("heldBack").asBoolean()).isTrue();
+
+    has(B, 1, GWEI * GWEI);
+
+    await()
+        .atMost(PATIENCE)
+        .until(() -> {
+          scene.nextSlot();
+          return client.xt(xt).has("lane");
+        });
+    scene.settle(xt);
+  }
+
+  @Test
+  void aRollupThatAnswersNonsenseDoesNotHideWhatAnotherOneKnows() {
+    var huge = "0x" + "f".repeat(1_000_000);
+    b.reports(_ ->
+        "\"result\":{\"baseFee\":\"0x0\",\"accounts\":[{\"nonce\":\"%s\",\"balance\":\"0x-1\"}]}"
+            .formatted(huge));
+    has(A, 0, 0);
+    assertRefused(xt(0), 422, "insufficient-funds");
+
+    has(A, 0, GWEI * GWEI);
+    scene.settle(submit(xt(0)));
+  }
+
+  @Test
+  void aRollupThatHangsDelaysOnlyItsOwnXts() {
+    var asked = new CompletableFuture<Boolean>();
+    var released = new CompletableFuture<String>();
+    b.reports(_ -> {
+      asked.complete(true);
+      return released.join();
+    });
+    var own = xt(0);
+    var waiting = CompletableFuture.supplyAsync(() -> client.submit(own));
+    asked.join();
+
+    submit(new Wallet(WALLETS.incrementAndGet()).xt(A, Wallet.C));
+
+    assertThat(waiting).isNotDone();
+    released.complete(ScriptedSequencer.error(-32000, "too late"));
+    assertThat(waiting.join().status()).isEqualTo(202);
+  }
+
+  private void has(ChainId chain, long nonce, long balance) {
+    accounts.put(
+        new Account(chain, wallet.address()), new AccountStates.State(nonce, Wei.of(balance)));
+  }
+
+  private XtRequest xt(long nonce) {
+    return xt(nonce, GWEI);
+  }
+
+  private XtRequest xt(long nonce, long tip) {
+    return xt(wallet, nonce, tip, FEE_CAP, GAS);
+  }
+
+  private XtRequest xt(Wallet signer, long nonce, long tip, long feeCap, long gas) {
+    var xt = Wallet.builder(Wallet.LIFETIME);
+    List.of(A, B).forEach(chain -> xt.add(chain, signer.key(), call(nonce, tip, feeCap, gas)));
+    return xt.sign();
+  }
+
+  /** Each call has other data, so no two xTs are the same. */
+  private Transaction call(long nonce, long tip, long feeCap, long gas) {
+    var data = AbiWord.of(++signed).bytes();
+    return Transaction.call(nonce, gas, Wei.of(feeCap), Wei.of(tip), wallet.address(), data);
+  }
+
+  private XtId submit(XtRequest xt) {
+    var answer = client.submit(xt);
+    assertThat(answer.status()).as(answer.response().body()).isEqualTo(202);
+    return xt.id();
+  }
+
+  private void awaitAbort(XtId xt) {
+    await()
+        .pollInterval(Duration.ofMillis(5))
+        .atMost(PATIENCE)
+        .until(() -> client.status(xt), "ABORTED"::equals);
+  }
+
+  private void assertRefused(XtRequest xt, int status, String type) {
+    var answer = client.submit(xt);
+    assertThat(answer.type()).as(answer.response().body()).isEqualTo(type);
+    assertThat(answer.status()).isEqualTo(status);
+  }
+
+  private static SimulationResult failure(VoteRefusal.Cause cause) {
+    return new SimulationResult.Failed(new VoteRefusal(cause, "as the test says"));
+  }
+}
