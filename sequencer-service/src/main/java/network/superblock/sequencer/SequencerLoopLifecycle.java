@@ -12,7 +12,8 @@ import network.superblock.protocol.sequencer.SequencerAlert;
 import network.superblock.protocol.sequencer.SequencerInput;
 import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.sequencer.building.ClientThread;
+import network.superblock.sequencer.building.ClientThreads;
+import network.superblock.sequencer.building.TrialRunner;
 import network.superblock.sequencer.kafka.SequencerInputReader;
 import network.superblock.sequencer.kafka.SequencerWriter;
 import network.superblock.sequencer.status.SequencerMonitor;
@@ -44,6 +45,7 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
   private final SequencerRules rules;
   private final BlockClock blockClock;
   private final BlockBuilder builder;
+  private final TrialRunner trials;
   private final TopicClients topics;
   private final BlockPreconfirmer preconfirmer;
   private final InstantSource clock;
@@ -56,6 +58,7 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
       SequencerRules rules,
       BlockClock blockClock,
       BlockBuilder builder,
+      TrialRunner trials,
       TopicClients topics,
       BlockPreconfirmer preconfirmer,
       InstantSource clock,
@@ -64,6 +67,7 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
     this.rules = rules;
     this.blockClock = blockClock;
     this.builder = builder;
+    this.trials = trials;
     this.topics = topics;
     this.preconfirmer = preconfirmer;
     this.clock = clock;
@@ -120,8 +124,10 @@ final class SequencerLoopLifecycle implements SmartLifecycle {
                   cause -> serviceStop.because("The sequencer could not go on", cause)));
       var client =
           opened(
-              new ClientThread(
+              new ClientThreads(
                   builder,
+                  trials,
+                  rules.buildsAhead(),
                   (number, answer) ->
                       inbox.at(
                           clock.instant(), new SequencerInput.ClientAnswered(number, answer))));

@@ -44,6 +44,7 @@ import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
+import network.superblock.sequencer.building.TrialRunner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class DeliveryTest {
     var label = inbox.getFirst().header().label();
     var xt = xt(ALICE, inbox, List.of(label, label), GENEROUS);
 
-    var refusal = refusalOf(trial(builder(COORDINATOR, true), xt));
+    var refusal = refusalOf(trial(runner(COORDINATOR, true), xt));
 
     assertThat(refusal.cause()).isEqualTo(Cause.EXECUTION_FAILED);
     assertThat(refusal.detail()).contains("MessageAlreadyRead(key: 0x");
@@ -109,7 +110,7 @@ class DeliveryTest {
   void theCoordinatorLosesNothingOnLegsThatPayTheMissingAmount() {
     for (var size : List.of(16_384, 4_096, 1_024, 0)) {
       var inbox = inbox(size == 0 ? 0 : 1, size);
-      var builder = builder(COORDINATOR, true);
+      var builder = runner(COORDINATOR, true);
       var free = refusalOf(trial(builder, reading(ALICE, inbox, Wei.ZERO)));
       var oneWei = refusalOf(trial(builder, reading(ALICE, inbox, Wei.of(1))));
       assertThat(free.cause()).isEqualTo(Cause.TIPS_TOO_LOW);
@@ -129,7 +130,7 @@ class DeliveryTest {
   @Test
   void aGenerousXtDoesNotPayForItsNeighbourInABundle() {
     var stingy = reading(BOB, inbox(1, 5), Wei.ZERO);
-    var builder = builder(COORDINATOR, true);
+    var builder = runner(COORDINATOR, true);
     var alone = refusalOf(trial(builder, stingy));
 
     var results = trial(builder, reading(ALICE, inbox(1, 5), GENEROUS), stingy).results();
@@ -143,7 +144,7 @@ class DeliveryTest {
 
   @Test
   void anOperatorCanDeliverWithoutTips() {
-    var built = trial(builder(COORDINATOR, false), reading(ALICE, inbox(1, 4_096), Wei.ZERO));
+    var built = trial(runner(COORDINATOR, false), reading(ALICE, inbox(1, 4_096), Wei.ZERO));
 
     assertThat(built.results()).singleElement().isInstanceOf(Succeeded.class);
   }
@@ -152,7 +153,7 @@ class DeliveryTest {
   void aRefusalNamesTheTransactionThatTheClientDoesNotTake() {
     var unaffordable = reading(ALICE, inbox(1, 5), Wei.of(Long.MAX_VALUE).times(1_000_000));
 
-    assertThat(answer(builder(COORDINATOR, true), unaffordable))
+    assertThat(answer(runner(COORDINATOR, true), unaffordable))
         .isInstanceOfSatisfying(
             ClientAnswer.TopRefused.class,
             refused -> assertThat(refused.refusal().transaction()).isPresent());
@@ -160,14 +161,14 @@ class DeliveryTest {
 
   @Test
   void aFailedBeginIsTheRollupsFault() {
-    var refusal = refusalOf(trial(builder(BOB, true), reading(ALICE, inbox(1, 5), GENEROUS)));
+    var refusal = refusalOf(trial(runner(BOB, true), reading(ALICE, inbox(1, 5), GENEROUS)));
 
     assertThat(refusal.cause()).isEqualTo(Cause.MAILBOX_FAILED);
     assertThat(refusal.isForNow()).isTrue();
     assertThat(refusal.detail()).contains("NotCoordinator");
   }
 
-  private BlockBuilder builder(SigningKey coordinator, boolean requireTips) {
+  private TrialRunner runner(SigningKey coordinator, boolean requireTips) {
     var settings =
         Map.of(
             "coordinator-key", coordinator.exportHex(),
@@ -176,26 +177,29 @@ class DeliveryTest {
     var properties =
         new Binder(new MapConfigurationPropertySource(settings))
             .bindOrCreate("", SequencerProperties.class);
-    return new BlockBuilder(rollup.client(), new CoordinatorAccount(properties, rollup.chain()));
+    var account = new CoordinatorAccount(properties, rollup.chain());
+    var builder = new BlockBuilder(rollup.client(), account);
+    return new TrialRunner(builder, rollup.client(), account, InstantSource.fixed(Instant.EPOCH));
   }
 
-  private static ClientAnswer.Built trial(BlockBuilder builder, TopXt... top) {
-    var answer = answer(builder, top);
+  private ClientAnswer.Built trial(TrialRunner runner, TopXt... top) {
+    var answer = answer(runner, top);
     assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
     return (ClientAnswer.Built) answer;
   }
 
-  private static ClientAnswer answer(BlockBuilder builder, TopXt... top) {
-    var head = builder.head();
+  private ClientAnswer answer(TrialRunner runner, TopXt... top) {
+    var head = rollup.client().head();
     var next =
-        BlockAttributes.after(head.head(), head.timestamp().plusSeconds(1), COORDINATOR.address());
-    return builder.carryOut(
-        new ClientOrder.Build(next, List.of(top), new ClientOrder.Pool.Empty()));
+        BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), COORDINATOR.address());
+    return runner
+        .run(new ClientOrder.Build(next, List.of(top), new ClientOrder.Pool.Empty()), () -> true)
+        .orElseThrow();
   }
 
   private void commit(TopXt xt) {
-    var builder = builder(COORDINATOR, true);
-    var built = trial(builder, xt);
+    var builder = new BlockBuilder(rollup.client(), rollup.coordinator());
+    var built = trial(runner(COORDINATOR, true), xt);
     assertThat(built.results()).singleElement().isInstanceOf(Succeeded.class);
     var block = built.block();
     builder.carryOut(

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.anvil.AnvilClient;
@@ -34,7 +35,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
@@ -156,15 +156,23 @@ public final class TestRollup implements AutoCloseable {
     return anchor;
   }
 
-  /** Returns a builder whose calls to the client pass through {@code calls}. */
-  public BlockBuilder builder(InvocationHandler calls) {
+  /** Returns the client behind a proxy, so that its calls pass through {@code calls}. */
+  public ExecutionClient client(InvocationHandler calls) {
     var types = new Class<?>[] {ExecutionClient.class};
-    var proxy = (ExecutionClient) Proxy.newProxyInstance(getClass().getClassLoader(), types, calls);
+    return (ExecutionClient) Proxy.newProxyInstance(getClass().getClassLoader(), types, calls);
+  }
+
+  public CoordinatorAccount coordinator() {
     var settings = Map.of("coordinator-key", COORDINATOR.exportHex(), "mailbox", mailbox());
     var sequencer =
         new Binder(new MapConfigurationPropertySource(settings))
             .bindOrCreate("", SequencerProperties.class);
-    return new BlockBuilder(proxy, new CoordinatorAccount(sequencer, chain));
+    return new CoordinatorAccount(sequencer, chain);
+  }
+
+  /** Returns a builder whose calls to the client pass through {@code calls}. */
+  public BlockBuilder builder(InvocationHandler calls) {
+    return new BlockBuilder(client(calls), coordinator());
   }
 
   long height() {
@@ -227,7 +235,7 @@ public final class TestRollup implements AutoCloseable {
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), DEPLOYER.address());
     if (!(client.build(attributes, creations) instanceof BuildResult.Built(var payload))
         || !(client.adopt(payload) instanceof PayloadStatus.Valid)
-        || client.trace(payload).stream().anyMatch(CallFrame::failed)) {
+        || client.trace(payload).stream().anyMatch(CallSummary::failed)) {
       throw new AssertionError("the contracts could not be deployed");
     }
     return payload.header();

@@ -10,7 +10,6 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiReader;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.abi.MalformedAbiException;
-import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxEvent;
@@ -18,10 +17,16 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * Reads a transaction's use of a mailbox from its call trace and logs. See docs/protocol.md, "The
+ * Reads a transaction's use of a mailbox from its logs and revert data. See docs/protocol.md, "The
  * mailbox".
  */
 public record MailboxView(ChainId chain, Address mailbox) {
+
+  /** The selector of {@code read}. */
+  public static final Bytes READ = ContractArtifact.MAILBOX.selector("read");
+
+  /** The selector of {@code write}. */
+  public static final Bytes WRITE = ContractArtifact.MAILBOX.selector("write");
 
   /** The place of {@code writtenBefore} among the arguments of {@code MessageNotFound}. */
   private static final int WRITTEN_BEFORE = 6;
@@ -83,51 +88,10 @@ public record MailboxView(ChainId chain, Address mailbox) {
     return Optional.of(writes);
   }
 
-  /**
-   * Finds the last message that a failed transaction missed. If a contract caught the miss and
-   * failed for another reason, waiting for the message is useless but safe.
-   */
-  public Optional<MissingRead> missingReadOf(CallFrame root) {
-    return root.failed() ? missingIn(root) : Optional.empty();
-  }
-
-  private Optional<MissingRead> missingIn(CallFrame frame) {
-    if (frame.runs(mailbox)
-        && frame.failed()
-        && !frame.kind().runsInTheCallersName()
-        && Revert.of(frame.output()) instanceof Revert.MessageNotFound(var header)) {
-      return Optional.of(new MissingRead(header, List.of()));
-    }
-    var calls = frame.calls();
-    for (var i = calls.size() - 1; i >= 0; i--) {
-      var found = missingIn(calls.get(i));
-      if (found.isPresent()) {
-        var before = calls.subList(0, i);
-        return found.map(missing -> new MissingRead(missing.header(), writes(before, missing)));
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Logs of undone calls are not in a trace, so these writes are read from the calls' inputs. */
-  private List<MailboxMessage> writes(List<CallFrame> before, MissingRead within) {
-    var writes = new ArrayList<MailboxMessage>();
-    before.stream().flatMap(CallFrame::lasting).flatMap(this::write).forEach(writes::add);
-    writes.addAll(within.writesBefore());
-    return writes;
-  }
-
-  private Stream<MailboxMessage> write(CallFrame frame) {
-    if (!frame.runs(mailbox) || frame.kind() != CallFrame.Kind.CALL) {
-      return Stream.empty();
-    }
-    return writtenBy(frame.input(), frame.from()).stream();
-  }
-
   /** Returns the message if the input is a well-formed call of {@code write}. */
   Optional<MailboxMessage> writtenBy(Bytes input, Address caller) {
     var selector = input.slice(0, Math.min(Abi.SELECTOR_SIZE, input.size()));
-    if (!selector.equals(ContractArtifact.MAILBOX.selector("write"))) {
+    if (!selector.equals(WRITE)) {
       return Optional.empty();
     }
     var v = new AbiValues(input.slice(Abi.SELECTOR_SIZE, input.size()));

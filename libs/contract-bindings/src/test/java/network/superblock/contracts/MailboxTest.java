@@ -276,7 +276,7 @@ class MailboxTest {
   }
 
   private static Bytes readBy(Outcome outcome) {
-    return TestCalls.read(header("")).read(outcome.trace().output());
+    return TestCalls.read(header("")).read(outcome.output());
   }
 
   /** Calls {@code target} with whatever it is called with, and reverts as that does. */

@@ -8,13 +8,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.trie.AccountState;
@@ -35,11 +33,11 @@ final class TestChain implements AutoCloseable {
   record Sending(Address from, Address to, Bytes input) {}
 
   /** What a mined transaction did. */
-  record Outcome(CallFrame trace, List<ContractLog> logs, long gasUsed) {
+  record Outcome(boolean failed, Bytes output, List<ContractLog> logs, long gasUsed) {
 
     /** Why it failed; nothing if it did not. */
     String refusal() {
-      return trace.failed() ? Revert.of(trace.output()).text() : "";
+      return failed ? Revert.of(output).text() : "";
     }
   }
 
@@ -179,23 +177,9 @@ final class TestChain implements AutoCloseable {
   private Outcome outcome(String hash) {
     var receipt = rpc.call("eth_getTransactionReceipt", hash);
     var trace = rpc.call("debug_traceTransaction", hash, Map.of("tracer", "callTracer"));
-    return new Outcome(frame(trace), logs(receipt), number(receipt.required("gasUsed")));
-  }
-
-  /** Without the logs, which the receipt has. */
-  private static CallFrame frame(JsonNode call) {
-    var calls = new ArrayList<CallFrame>();
-    for (var inner : call.path("calls")) {
-      calls.add(frame(inner));
-    }
-    return new CallFrame(
-        CallFrame.Kind.valueOf(call.required("type").stringValue()),
-        address(call.required("from")),
-        Optional.of(address(call.required("to"))),
-        bytes(call.required("input")),
-        call.has("output") ? bytes(call.required("output")) : Bytes.EMPTY,
-        call.has("error") ? Optional.of(call.required("error").stringValue()) : Optional.empty(),
-        calls);
+    var output = trace.has("output") ? bytes(trace.required("output")) : Bytes.EMPTY;
+    return new Outcome(
+        trace.has("error"), output, logs(receipt), number(receipt.required("gasUsed")));
   }
 
   private static List<ContractLog> logs(JsonNode receipt) {

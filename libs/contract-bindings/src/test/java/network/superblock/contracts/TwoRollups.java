@@ -83,11 +83,11 @@ final class TwoRollups {
     var before = chain.snapshot();
     var outcome = block(xt, inbox, leg).getFirst();
     Stream<MailboxMessage> writes;
-    if (outcome.trace().failed()) {
+    if (outcome.failed()) {
       chain.revertTo(before);
       writes =
           mailbox
-              .missingReadIn(outcome.trace().output())
+              .missingReadIn(outcome.output())
               .map(MissingRead::writesBefore)
               .orElseThrow(() -> new AssertionError(outcome.refusal()))
               .stream();
@@ -98,7 +98,7 @@ final class TwoRollups {
                   access instanceof Written(var message) ? Stream.of(message) : Stream.empty());
     }
     writes.filter(message -> !peersInbox.contains(message)).forEach(peersInbox::add);
-    return !outcome.trace().failed();
+    return !outcome.failed();
   }
 
   private List<Outcome> block(XtId xt, List<MailboxMessage> messages, Leg... legs) {

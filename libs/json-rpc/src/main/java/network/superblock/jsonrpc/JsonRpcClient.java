@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.ethereum.jsonrpc.ResponseTooLargeException;
 import network.superblock.jsonrpc.CallGuard.Kind;
 import okhttp3.ConnectionPool;
 import okhttp3.HttpUrl;
@@ -185,6 +186,14 @@ public final class JsonRpcClient {
         });
   }
 
+  /**
+   * Calls a method of ours that runs a user's code. The user chooses how long that takes, so the
+   * guard neither repeats the call nor counts its failure against the node.
+   */
+  public JsonNode callUntrusted(String method, Object... params) {
+    return guard.call(Kind.FORWARDED, method, () -> exchange(http, method, params));
+  }
+
   /** A parsed answer takes several times its bytes, so large ones wait for each other. */
   private JsonNode forwardedBody(String method, okhttp3.Response response) throws IOException {
     var source = requireNonNull(response.body()).source();
@@ -246,7 +255,7 @@ public final class JsonRpcClient {
   private JsonNode body(String what, okhttp3.Response response) throws IOException {
     var source = requireNonNull(response.body()).source();
     if (source.request(maxResponse + 1)) {
-      throw malformed(what, "too many bytes");
+      throw new ResponseTooLargeException(what + " was answered with too many bytes");
     }
     if (response.code() == UNAUTHORIZED) {
       throw new UnauthorizedException(source.readUtf8().strip());

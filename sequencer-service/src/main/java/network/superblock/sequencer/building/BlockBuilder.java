@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
@@ -30,6 +31,7 @@ import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.Leg;
+import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.BuiltBlock;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
@@ -58,7 +60,6 @@ public final class BlockBuilder {
   private static final Logger log = LoggerFactory.getLogger(BlockBuilder.class);
   private final ExecutionClient client;
   private final CoordinatorAccount coordinator;
-  private final LegResultReader results;
   private final EvidenceReader evidence;
   private volatile long gasLimit;
   private volatile @Nullable Parent lastParent;
@@ -70,31 +71,38 @@ public final class BlockBuilder {
     this.client = client;
     this.coordinator = coordinator;
     this.evidence = new EvidenceReader(client, coordinator.mailbox());
-    this.results = new LegResultReader(coordinator);
   }
 
-  /** Carries out an order. A failure becomes an answer, because the next block must still come. */
+  /**
+   * Carries out an order other than a trial. A failure becomes an answer, because the next block
+   * must still come.
+   */
   public ClientAnswer carryOut(ClientOrder order) {
     try {
       return switch (order) {
-        case ClientOrder.Build build -> build(build);
+        case ClientOrder.Build build -> build(build, payload -> execute(build, payload));
         case ClientOrder.Adopt(var block) -> adopt(block);
         case ClientOrder.GoBack(var block) -> goBack(block);
         case ClientOrder.ReadBlock(var number) -> read(number);
       };
-    } catch (UnavailableException | JsonRpcException e) {
-      return new Failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      log.error("{} failed", order.getClass().getSimpleName(), e);
-      return new Failed("an internal error; see the sequencer's log");
+      return failed(order, e);
     }
+  }
+
+  static Failed failed(ClientOrder order, RuntimeException failure) {
+    if (failure instanceof UnavailableException || failure instanceof JsonRpcException) {
+      return new Failed(String.valueOf(failure.getMessage()));
+    }
+    log.error("{} failed", order.getClass().getSimpleName(), failure);
+    return new Failed("an internal error; see the sequencer's log");
   }
 
   /** Cleans up and prefetches after an order, so that its answer need not wait for that. */
   void followUp(ClientOrder order) {
     try {
       switch (order) {
-        case ClientOrder.Build(_, var top, Pool.Empty _) when !top.isEmpty() -> client.endTrial();
+        case ClientOrder.Build build when build.isTrial() -> client.endTrial();
         case ClientOrder.Adopt(var block) -> noteParent(payload(block));
         case ClientOrder.Build _, ClientOrder.GoBack _, ClientOrder.ReadBlock _ -> {}
       }
@@ -113,7 +121,8 @@ public final class BlockBuilder {
     return BlockLimits.objection(gasLimit);
   }
 
-  private ClientAnswer build(ClientOrder.Build order) {
+  /** Builds the block, and passes it to {@code next} unless the client refuses. */
+  ClientAnswer build(ClientOrder.Build order, Function<Payload, ClientAnswer> next) {
     var attributes = order.attributes();
     var top = List.<Bytes>of();
     if (!order.top().isEmpty()) {
@@ -135,7 +144,13 @@ public final class BlockBuilder {
     return switch (built) {
       case BuildResult.OtherHead _ -> head();
       case BuildResult.Refused refused -> refused(order.top(), refused);
-      case BuildResult.Built(var payload) -> execute(order, payload, top.size());
+      case BuildResult.Built(var payload) -> {
+        gasLimit = payload.header().gasLimit();
+        yield objection()
+            .filter(_ -> order.isTrial())
+            .<ClientAnswer>map(Failed::new)
+            .orElseGet(() -> next.apply(payload));
+      }
     };
   }
 
@@ -146,60 +161,62 @@ public final class BlockBuilder {
         .isPresent();
   }
 
-  private ClientAnswer execute(ClientOrder.Build order, Payload payload, int topSize) {
-    var top = order.top();
-    gasLimit = payload.header().gasLimit();
-    var objection = objection();
-    if (order.pool() instanceof Pool.Empty && !top.isEmpty() && objection.isPresent()) {
-      return new Failed(objection.get());
-    }
-    // xTs get half of the gas, so they leave room for other users and never raise the base fee.
-    if (order.pool() instanceof Pool.Empty
-        && top.size() > 1
-        && payload.header().gasUsed() > payload.header().gasLimit() / 2) {
-      return full(top, "xTs may use half of a block's gas");
-    }
-    var status = client.execute(payload);
-    if (status instanceof PayloadStatus.Syncing(var remedy)) {
-      return new Failed(remedy);
-    }
-    if (status instanceof PayloadStatus.Invalid(var reason)) {
-      return new Failed("the client refuses the block that it has built: " + reason);
-    }
-    if (top.isEmpty()) {
+  private ClientAnswer execute(ClientOrder.Build order, Payload payload) {
+    requireValid(client.execute(payload));
+    if (order.top().isEmpty()) {
       return new Built(block(payload), List.of());
     }
+    var receipts = client.receipts(payload);
+    return receipts.stream()
+            .limit(sizeOf(order.top()))
+            .map(BlockBuilder::receipt)
+            .allMatch(Receipt::succeeded)
+        ? proven(order, payload, receipts, List.of())
+        : new Failed("a committed xT fails in block " + payload.header().ref());
+  }
+
+  /** Throws an {@link UnavailableException} unless the client has executed its own block. */
+  static void requireValid(PayloadStatus status) {
+    switch (status) {
+      case PayloadStatus.Valid _ -> {}
+      case PayloadStatus.Syncing(var remedy) -> throw new UnavailableException(remedy);
+      case PayloadStatus.Invalid(var reason) ->
+          throw new UnavailableException(
+              "the client refuses the block that it has built: " + reason);
+    }
+  }
+
+  /** Answers with an executed block whose top has succeeded, and with the evidence for that. */
+  ClientAnswer proven(
+      ClientOrder.Build order,
+      Payload payload,
+      List<Bytes> receipts,
+      List<SimulationResult> results) {
     var peers = new TreeSet<ChainId>();
-    for (var xt : top) {
+    for (var xt : order.top()) {
       peers.addAll(xt.leg().peers());
     }
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
-    var baseFee = payload.header().baseFee();
-    var encoded = client.receipts(payload);
-    var receipts = encoded.stream().limit(topSize).map(BlockBuilder::receipt).toList();
-    if (receipts.stream().allMatch(Receipt::succeeded)) {
-      var block = block(payload, evidence.withTop(payload, encoded, topSize, slots));
-      var size = block.evidence().sizeWith(block.rlp(), block.requests());
-      if (size > BlockLimits.MAX_BYTES) {
-        var why = "the block and the receipts of its xTs have %d bytes".formatted(size);
-        return order.pool() instanceof Pool.Empty ? full(top, why) : new Failed(why);
-      }
-      return new Built(
-          block,
-          order.pool() instanceof Pool.Empty
-              ? results.of(top, List.of(), receipts, baseFee)
-              : List.of());
+    var block = block(payload, evidence.withTop(payload, receipts, sizeOf(order.top()), slots));
+    var size = block.evidence().sizeWith(block.rlp(), block.requests());
+    if (size > BlockLimits.MAX_BYTES) {
+      var why = "the block and the receipts of its xTs have %d bytes".formatted(size);
+      return order.isTrial() ? full(order.top(), why) : new Failed(why);
     }
-    if (order.pool() instanceof Pool.Mempool) {
-      return new Failed("a committed xT fails in block " + payload.header().ref());
-    }
-    // No vote uses this block, so it needs no proof. Only a trace tells why a leg failed.
-    return new Built(
-        block(payload, BlockEvidence.NONE),
-        results.of(top, client.trace(payload), receipts, baseFee));
+    return new Built(block, results);
   }
 
-  private static Receipt receipt(Bytes encoded) {
+  /** Answers with a trial block that no vote will use, so it needs no evidence. */
+  static ClientAnswer unproven(Payload payload, List<SimulationResult> results) {
+    return new Built(block(payload, BlockEvidence.NONE), results);
+  }
+
+  /** Counts a top's transactions: each leg with its {@code begin}, and one {@code end}. */
+  private static int sizeOf(List<TopXt> top) {
+    return top.stream().mapToInt(xt -> 1 + xt.leg().transactions().size()).sum() + 1;
+  }
+
+  static Receipt receipt(Bytes encoded) {
     try {
       return Receipt.decode(encoded);
     } catch (MalformedRlpException e) {
@@ -264,7 +281,7 @@ public final class BlockBuilder {
         : refusal;
   }
 
-  private static TopRefused full(List<TopXt> top, String detail) {
+  static TopRefused full(List<TopXt> top, String detail) {
     var refusal = new VoteRefusal(VoteRefusal.Cause.BLOCK_FULL, detail);
     return new TopRefused(top.getLast().leg().instance(), refusal, List.of());
   }

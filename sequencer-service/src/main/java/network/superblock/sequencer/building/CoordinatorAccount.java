@@ -18,6 +18,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.TopXt;
@@ -73,9 +74,10 @@ public final class CoordinatorAccount {
    *
    * @param gasUsed the gas that each transaction of the leg used
    */
-  public Optional<VoteRefusal> checkTips(TopXt xt, List<Long> gasUsed, BigInteger baseFee) {
+  public Optional<VoteRefusal> checkTips(
+      List<MailboxMessage> inbox, List<Bytes> leg, List<Long> gasUsed, BigInteger baseFee) {
     return requiresTips
-        ? CoordinatorCost.checkTips(xt.inbox(), xt.leg().transactions(), gasUsed, new Wei(baseFee))
+        ? CoordinatorCost.checkTips(inbox, leg, gasUsed, new Wei(baseFee))
         : Optional.empty();
   }
 

@@ -1,99 +1,154 @@
 package network.superblock.sequencer.building;
 
-import java.math.BigInteger;
+import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.VoteRefusal.Cause.MAILBOX_FAILED;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import network.superblock.clients.execution.CallSummary;
+import network.superblock.clients.execution.CallWatch;
+import network.superblock.clients.execution.TracedTransaction;
 import network.superblock.contracts.MailboxView;
+import network.superblock.contracts.MailboxView.MissingRead;
 import network.superblock.contracts.Revert;
-import network.superblock.ethereum.block.CallFrame;
-import network.superblock.ethereum.block.Receipt;
+import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
-import network.superblock.protocol.sequencer.TopXt;
+import network.superblock.service.simulation.SimulatedLeg;
+import network.superblock.service.simulation.SimulatedLeg.Usage;
 
-/** Reads the results of a block's xTs from its call traces and receipts. */
+/**
+ * Reads the result of one execution of one leg, for a trial or a simulation. The leg's first failed
+ * {@code read} decides, caught or not. Counting the calls of {@code read} mostly shows that none
+ * was caught, so only unusual legs need a trace. See docs/protocol.md, "Executing a leg".
+ */
 final class LegResultReader {
 
   private final MailboxView mailbox;
-  private final CoordinatorAccount coordinator;
+  private final int delivered;
+  private final BiFunction<VoteRefusal, Integer, VoteRefusal> naming;
+  private final List<MailboxAccess> accesses = new ArrayList<>();
+  private final List<Usage> usages = new ArrayList<>();
+  private int traces;
 
-  LegResultReader(CoordinatorAccount coordinator) {
-    this.mailbox = new MailboxView(coordinator.chain(), coordinator.mailbox());
-    this.coordinator = coordinator;
+  /**
+   * Prepares to read one leg.
+   *
+   * @param delivered how many messages its {@code begin} delivered
+   * @param naming adds the leg's transaction with the given index to a refusal
+   */
+  LegResultReader(
+      MailboxView mailbox, int delivered, BiFunction<VoteRefusal, Integer, VoteRefusal> naming) {
+    this.mailbox = mailbox;
+    this.delivered = delivered;
+    this.naming = naming;
   }
 
-  /** Returns one result for each xT, in order. It needs traces only if a transaction has failed. */
-  List<SimulationResult> of(
-      List<TopXt> top, List<CallFrame> traces, List<Receipt> receipts, BigInteger baseFee) {
-    var results = new ArrayList<SimulationResult>();
-    var begin = 0;
-    for (var xt : top) {
-      results.add(of(xt, begin, traces, receipts, baseFee));
-      begin += 1 + xt.leg().transactions().size();
-    }
-    return results;
+  /** Refuses a leg whose transactions have together done more than its budget allows. */
+  static Optional<VoteRefusal> overBudget(List<CallSummary> leg) {
+    return LegBudget.toWork(
+        leg.stream().mapToLong(CallSummary::gasUsed).sum(),
+        leg.stream().mapToLong(CallSummary::calls).sum(),
+        leg.stream().mapToLong(it -> it.inputBytes() + it.output().size()).sum());
   }
 
-  private SimulationResult of(
-      TopXt xt, int begin, List<CallFrame> traces, List<Receipt> receipts, BigInteger baseFee) {
-    if (!receipts.get(begin).succeeded()) {
-      return new Failed(refusal(VoteRefusal.Cause.MAILBOX_FAILED, traces.get(begin)));
-    }
-    var end = begin + 1 + xt.leg().transactions().size();
-    for (var i = begin + 1; i < end; i++) {
-      if (receipts.get(i).succeeded()) {
-        continue;
+  /** Describes a failed {@code begin} or {@code end}. */
+  static VoteRefusal mailboxFailed(CallSummary call) {
+    return refusal(MAILBOX_FAILED, call.failure().orElse(""), call.output());
+  }
+
+  /** Reads the leg's transactions up to the first one that misses a message or fails. */
+  SimulatedLeg read(List<TracedTransaction> leg) {
+    for (var transaction : leg) {
+      var end = next(transaction);
+      if (end.isPresent()) {
+        return new SimulatedLeg(end.get(), List.of());
       }
-      var missing = mailbox.missingReadOf(traces.get(i));
-      if (missing.isEmpty()) {
-        var index = i - begin - 1;
-        return new Failed(
-            refusal(VoteRefusal.Cause.EXECUTION_FAILED, traces.get(i))
-                .withTransaction(index, xt.leg().transactions().get(index)));
-      }
-      var written = writes(receipts.subList(begin, end));
-      written.addAll(missing.get().writesBefore());
-      return new MissingMessage(missing.get().header(), written);
     }
-    var gasUsed =
-        IntStream.range(begin + 1, end)
-            .mapToObj(
-                i -> receipts.get(i).cumulativeGasUsed() - receipts.get(i - 1).cumulativeGasUsed())
-            .toList();
-    return coordinator
-        .checkTips(xt, gasUsed, baseFee)
-        .<SimulationResult>map(Failed::new)
-        .orElseGet(() -> new Succeeded(accessesOf(receipts.subList(begin, end))));
+    return new SimulatedLeg(new Succeeded(accesses), usages);
   }
 
-  private List<MailboxAccess> accessesOf(List<Receipt> receipts) {
-    return receipts.stream()
-        .flatMap(receipt -> mailbox.accessesOf(receipt.logs()).stream())
-        .toList();
+  /** Returns the leg's result if it ends with this transaction. */
+  private Optional<SimulationResult> next(TracedTransaction transaction) {
+    var summary = transaction.summary();
+    var reads = summary.callsOf(MailboxView.READ);
+    if (summary.failed()) {
+      return Optional.of(afterFailure(transaction, reads));
+    }
+    var mayUseMailbox = reads > 0 || summary.callsOf(MailboxView.WRITE) > 0;
+    var own = mayUseMailbox ? mailbox.accessesOf(transaction.logs()) : List.<MailboxAccess>of();
+    // Each read that succeeds and lasts leaves one event.
+    var end = reads == consumed(own) ? Optional.<SimulationResult>empty() : trace(transaction);
+    accesses.addAll(own);
+    usages.add(new Usage(summary.gasUsed(), !own.isEmpty()));
+    return end;
   }
 
-  /** Returns the messages that the legs wrote. A failed leg has no logs. */
-  private List<MailboxMessage> writes(List<Receipt> receipts) {
+  private SimulationResult afterFailure(TracedTransaction transaction, long reads) {
+    var summary = transaction.summary();
+    // The leg asked for each delivered message once, so exactly one more read is the only miss.
+    var isOnlyMiss = consumed(accesses) + reads == delivered + 1;
+    var miss = isOnlyMiss ? mailbox.missingReadIn(summary.output()) : Optional.<MissingRead>empty();
+    return miss.map(this::waiting)
+        .or(() -> reads == 0 ? Optional.empty() : trace(transaction))
+        .orElseGet(() ->
+            failed(refusal(EXECUTION_FAILED, summary.failure().orElse(""), summary.output())));
+  }
+
+  /** Returns the leg's result if a {@code read} of this transaction failed. */
+  private Optional<SimulationResult> trace(TracedTransaction transaction) {
+    var tooMany = LegBudget.toTraces(++traces);
+    if (tooMany.isPresent()) {
+      return tooMany.map(this::failed);
+    }
+    var reads =
+        new CallWatch(mailbox.mailbox(), MailboxView.READ, LegBudget.CALLS, LegBudget.BYTES);
+    return switch (transaction.watch(reads)) {
+      case CallWatch.NoFailure _ -> Optional.empty();
+      case CallWatch.OverLimit _ -> Optional.of(failed(LegBudget.untraceable()));
+      case CallWatch.Failure(var reason, var output) ->
+          mailbox
+              .missingReadIn(output)
+              .map(this::waiting)
+              .or(() ->
+                  Optional.of(
+                      failed(refusal(EXECUTION_FAILED, "a read failed: " + reason, output))));
+    };
+  }
+
+  private SimulationResult waiting(MissingRead miss) {
     var written = new ArrayList<MailboxMessage>();
-    for (var access : accessesOf(receipts)) {
+    for (var access : accesses) {
       if (access instanceof Written(var message)) {
         written.add(message);
       }
     }
-    return written;
+    written.addAll(miss.writesBefore());
+    return new MissingMessage(miss.header(), written);
   }
 
-  /** A transaction that ran out of gas returns no data, so only the client can say why. */
-  private static VoteRefusal refusal(VoteRefusal.Cause cause, CallFrame transaction) {
-    var output = transaction.output();
-    var words = output.isEmpty() ? transaction.failure().orElse("") : Revert.of(output).text();
+  /** Blames the transaction that is being read. */
+  private SimulationResult failed(VoteRefusal refusal) {
+    return new Failed(naming.apply(refusal, usages.size()));
+  }
+
+  private static long consumed(List<MailboxAccess> accesses) {
+    return accesses.stream().filter(Consumed.class::isInstance).count();
+  }
+
+  /** A call that ran out of gas returns no data, so only the client can say why. */
+  private static VoteRefusal refusal(VoteRefusal.Cause cause, String clientsWords, Bytes output) {
+    var words = output.isEmpty() ? clientsWords : Revert.of(output).text();
     return new VoteRefusal(cause, words).withRevertData(output);
   }
 }

@@ -3,12 +3,12 @@ package network.superblock.clients.execution;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
-import network.superblock.ethereum.block.CallFrame;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import tools.jackson.databind.JsonNode;
@@ -60,8 +60,17 @@ public interface ExecutionClient {
   /** Proves an account and some storage slots in the state of an executed block (EIP-1186). */
   AccountProof prove(Payload executed, Address account, List<Hash32> slots);
 
-  /** Traces the calls of each transaction of an executed block. */
-  List<CallFrame> trace(Payload executed);
+  /**
+   * Sums up each transaction of a block that this client has built on its head. Geth stores nothing
+   * for it, so the block need not be executed first.
+   */
+  List<CallSummary> trace(Payload built);
+
+  /** Traces the transaction with this index in an executed block. */
+  CallWatch.Result watch(Payload executed, int index, CallWatch watch);
+
+  /** Starts a simulation of the block after {@code parent}. It changes nothing in the client. */
+  BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes);
 
   /** Reverts the last built or executed block, if the client keeps such blocks on its chain. */
   default void endTrial() {}

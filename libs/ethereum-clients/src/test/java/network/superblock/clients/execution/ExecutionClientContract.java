@@ -30,7 +30,6 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
-import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
@@ -131,10 +130,9 @@ public abstract class ExecutionClientContract {
 
     assertThat(OrderedRoot.of(client.receipts(payload))).isEqualTo(payload.header().receiptsRoot());
     var traces = client.trace(payload);
-    assertThat(traces).extracting(CallFrame::from).containsExactly(ALICE.address(), BOB.address());
-    assertThat(traces).extracting(CallFrame::failed).containsExactly(false, true);
-
-    assertThat(traces.getLast().input()).isEqualTo(Bytes.of((byte) 7));
+    assertThat(traces).extracting(CallSummary::failed).containsExactly(false, true);
+    assertThat(traces.stream().mapToLong(CallSummary::gasUsed).sum())
+        .isEqualTo(payload.header().gasUsed());
     assertThat(valueOfSlot(payload, contract)).isEqualTo(new Present<>(ONE));
     assertThat(client.head()).isEqualTo(head);
 

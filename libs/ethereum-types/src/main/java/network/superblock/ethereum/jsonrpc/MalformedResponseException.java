@@ -1,7 +1,8 @@
 package network.superblock.ethereum.jsonrpc;
 
 /** The node's response is too large, or does not answer the call. */
-public final class MalformedResponseException extends RuntimeException {
+public sealed class MalformedResponseException extends RuntimeException
+    permits ResponseTooLargeException {
 
   public MalformedResponseException(String message) {
     super(message);

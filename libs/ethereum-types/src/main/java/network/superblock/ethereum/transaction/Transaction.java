@@ -76,6 +76,11 @@ public record Transaction(
         List.of());
   }
 
+  public Transaction withGasLimit(long gas) {
+    return new Transaction(
+        type, nonce, gas, feeCap, tipCap, recipient, value, data, accessList, authorizations);
+  }
+
   public Transaction withAccessList(List<AccessListEntry> entries) {
     return new Transaction(
         type, nonce, gasLimit, feeCap, tipCap, recipient, value, data, entries, authorizations);

@@ -9,7 +9,8 @@ import java.util.List;
  */
 public final class InboxLimits {
 
-  public static final int MAX_MESSAGES = 64;
+  /** Each message costs another trial, and reading them all must fit a leg's budget of gas. */
+  public static final int MAX_MESSAGES = 32;
 
   /** The most bytes that the labels and the data of all messages may have together. */
   public static final int MAX_BYTES = 22_000;

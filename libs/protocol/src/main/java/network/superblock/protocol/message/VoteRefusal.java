@@ -97,8 +97,12 @@ public record VoteRefusal(
    * @param raw the signed transaction, encoded as in EIP-2718
    */
   public VoteRefusal withTransaction(int index, Bytes raw) {
-    var named = Optional.of(new LegTransaction(index, Keccak256.hash(raw)));
-    return new VoteRefusal(cause, detail, named, revertData, missingMessage, missingTip);
+    return withTransaction(new LegTransaction(index, Keccak256.hash(raw)));
+  }
+
+  public VoteRefusal withTransaction(LegTransaction named) {
+    return new VoteRefusal(
+        cause, detail, Optional.of(named), revertData, missingMessage, missingTip);
   }
 
   public VoteRefusal withRevertData(Bytes data) {

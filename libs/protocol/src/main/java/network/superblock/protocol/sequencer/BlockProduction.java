@@ -145,8 +145,10 @@ final class BlockProduction {
     if (!(next instanceof Planned(var planned))) {
       return;
     }
-    var pool = isPlain(planned.number()) ? new Pool.Empty() : new Pool.Mempool(withheld);
-    next = new Building(new Build(planned, draft, pool), now);
+    next = new Building(new Build(planned, draft, new Pool.Mempool(withheld)), now);
+    if (isPlain(planned.number())) {
+      dropPool();
+    }
   }
 
   /** Adds a committed bundle behind the draft. */

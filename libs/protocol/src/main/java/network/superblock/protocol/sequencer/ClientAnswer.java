@@ -16,8 +16,8 @@ public sealed interface ClientAnswer {
   /**
    * The block is built and executed. It begins with exactly the transactions of the top.
    *
-   * @param results the result of each xT of the top, in order. A block with a pool part may leave
-   *     them out if all have succeeded
+   * @param results the results of the top's last xTs, in order. Earlier xTs have succeeded. A trial
+   *     has a result for each xT of the running bundle
    */
   record Built(BuiltBlock block, List<SimulationResult> results) implements ClientAnswer {
     public Built {

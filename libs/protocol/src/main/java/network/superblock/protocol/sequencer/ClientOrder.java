@@ -18,11 +18,17 @@ public sealed interface ClientOrder {
 
   /**
    * Build the block [top][pool] on the head and execute it, without adopting it. Answered by Built,
-   * by TopRefused, or by HeadIs when the attributes' parent is not the head.
+   * by TopRefused, or by HeadIs when the attributes' parent is not the head. A trial that cannot
+   * end before its block is due may get no answer: the order for that block replaces it.
    */
   record Build(BlockAttributes attributes, List<TopXt> top, Pool pool) implements ClientOrder {
     public Build {
       top = List.copyOf(top);
+    }
+
+    /** Says whether this is a trial. A block that holds xTs is always built with a pool part. */
+    public boolean isTrial() {
+      return !top.isEmpty() && pool instanceof Pool.Empty;
     }
   }
 

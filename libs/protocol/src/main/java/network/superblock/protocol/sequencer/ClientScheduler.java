@@ -40,6 +40,7 @@ final class ClientScheduler {
   private final Consumer<ProtocolMessage> topics;
   private final Consumer<SequencerEffect> effects;
   private final CurrentOrder current = new CurrentOrder();
+  private final HeavyLegs heavyLegs = new HeavyLegs();
   private boolean hasTrialFailed;
 
   ClientScheduler(
@@ -108,7 +109,9 @@ final class ClientScheduler {
     return blocks
         .next()
         .candidateWith(legs.top())
-        .filter(trial -> current.has(trial) || blocks.next().hasTimeFor(trial, now));
+        .filter(trial ->
+            current.has(trial)
+                || (blocks.next().hasTimeFor(trial, now) && heavyLegs.mayStart(trial, now)));
   }
 
   private SequencerEvent trialAnswered(Build trial, ClientAnswer answer, Instant now) {

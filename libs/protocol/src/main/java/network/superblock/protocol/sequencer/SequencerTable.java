@@ -278,7 +278,8 @@ final class SequencerTable {
     var results = executed.built().results();
     var ofBundle = results.subList(results.size() - unvoted.legs().top().size(), results.size());
     var next = voting.executed(unvoted, ofBundle);
-    var needed = margin.before(results.size(), results.size() - ofBundle.size());
+    var legs = executed.trial().top().size();
+    var needed = margin.before(legs, legs - ofBundle.size());
     if (!(next instanceof Unvoted done) || !blocks.next().isDueAfter(now.plus(needed))) {
       return new BuildingLocked(next);
     }
@@ -288,7 +289,7 @@ final class SequencerTable {
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
     blocks.know(candidate);
-    margin.voted(results.size(), now);
+    margin.voted(legs, now);
     return new BuildingLocked(voting.vote(done, digests.get(), candidate));
   }
 

@@ -276,14 +276,20 @@ final class TestRollup {
   }
 
   static XtRequest xt(String name) {
-    var leg = Bytes.of(name.getBytes(UTF_8));
+    return xt(Bytes.of(name.getBytes(UTF_8)));
+  }
+
+  static XtRequest xt(Bytes leg) {
     return new XtRequest(
         List.of(
             new TransactionRequest(US, List.of(leg)), new TransactionRequest(PEER, List.of(leg))));
   }
 
   void start(String name) {
-    var xt = xt(name);
+    start(xt(name));
+  }
+
+  void start(XtRequest xt) {
     var instance = new InstanceId(new Slot(slot), new SequenceNumber(sequence++));
     instances.put(xt.id(), instance);
     read(new SlotRecord.StartSc(instance, Bundle.of(xt)));

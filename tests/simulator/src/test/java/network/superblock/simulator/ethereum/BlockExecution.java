@@ -163,10 +163,6 @@ final class BlockExecution {
         }
         yield mailbox.read(header).isPresent() ? Optional.empty() : Optional.of(missed(header));
       }
-      case Op.TryRead(var from, var label) -> {
-        var _ = mailbox.read(mailbox.received(from, session, label));
-        yield Optional.empty();
-      }
       case Op.PretendToMiss(var from, var label) ->
           Optional.of(missed(mailbox.received(from, session, label)));
       case Op.Burn(var to, var label, var tokens) -> {

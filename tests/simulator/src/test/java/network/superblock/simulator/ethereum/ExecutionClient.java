@@ -25,6 +25,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.VoteRefusal.Cause;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.ClientAnswer;
@@ -174,7 +175,9 @@ public final class ExecutionClient {
     var execution = new BlockExecution(chain, attributes.number(), head.after(), inventsTokens);
     var results = new ArrayList<SimulationResult>();
     for (var xt : top) {
-      var refusal = run(execution, attributes.number(), xt, results);
+      var refusal =
+          LegBudget.toGasLimits(LegBudget.gasLimitOf(xt.leg().transactions()))
+              .or(() -> run(execution, attributes.number(), xt, results));
       if (refusal.isEmpty()) {
         continue;
       }

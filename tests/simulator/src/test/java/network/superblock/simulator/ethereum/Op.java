@@ -17,9 +17,6 @@ public sealed interface Op {
   /** Reverts if the message is not there. */
   record Read(ChainId from, Bytes label) implements Op {}
 
-  /** Goes on if the message is not there. */
-  record TryRead(ChainId from, Bytes label) implements Op {}
-
   /** Reverts as a read does that finds no message, whether it is there or not. */
   record PretendToMiss(ChainId from, Bytes label) implements Op {}
 

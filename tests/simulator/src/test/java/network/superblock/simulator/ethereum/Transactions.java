@@ -1,11 +1,12 @@
 package network.superblock.simulator.ethereum;
 
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.rlp.RlpList;
+import network.superblock.ethereum.rlp.RlpString;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.binding.LegBinding;
@@ -39,7 +40,7 @@ public final class Transactions implements BindingSource {
     return raw.computeIfAbsent(
         transaction,
         _ -> {
-          var bytes = Bytes.of(ByteBuffer.allocate(9).put(DYNAMIC_FEE).putLong(raw.size()).array());
+          var bytes = withGasLimit(raw.size(), transaction.gas());
           read.put(bytes, transaction);
           return bytes;
         });
@@ -56,5 +57,12 @@ public final class Transactions implements BindingSource {
       throw new IllegalArgumentException("no transaction " + raw);
     }
     return transaction;
+  }
+
+  /** The sequencer reads the gas limit from the fifth field, as EIP-1559 has it. */
+  private static Bytes withGasLimit(long number, long gas) {
+    var none = RlpString.EMPTY;
+    var fields = RlpList.of(RlpString.of(number), none, none, none, RlpString.of(gas));
+    return Bytes.of(DYNAMIC_FEE).concat(fields.encoded());
   }
 }

@@ -12,6 +12,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Call;
 import network.superblock.simulator.ethereum.Op;
@@ -53,8 +54,8 @@ public enum XtKind {
   BINARY_LABEL,
   /** Pretends to miss a message that it was given. */
   PRETENDING,
-  /** Goes on without a message that was written for it. */
-  CATCHING,
+  /** One leg's gas limit is over its budget, and so high that its trial may have to wait. */
+  OVER_BUDGET,
   /** Its messages differ from block to block. */
   TELLING_HEIGHT,
   /** A transaction's nonce is too high. */
@@ -91,7 +92,7 @@ public enum XtKind {
           STRAY_READ,
           BINARY_LABEL,
           PRETENDING,
-          CATCHING,
+          OVER_BUDGET,
           TELLING_HEIGHT,
           WRONG_NONCE,
           UNBOUND,
@@ -149,10 +150,11 @@ public enum XtKind {
     for (var part = 0; part < (this == LONG ? 2 : 1); part++) {
       var call = new Call.Script(number, ops(members, place, part));
       var nonce = first + (this == WRONG_NONCE && place == 1 ? 7 : part);
+      var gas = this == OVER_BUDGET && place == 1 ? LegBudget.GAS_LIMITS + 1 : GAS;
       var transaction =
           this == WITHOUT_TIP && place == 1
               ? new Transaction(sender, nonce, GAS, call, Wei.ZERO)
-              : new Transaction(sender, nonce, GAS, call);
+              : new Transaction(sender, nonce, gas, call);
       signed.add(transactions.sign(transaction));
     }
     return signed;
@@ -185,7 +187,7 @@ public enum XtKind {
               : List.of(new Op.Mint(last, label("B")), new Op.Mint(last, label("B")));
       case OVERSIZED ->
           List.of(isFirst ? new Op.Write(next, label("M"), TOO_MUCH) : read(last, "M"));
-      case WRONG_NONCE, WITHOUT_TIP ->
+      case WRONG_NONCE, WITHOUT_TIP, OVER_BUDGET ->
           isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"));
       case RING ->
           isFirst
@@ -211,10 +213,6 @@ public enum XtKind {
           isFirst
               ? List.of(write(next, "M"))
               : List.of(read(last, "M"), new Op.PretendToMiss(last, label("M")));
-      case CATCHING ->
-          isFirst
-              ? List.of(write(next, "M"))
-              : List.of(new Op.TryRead(last, label("M")), write(last, "LATE"));
     };
   }
 

@@ -16,6 +16,8 @@ import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.CallSummary;
+import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
@@ -24,6 +26,7 @@ import network.superblock.clients.execution.PayloadStatus.Syncing;
 import network.superblock.clients.execution.PayloadStatus.Valid;
 import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
@@ -32,7 +35,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
-import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
@@ -62,6 +64,7 @@ public final class AnvilClient implements ExecutionClient {
   private final AnvilMempool mempool;
   private final AnvilFilters filters;
   private final AnvilReads reads;
+  private final AnvilTraces traces;
 
   /** Set while the anvil's newest block may be one that is not adopted. */
   private Optional<TrialBlock> trial = Optional.empty();
@@ -90,6 +93,7 @@ public final class AnvilClient implements ExecutionClient {
     this.mempool = new AnvilMempool(decoder);
     this.filters = new AnvilFilters(this.rpc);
     this.reads = new AnvilReads(this.rpc);
+    this.traces = new AnvilTraces(this.rpc);
   }
 
   /** Returns the adopted head, after rolling back any trial block. */
@@ -259,8 +263,23 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   @Override
-  public synchronized List<CallFrame> trace(Payload executed) {
-    return at(executed, rpc::trace);
+  public synchronized List<CallSummary> trace(Payload built) {
+    return at(built, traces::summaries);
+  }
+
+  @Override
+  public synchronized CallWatch.Result watch(Payload executed, int index, CallWatch watch) {
+    return at(executed, _ -> traces.watch(executed.block().transactions().get(index), watch));
+  }
+
+  @Override
+  public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
+    return new BlockSimulation(this::simulate, BlockSimulation.Dialect.ANVIL, parent, attributes);
+  }
+
+  private synchronized JsonNode simulate(String method, Object... parameters) {
+    endTrial();
+    return rpc.callUntrusted(method, parameters);
   }
 
   /** Runs a query on a block. If the block was rolled back, it is mined again first. */

@@ -13,6 +13,8 @@ import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.CallSummary;
+import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
@@ -26,6 +28,7 @@ import network.superblock.clients.execution.engine.ExecutionPayloadV3;
 import network.superblock.clients.execution.engine.ForkchoiceStateV1;
 import network.superblock.clients.execution.engine.PayloadAttributesV3;
 import network.superblock.clients.execution.engine.PayloadStatusV1;
+import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
@@ -34,11 +37,11 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
-import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.queue.AccountStates;
@@ -72,6 +75,7 @@ public final class GethClient implements ExecutionClient {
   private final EthereumRpc rpc;
   private final EngineApi engineApi;
   private final EngineApi testingApi;
+  private final GethTraces traces;
 
   /** The client found this block valid last, so it can adopt it without executing it again. */
   private volatile Hash32 executed = Hash32.ZERO;
@@ -93,6 +97,7 @@ public final class GethClient implements ExecutionClient {
     this.rpc = new EthereumRpc(rpc, chain, START);
     this.engineApi = new EngineApi(this.engine);
     this.testingApi = new EngineApi(this.rpc);
+    this.traces = new GethTraces(this.rpc, new TransactionDecoder(chain));
   }
 
   @Override
@@ -294,8 +299,19 @@ public final class GethClient implements ExecutionClient {
   }
 
   @Override
-  public List<CallFrame> trace(Payload executed) {
-    return rpc.trace(executed.hash());
+  public List<CallSummary> trace(Payload built) {
+    return traces.summaries(built);
+  }
+
+  @Override
+  public CallWatch.Result watch(Payload executed, int index, CallWatch watch) {
+    return traces.watch(executed, index, watch);
+  }
+
+  @Override
+  public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
+    return new BlockSimulation(
+        rpc::callUntrusted, BlockSimulation.Dialect.GETH, parent, attributes);
   }
 
   @Override

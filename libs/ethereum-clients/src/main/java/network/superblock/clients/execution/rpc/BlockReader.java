@@ -54,7 +54,7 @@ final class BlockReader {
     for (var receipt : answers) {
       var logs = new ArrayList<ContractLog>();
       for (var log : Hex.required(receipt, "logs")) {
-        logs.add(TraceReader.log(log));
+        logs.add(log(log));
       }
       receipts.add(
           new Receipt(
@@ -66,5 +66,11 @@ final class BlockReader {
               List.of()));
     }
     return receipts;
+  }
+
+  static ContractLog log(JsonNode log) {
+    var topics = log.path("topics").valueStream().map(Hex::hash).toList();
+    return new ContractLog(
+        Hex.address(Hex.required(log, "address")), topics, Hex.bytes(Hex.required(log, "data")));
   }
 }

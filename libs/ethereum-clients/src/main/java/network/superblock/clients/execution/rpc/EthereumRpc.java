@@ -15,7 +15,6 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
-import network.superblock.ethereum.block.CallFrame;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.hash.Keccak256;
@@ -155,10 +154,16 @@ public final class EthereumRpc {
     return BlockReader.receipts(call("eth_getBlockReceipts", block.toString()));
   }
 
-  public List<CallFrame> trace(Hash32 block) {
-    return call("debug_traceBlockByHash", block.toString(), Map.of("tracer", "callTracer"))
+  /** Calls a method that runs a user's code. See {@link JsonRpcClient#callUntrusted}. */
+  public JsonNode callUntrusted(String method, Object... params) {
+    return answer(() -> client.callUntrusted(method, params));
+  }
+
+  /** Traces each transaction of a block, which is given as {@code method} takes it. */
+  public List<JsonNode> traceBlock(String method, String block, Map<String, ?> options) {
+    return callUntrusted(method, block, options)
         .valueStream()
-        .map(trace -> TraceReader.frame(Hex.required(trace, "result")))
+        .map(trace -> Hex.required(trace, "result"))
         .toList();
   }
 

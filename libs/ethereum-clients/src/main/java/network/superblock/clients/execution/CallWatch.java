@@ -1,0 +1,30 @@
+package network.superblock.clients.execution;
+
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+
+/**
+ * Asks for the first call of one function that fails inside a transaction, caught or not. The
+ * client runs a JavaScript tracer for it, which takes some 20 ms to start.
+ *
+ * @param maxCalls the tracer gives up after this many inner calls
+ * @param maxBytes and after this many bytes of their inputs, since the client copies each input
+ */
+public record CallWatch(Address contract, Bytes selector, long maxCalls, long maxBytes) {
+
+  /** The tracer's finding. */
+  public sealed interface Result {}
+
+  public record NoFailure() implements Result {}
+
+  /**
+   * A call of the function failed.
+   *
+   * @param reason in the client's words
+   * @param output the revert data
+   */
+  public record Failure(String reason, Bytes output) implements Result {}
+
+  /** The transaction has too many calls or too many bytes of input. */
+  public record OverLimit() implements Result {}
+}

@@ -1,0 +1,154 @@
+package network.superblock.clients.execution.rpc;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import network.superblock.clients.execution.CallSummary;
+import network.superblock.clients.execution.CallWatch;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.AccessListEntry;
+import network.superblock.ethereum.transaction.Authorization;
+import network.superblock.ethereum.transaction.Transaction;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Configures the tracers of the {@code debug} methods, and reads their results. We never ask geth's
+ * {@code callTracer} for inner calls: that tracer keeps a copy of every input, and a call with 500
+ * kB of input costs only 100 gas.
+ */
+public final class Tracers {
+
+  /** This tracer counts calls by selector and size. */
+  public static final String SELECTORS = "4byteTracer";
+
+  /** With {@link #ONLY_TOP_CALL}, this tracer returns the transaction's outcome. */
+  public static final String OUTCOME = "callTracer";
+
+  public static final Map<String, Object> ONLY_TOP_CALL = Map.of("onlyTopCall", true);
+
+  private static final int SELECTOR_SIZE = 4;
+  private static final String OVER_LIMIT = "over the limit of the watch";
+
+  private Tracers() {}
+
+  /** Returns the options that select one tracer. */
+  public static Map<String, Object> options(String tracer, Map<String, ?> configuration) {
+    return Map.of("tracer", tracer, "tracerConfig", configuration);
+  }
+
+  /** Reads the results of {@link #OUTCOME} and {@link #SELECTORS} for one transaction. */
+  public static CallSummary summary(JsonNode outcome, JsonNode selectors) {
+    var calls = new HashMap<Bytes, Long>();
+    var bytes = 0L;
+    // A key is the selector, a dash, and the size of the rest of the input.
+    for (var entry : selectors.properties()) {
+      var dash = entry.getKey().indexOf('-');
+      var count = entry.getValue().asLong();
+      calls.merge(Bytes.fromHex(entry.getKey().substring(0, dash)), count, Long::sum);
+      bytes += count * (SELECTOR_SIZE + Long.parseLong(entry.getKey().substring(dash + 1)));
+    }
+    return new CallSummary(
+        Hex.field(outcome, "error").map(JsonNode::asString),
+        Hex.field(outcome, "output").map(Hex::bytes).orElse(Bytes.EMPTY),
+        Hex.quantity(Hex.required(outcome, "gasUsed")),
+        calls,
+        bytes);
+  }
+
+  /** Returns the source of the JavaScript tracer for a watch. */
+  public static String script(CallWatch watch) {
+    // Geth copies each input before it calls enter(), and only an exception stops that.
+    return """
+    {
+      calls: 0, bytes: 0, isOver: false, watched: [], failure: null,
+      isWatched: function (type, to, input) {
+        return (type === "CALL" || type === "STATICCALL") && input.length >= 4
+          && ((input[0] * 256 + input[1]) * 256 + input[2]) * 256 + input[3] === %s
+          && toHex(to) === "%s";
+      },
+      enter: function (frame) {
+        var input = frame.getInput();
+        this.watched.push(this.isWatched(frame.getType(), frame.getTo(), input));
+        this.calls += 1;
+        this.bytes += input.length;
+        this.isOver = this.calls > %s || this.bytes > %s;
+        if (this.isOver) {
+          throw new Error("%s");
+        }
+      },
+      exit: function (result) {
+        if (this.watched.pop() && !this.failure && result.getError()) {
+          this.failure = {error: result.getError(), output: toHex(result.getOutput())};
+        }
+      },
+      fault: function () {},
+      result: function (top) {
+        if (!this.failure && top.error && this.isWatched(top.type, top.to, top.input)) {
+          this.failure = {error: top.error, output: toHex(top.output)};
+        }
+        return {isOver: this.isOver, failure: this.failure};
+      }
+    }\
+    """
+        .formatted(
+            watch.selector(), watch.contract(), watch.maxCalls(), watch.maxBytes(), OVER_LIMIT);
+  }
+
+  /** Makes a call with the tracer of {@link #script}, and reads its result. */
+  public static CallWatch.Result watched(Supplier<JsonNode> call) {
+    JsonNode result;
+    try {
+      result = call.get();
+    } catch (JsonRpcException e) {
+      // Geth reports the tracer's exception. Anvil reverts that inner call and goes on.
+      if (e.nodeMessage().contains(OVER_LIMIT)) {
+        return new CallWatch.OverLimit();
+      }
+      throw e;
+    }
+    if (Hex.required(result, "isOver").asBoolean()) {
+      return new CallWatch.OverLimit();
+    }
+    return Hex.field(result, "failure")
+        .<CallWatch.Result>map(failure ->
+            new CallWatch.Failure(
+                failure.path("error").asString(), Hex.bytes(Hex.required(failure, "output"))))
+        .orElseGet(CallWatch.NoFailure::new);
+  }
+
+  /** Writes a transaction as the first parameter of {@code debug_traceCall}. */
+  public static Map<String, Object> call(Address sender, Transaction body) {
+    var call = new HashMap<String, Object>();
+    call.put("from", sender.toString());
+    body.recipient().ifPresent(to -> call.put("to", to.toString()));
+    call.put("nonce", Hex.of(body.nonce()));
+    call.put("gas", Hex.of(body.gasLimit()));
+    call.put("maxFeePerGas", Hex.of(body.feeCap().amount()));
+    call.put("maxPriorityFeePerGas", Hex.of(body.tipCap().amount()));
+    call.put("value", Hex.of(body.value().amount()));
+    call.put("input", body.data().toString());
+    call.put("accessList", body.accessList().stream().map(Tracers::entry).toList());
+    if (!body.authorizations().isEmpty()) {
+      call.put("authorizationList", body.authorizations().stream().map(Tracers::entry).toList());
+    }
+    return call;
+  }
+
+  private static Map<String, Object> entry(AccessListEntry entry) {
+    var keys = entry.storageKeys().stream().map(Hash32::toString).toList();
+    return Map.of("address", entry.account().toString(), "storageKeys", keys);
+  }
+
+  private static Map<String, Object> entry(Authorization entry) {
+    return Map.of(
+        "chainId", Hex.of(entry.chain()),
+        "address", entry.delegate().toString(),
+        "nonce", Hex.of(entry.nonce()),
+        "yParity", Hex.of(entry.yParity()),
+        "r", Hex.of(entry.r()),
+        "s", Hex.of(entry.s()));
+  }
+}

@@ -1,0 +1,44 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Instant;
+import java.util.Optional;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.sequencer.ClientOrder.Build;
+
+/**
+ * Holds a trial back if the gas limits of one of its legs allow an execution that would end after
+ * the block is due. The client cannot cancel it. See docs/protocol.md, "Budgets".
+ */
+final class HeavyLegs {
+
+  private record HeldBack(InstanceId instance, BlockRef head) {}
+
+  private Optional<HeldBack> heldBack = Optional.empty();
+
+  /**
+   * Says whether the trial may start now. An instance waits for at most one block, because no later
+   * moment offers more time than a new head does.
+   */
+  boolean mayStart(Build trial, Instant now) {
+    var instance = trial.top().getLast().leg().instance();
+    var head = trial.attributes().parent();
+    if (heldBack
+        .filter(it -> it.instance().equals(instance) && !it.head().equals(head))
+        .isPresent()) {
+      return true;
+    }
+    var heaviest =
+        trial.top().stream()
+            .filter(xt -> xt.leg().instance().equals(instance))
+            .mapToLong(xt -> LegBudget.gasLimitOf(xt.leg().transactions()))
+            .max()
+            .orElse(0);
+    if (now.plus(LegBudget.longestExecution(heaviest)).isAfter(trial.attributes().timestamp())) {
+      heldBack = Optional.of(new HeldBack(instance, head));
+      return false;
+    }
+    return true;
+  }
+}

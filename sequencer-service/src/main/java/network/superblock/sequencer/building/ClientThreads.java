@@ -1,0 +1,74 @@
+package network.superblock.sequencer.building;
+
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import network.superblock.protocol.sequencer.ClientAnswer;
+import network.superblock.protocol.sequencer.ClientOrder;
+
+/**
+ * Gives the execution client its orders. Trials have their own thread, so a block never waits for a
+ * trial that it has replaced. Of the orders that wait for a thread, only the newest counts.
+ */
+public final class ClientThreads implements AutoCloseable {
+
+  private final BlockBuilder builder;
+  private final TrialRunner runner;
+  private final BiConsumer<Long, ClientAnswer> answered;
+  private final ThreadPoolExecutor blocks = thread("execution-client");
+  private final ThreadPoolExecutor trials;
+  private volatile long newest;
+
+  /**
+   * Makes the threads, which call {@code answered} with each order's number and answer.
+   *
+   * @param isConcurrent false for a client that holds only one block at a time, as anvil does
+   */
+  public ClientThreads(
+      BlockBuilder builder,
+      TrialRunner runner,
+      boolean isConcurrent,
+      BiConsumer<Long, ClientAnswer> answered) {
+    this.builder = builder;
+    this.runner = runner;
+    this.answered = answered;
+    this.trials = isConcurrent ? thread("execution-client-trials") : blocks;
+  }
+
+  /** Takes an order in place of all earlier ones. Call it from one thread only. */
+  public void give(long number, ClientOrder order) {
+    newest = number;
+    if (order instanceof ClientOrder.Build trial && trial.isTrial()) {
+      trials.execute(() -> {
+        runner.run(trial, () -> newest == number).ifPresent(it -> answered.accept(number, it));
+        builder.followUp(order);
+      });
+    } else {
+      blocks.execute(() -> {
+        answered.accept(number, builder.carryOut(order));
+        builder.followUp(order);
+      });
+    }
+  }
+
+  @Override
+  public void close() {
+    newest = -1;
+    blocks.getQueue().clear();
+    trials.getQueue().clear();
+    blocks.close();
+    trials.close();
+  }
+
+  private static ThreadPoolExecutor thread(String name) {
+    return new ThreadPoolExecutor(
+        1,
+        1,
+        0,
+        TimeUnit.SECONDS,
+        new ArrayBlockingQueue<>(1),
+        Thread.ofPlatform().daemon().name(name).factory(),
+        new ThreadPoolExecutor.DiscardOldestPolicy());
+  }
+}

@@ -1,0 +1,321 @@
+package network.superblock.sequencer;
+
+import static network.superblock.protocol.message.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.VoteRefusal.Cause.INVALID_TRANSACTION;
+import static network.superblock.protocol.message.VoteRefusal.Cause.NONCE_TOO_HIGH;
+import static network.superblock.protocol.message.VoteRefusal.Cause.OVER_BUDGET;
+import static network.superblock.protocol.message.VoteRefusal.Cause.TIPS_TOO_LOW;
+import static network.superblock.sequencer.TestRollup.ALICE;
+import static network.superblock.sequencer.TestRollup.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.contracts.PingPongContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.Authorization;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.scp.SimulationResult.Failed;
+import network.superblock.protocol.scp.SimulationResult.MissingMessage;
+import network.superblock.protocol.scp.SimulationResult.Succeeded;
+import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulateLegRequest.Call;
+import network.superblock.service.simulation.SimulatedLeg.Usage;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.web3j.crypto.ContractUtils;
+
+/** Trials and simulations must judge hostile legs alike, on every client. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class HostileLegsContract {
+
+  static final List<MailboxMessage> NOTHING = List.of();
+  static final int EMPTY_ACCOUNT = 0xeeee;
+
+  TestRollup rollup;
+  TestLegs legs;
+
+  abstract TestRollup start();
+
+  @BeforeAll
+  void startClient() {
+    rollup = start();
+  }
+
+  @BeforeEach
+  void forgetEarlierTrials() {
+    legs = new TestLegs(rollup);
+  }
+
+  @AfterAll
+  void stopClient() {
+    rollup.close();
+  }
+
+  @Test
+  void anHonestExchangeNeedsNoTraceAndAMissImportsNothing() {
+    var ping = legs.program().write(1).read(2).write(3);
+
+    var waiting = missing(legs.run(NOTHING, ping), 2, 1);
+    assertThat(legs.calls).doesNotContain("watch", "execute");
+
+    assertThat(legs.run(answerTo(waiting), ping)).isInstanceOf(Succeeded.class);
+    assertThat(legs.calls).doesNotContain("watch");
+  }
+
+  @Test
+  void aCaughtMissWaitsAndNothingWrittenAfterItIsSent() {
+    var catching = legs.program().write(1).tryRead(2).write(3);
+
+    var waiting = missing(legs.run(NOTHING, catching), 2, 1);
+
+    assertThat(legs.run(answerTo(waiting), catching))
+        .isInstanceOfSatisfying(Succeeded.class, it -> assertThat(it.accesses()).hasSize(3));
+  }
+
+  @Test
+  void theFirstMissCountsWhateverFollowsIt() {
+    missing(legs.run(NOTHING, legs.program().tryRead(1).write(2).read(3)), 1);
+    missing(legs.run(NOTHING, legs.program().tryRead(1).write(2).revert()), 1);
+    missing(legs.run(NOTHING, legs.program().inner(legs.program().read(1)).write(2)), 1);
+  }
+
+  @Test
+  void aMissHidesTheWritesOfLaterTransactionsButNotOfEarlierOnes() {
+    var result =
+        legs.run(
+            NOTHING,
+            legs.program().write(1),
+            legs.program().write(2).tryRead(3),
+            legs.program().write(4));
+
+    missing(result, 3, 1, 2);
+  }
+
+  @Test
+  void aWriteThatWasUndoneBeforeTheMissIsNotSent() {
+    var undone = legs.program().write(1).revert();
+    var lasting = legs.program().write(2);
+
+    missing(legs.run(NOTHING, legs.program().inner(undone).inner(lasting).read(3)), 3, 2);
+  }
+
+  @Test
+  void everyOtherFailedReadAbortsAlthoughItIsCaught() {
+    assertRefused(legs.run(NOTHING, legs.program().tryReadWithoutGas(1)), EXECUTION_FAILED);
+
+    var twice = legs.program().read(1).tryRead(1);
+    var inbox = answerTo(missing(legs.run(NOTHING, twice), 1));
+    assertThat(assertRefused(legs.run(inbox, twice), EXECUTION_FAILED).detail())
+        .contains("MessageAlreadyRead");
+  }
+
+  @Test
+  void aForeignFunctionNamedReadIsAllowedInFewTransactions() {
+    var imitating = legs.program().imitateRead();
+
+    assertThat(legs.run(NOTHING, imitating, imitating)).isInstanceOf(Succeeded.class);
+    assertRefused(legs.run(NOTHING, imitating, imitating, imitating), OVER_BUDGET);
+  }
+
+  @Test
+  void aLegThatDelegatesItsAccountIsSimulatedAndTracedLikeAnyOther() {
+    var own = ALICE.address();
+    var ping = PingPongContract.ping(PingPongXts.PEER, own, Hash32.ZERO, Bytes.EMPTY).input();
+    var delegation = Authorization.sign(rollup.chain(), rollup.pingPong(), 1, ALICE);
+    var body =
+        new Transaction(
+            Transaction.Type.SET_CODE,
+            0,
+            1_000_000,
+            TestLegs.FEE,
+            TestLegs.FEE,
+            Optional.of(own),
+            Wei.ZERO,
+            ping,
+            List.of(),
+            List.of(delegation));
+    var leg = List.of(SignedTransaction.sign(body, ALICE, rollup.chain()).raw());
+    // With a message that the leg does not read, the count of its reads proves nothing.
+    var unread = answerTo(missing(legs.run(NOTHING, legs.program().read(9)), 9));
+
+    var waiting = missing(legs.run(unread, leg), 0, 0);
+
+    assertThat(legs.calls).contains("watch");
+    assertThat(waiting.header().receiver()).isEqualTo(own);
+    assertThat(legs.run(answerTo(waiting), leg)).isInstanceOf(Succeeded.class);
+  }
+
+  @Test
+  void callsWithLargeInputsAbortTheLeg() {
+    var bomb = legs.program().calls(EMPTY_ACCOUNT, 150, 500_000).revert();
+
+    assertRefused(legs.run(NOTHING, bomb), OVER_BUDGET);
+    assertThat(legs.calls).doesNotContain("watch", "execute");
+  }
+
+  @Test
+  void callsThatOnlyTheTracerCountsAbortTheLeg() {
+    var withoutInput = legs.program().tryRead(1).calls(EMPTY_ACCOUNT, 1_001, 0);
+
+    assertRefused(legs.run(NOTHING, withoutInput), OVER_BUDGET);
+  }
+
+  @Test
+  void tooMuchGasOrRevertDataAbortsTheLeg() {
+    assertThat(legs.run(NOTHING, legs.program().fill(130))).isInstanceOf(Succeeded.class);
+    assertRefused(legs.run(NOTHING, legs.program().fill(140)), OVER_BUDGET);
+    assertRefused(legs.run(NOTHING, legs.program().fill(70), legs.program().fill(70)), OVER_BUDGET);
+    assertRefused(legs.run(NOTHING, legs.program().add("fe")), OVER_BUDGET);
+    assertRefused(legs.run(NOTHING, legs.program().add("621000015ffd")), OVER_BUDGET);
+  }
+
+  @Test
+  void gasLimitsOverTheBudgetAreNotEvenExecuted() {
+    var fee = TestLegs.FEE;
+    var leg =
+        Stream.of(0, 1)
+            .map(nonce -> legs.sign(BOB, nonce, LegBudget.GAS_LIMITS / 2 + 1, fee, legs.program()))
+            .toList();
+
+    assertRefused(legs.simulate(new SimulateLegRequest(leg, NOTHING)).result(), OVER_BUDGET);
+    assertRefused(legs.trial(leg, NOTHING), OVER_BUDGET);
+    assertThat(legs.calls).isEmpty();
+  }
+
+  @Test
+  void aHeavyLegThatOutlastsItsBlockIsBlamedAndNotRunAgain() {
+    var heavy = legs.sign(BOB, legs.program().fill(140));
+    var trial = legs.order(List.of(legs.sign(ALICE, legs.program().write(1)), heavy), NOTHING);
+    legs.afterCall = _ -> legs.clock.advance(Duration.ofSeconds(1));
+    var _ = legs.runner.run(trial, () -> true);
+    legs.calls.clear();
+
+    assertThat(legs.runner.run(trial, () -> true).orElseThrow())
+        .isInstanceOfSatisfying(
+            TopRefused.class,
+            refused -> {
+              assertThat(refused.refusal().cause()).isEqualTo(OVER_BUDGET);
+              assertThat(refused.blamed()).containsExactly(TestLegs.idOf(heavy));
+            });
+    assertThat(legs.calls).isEmpty();
+  }
+
+  @Test
+  void aSlowClientBlamesNoLegAndImportsNothingThatWouldDelayTheBlock() {
+    var trial = legs.order(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
+    legs.afterCall =
+        method -> {
+          if (method.equals("build") || method.equals("trace")) {
+            legs.clock.advance(Duration.ofMillis(400));
+          }
+        };
+
+    assertThat(legs.runner.run(trial, () -> true)).isEmpty();
+    assertThat(legs.calls).contains("trace").doesNotContain("execute");
+  }
+
+  @Test
+  void aSimulationChecksWhatABlockWould() {
+    var fee = TestLegs.FEE;
+    var empty = legs.program();
+    var first = legs.sign(BOB, 0, 100_000, fee, empty);
+    var baseFee = new Wei(rollup.client().head().nextBaseFee());
+
+    assertSimulated(NONCE_TOO_HIGH, legs.sign(BOB, 1, 100_000, fee, empty));
+    assertSimulated(INVALID_TRANSACTION, first, first);
+    assertSimulated(INVALID_TRANSACTION, legs.sign(BOB, 0, 100_000, Wei.of(1), empty));
+    assertSimulated(INVALID_TRANSACTION, legs.sign(BOB, 0, 21_000, fee, empty));
+    assertSimulated(INVALID_TRANSACTION, legs.sign(BOB, 0, 100_000, fee.times(1L << 50), empty));
+    assertSimulated(INVALID_TRANSACTION, Bytes.of((byte) 2, (byte) 0xc0));
+    assertSimulated(TIPS_TOO_LOW, legs.sign(BOB, 0, 100_000, baseFee, empty));
+  }
+
+  @Test
+  void unsignedCallsSeeEachOtherAndReportTheirGas() {
+    var stranger = Address.fromHex("ab".repeat(20));
+    var ping = PingPongContract.ping(PingPongXts.PEER, stranger, Hash32.ZERO, Bytes.EMPTY).input();
+    var calls =
+        List.of(
+            new Call(ALICE.address(), Optional.of(stranger), Wei.of(5), Bytes.EMPTY, 0),
+            new Call(stranger, Optional.of(rollup.pingPong()), Wei.ZERO, ping, 0),
+            new Call(stranger, Optional.of(BOB.address()), Wei.of(5), Bytes.EMPTY, 0));
+
+    var waiting = legs.simulate(SimulateLegRequest.unsigned(calls, NOTHING)).result();
+    var done =
+        legs.simulate(SimulateLegRequest.unsigned(calls, answerTo((MissingMessage) waiting)));
+
+    assertThat(done.transactions())
+        .extracting(Usage::usedMailbox)
+        .containsExactly(false, true, false);
+    assertThat(done.transactions().getFirst().gasUsed()).isEqualTo(21_000);
+    assertThat(legs.calls).containsExactly("simulation");
+    var unfunded = legs.simulate(SimulateLegRequest.unsigned(calls.subList(2, 3), NOTHING));
+    assertRefused(unfunded.result(), INVALID_TRANSACTION);
+  }
+
+  @Test
+  void aSimulationCarriesNewCodeAndClearedSlotsToTheNextCall() {
+    // The contract reverts if slot 0 is zero, and otherwise clears it.
+    var code = "5f546008575f5ffd5b5f5f55";
+    var creation = Bytes.fromHex("60015f556b" + code + "5f52600c6014f3");
+    var contract =
+        Optional.of(
+            Address.fromHex(
+                ContractUtils.generateContractAddress(BOB.address().toString(), BigInteger.ZERO)));
+    var create = new Call(BOB.address(), Optional.empty(), Wei.ZERO, creation, 0);
+    var clear = new Call(BOB.address(), contract, Wei.ZERO, Bytes.EMPTY, 0);
+
+    var result = legs.simulate(SimulateLegRequest.unsigned(List.of(create, clear, clear), NOTHING));
+
+    assertThat(assertRefused(result.result(), EXECUTION_FAILED).transaction())
+        .map(VoteRefusal.LegTransaction::index)
+        .contains(2);
+  }
+
+  private void assertSimulated(VoteRefusal.Cause cause, Bytes... leg) {
+    assertRefused(legs.simulate(new SimulateLegRequest(List.of(leg), NOTHING)).result(), cause);
+  }
+
+  static VoteRefusal assertRefused(SimulationResult result, VoteRefusal.Cause cause) {
+    assertThat(result).isInstanceOf(Failed.class);
+    var refusal = ((Failed) result).refusal();
+    assertThat(refusal.cause()).as(refusal.detail()).isEqualTo(cause);
+    return refusal;
+  }
+
+  /** Asserts that the leg waits for one session, and has written exactly the others. */
+  private static MissingMessage missing(SimulationResult result, int awaited, Integer... written) {
+    assertThat(result).isInstanceOf(MissingMessage.class);
+    var missing = (MissingMessage) result;
+    assertThat(sessionOf(missing.header())).isEqualTo(awaited);
+    assertThat(missing.written()).map(it -> sessionOf(it.header())).containsExactly(written);
+    return missing;
+  }
+
+  private static int sessionOf(MailboxHeader header) {
+    return new BigInteger(header.session().toArray()).intValueExact();
+  }
+
+  private static List<MailboxMessage> answerTo(MissingMessage waiting) {
+    return List.of(new MailboxMessage(waiting.header(), Bytes.EMPTY));
+  }
+}

@@ -1,0 +1,63 @@
+package network.superblock.sequencer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A running sequencer blames a leg for the work that it causes, and raises no alarm. */
+@Tag("acceptance")
+@Timeout(300)
+class OverBudgetTest {
+
+  private static final int MAP_TO_CURVE = 0x10;
+
+  @AutoClose private final TestNetwork network = TestNetwork.start();
+
+  @Test
+  void abortsEachHostileLegAtItsFirstAttemptAndThenVotesForAnHonestOne() {
+    var publisher = ScriptedPublisher.start(network.inRealTime(ScriptedPublisher.longSlots()));
+    try (var rollup = TestRollup.onGeth(71_273);
+        var sequencer = RunningSequencer.start(network, rollup)) {
+      publisher.open(rollup);
+      sequencer.awaitInStep();
+      var legs = new TestLegs(rollup);
+      var largeInputs = legs.program().calls(0xeeee, 150, 500_000).revert();
+      var slowGas = legs.program().calls(MAP_TO_CURVE, 5_000, 64);
+
+      for (var program : List.of(largeInputs, slowGas)) {
+        var xt =
+            rollup
+                .newXt()
+                .add(
+                    rollup.chain(),
+                    TestRollup.BOB,
+                    TestLegs.creation(0, LegBudget.GAS_LIMITS, TestLegs.FEE, program))
+                .add(
+                    PingPongXts.PEER,
+                    TestRollup.BOB,
+                    TestLegs.creation(0, 100_000, TestLegs.FEE, legs.program()))
+                .sign();
+        var vote = publisher.vote(publisher.start(xt), VoteNumber.NONE.next());
+        publisher.abort(xt, vote.instance());
+
+        assertThat(vote.ballot())
+            .isInstanceOfSatisfying(
+                Vote.Ballot.Abort.class,
+                it -> assertThat(it.refusal().cause()).isEqualTo(VoteRefusal.Cause.OVER_BUDGET));
+      }
+
+      assertThat(publisher.startAndAwaitVote(PingPongXts.next(rollup), rollup).ballot())
+          .isInstanceOf(Vote.Ballot.Commit.class);
+      assertThat(sequencer.alarms()).isEmpty();
+    }
+  }
+}
