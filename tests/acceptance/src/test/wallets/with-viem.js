@@ -21,6 +21,10 @@ assert.equal(await a.estimateGas(payment), 21000n);
 await assert.rejects(a.estimateGas({ ...payment, value: 10n ** 30n }), /insufficient funds/i);
 await a.getBlobBaseFee();
 
+// This code returns 2,700,000 bytes, which are more than 5 MiB in hex. The socket stays open.
+const large = { address: '0x00000000000000000000000000000000000000bb', code: '0x622932e05ff3' };
+assert.equal((await socket.call({ to: large.address, stateOverride: [large] })).data.length, 5_400_002);
+
 const { contractAddress: to } = await mined(a, await a.deployContract({ abi: [], bytecode }));
 const proof = await a.getProof({ address: to, storageKeys: ['0x0'] });
 assert.equal(proof.storageProof[0].value, 0n);
