@@ -101,7 +101,13 @@ final class MemoryQueueStore implements OfferPlanner.Store {
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();
   private final List<Inclusion> inclusions = new ArrayList<>();
   private final ReputationBook reputations = new ReputationBook(Map.of(), List.of());
+  private boolean trustsAll;
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
+
+  /** Makes every xT enter as if its signers had a long history. */
+  void trustAllSigners() {
+    trustsAll = true;
+  }
 
   OpenSlot openSlot() {
     return openSlot;
@@ -119,7 +125,7 @@ final class MemoryQueueStore implements OfferPlanner.Store {
     if (reputations.standingOf(signed, now) == Standing.BANNED) {
       return;
     }
-    var lane = reputations.laneOf(signed, now);
+    var lane = trustsAll ? Lane.ESTABLISHED : reputations.laneOf(signed, now);
     var rank = QueueOrder.rank(now, tip, lane, QueueRules.DEFAULT);
     var constraints = new XtLifecycle.XtConstraints(xt.chains(), expiresAt);
     var entry =

@@ -56,6 +56,11 @@ public final class XtQueue {
     next.start();
   }
 
+  /** Makes every xT enter as if its signers had a long history. */
+  public void trustAllSigners() {
+    store.trustAllSigners();
+  }
+
   /** Sets what the simulation before an offer finds wrong with an xT. */
   public void simulateWith(Function<XtRequest, Optional<Decision.AbortReason>> next) {
     simulation = next;

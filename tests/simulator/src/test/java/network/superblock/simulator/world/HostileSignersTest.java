@@ -84,7 +84,7 @@ class HostileSignersTest {
     Runnable note = () -> committedAt.add(world.stage().clock().now());
     network.at(-10, () -> network.send(XtKind.PING_PONG, Transaction.account(999), 0, note));
 
-    assertThat(network.honestCommits()).isGreaterThanOrEqualTo(0.9 * undisturbed(6));
+    assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));
     assertThat(network.load.decisions()).allMatch(end -> end.culprits().isEmpty());
     assertThat(committedAt.getFirst()).isBefore(world.endOfFaults().minusSeconds(10 - 2));
   }

@@ -44,6 +44,12 @@ final class Load {
         });
   }
 
+  /** Lets the streams come from established signers, although each xT has a new key. */
+  Load ofEstablishedSigners() {
+    world.xts().trustAllSigners();
+    return this;
+  }
+
   /** Adds a stream of so many xTs a second. Those that still wait when it ends soon expire. */
   Load offering(XtKind kind, double perSecond) {
     var clock = world.stage().clock();

@@ -48,7 +48,10 @@ class OverloadTest {
 
   @Test
   void aStarvedNetworkStopsTimingOutAndEndsNoXtBeforeItsDeadline() {
-    var load = new Load(1, new Pace(20, 2), new Pace(350, 15), 20).offering(XtKind.BRIDGE, 12);
+    var load =
+        new Load(1, new Pace(20, 2), new Pace(350, 15), 20)
+            .ofEstablishedSigners()
+            .offering(XtKind.BRIDGE, 12);
 
     assertThat(load.run()).isGreaterThan(3.9);
 
