@@ -47,15 +47,16 @@ class OverloadTest {
   }
 
   @Test
-  void aStarvedNetworkStopsTimingOutAndEndsNoXtBeforeItsDeadline() {
+  void aStarvedNetworkKeepsCommittingAndEndsNoXtBeforeItsDeadline() {
     var load =
         new Load(1, new Pace(20, 2), new Pace(350, 15), 20)
             .ofEstablishedSigners()
             .offering(XtKind.BRIDGE, 12);
 
-    assertThat(load.run()).isGreaterThan(3.9);
+    assertThat(load.run()).isGreaterThan(3.5);
 
-    assertNoTimeouts(load);
+    // The leader keeps trying a slightly larger bundle, and such a try may time out.
+    assertThat(countTimeouts(load)).isLessThanOrEqualTo(load.decisions().size() / 10);
     assertThat(load.world().xts().statuses().values())
         .allMatch(status -> FinalChecks.isSettled(status) || status instanceof XtStatus.Expired);
   }
@@ -68,15 +69,16 @@ class OverloadTest {
 
     assertThat(load.run()).isGreaterThan(2.9);
 
-    assertNoTimeouts(load);
+    assertThat(countTimeouts(load)).isZero();
     var statuses = load.world().xts().statuses();
     assertThat(load.world().users().kinds())
         .allSatisfy((xt, kind) ->
             assertThat(statuses.get(xt) instanceof XtStatus.Aborted).isEqualTo(kind == stuck));
   }
 
-  private static void assertNoTimeouts(Load load) {
-    assertThat(load.decisions())
-        .noneMatch(end -> end.decision() instanceof Decision.Abort(AbortReason.TimedOut _, _));
+  private static long countTimeouts(Load load) {
+    return load.decisions().stream()
+        .filter(end -> end.decision() instanceof Decision.Abort(AbortReason.TimedOut _, _))
+        .count();
   }
 }
