@@ -173,8 +173,10 @@ class JsonRpcClientTest {
   @Test
   void readsNoMoreThanIsReasonable() {
     node = request -> ok(request, "\"" + "x".repeat(2 << 20) + "\"");
-    assertThatThrownBy(() -> client().call("eth_call"))
+    var client = new JsonRpcClient(url(), Duration.ofMinutes(1), 1 << 20, TestNodes.guard());
+    assertThatThrownBy(() -> client.call("eth_call"))
         .isInstanceOf(MalformedResponseException.class);
+    assertThatThrownBy(() -> client.forward("eth_call")).hasMessageContaining("ask for less");
   }
 
   @Test
