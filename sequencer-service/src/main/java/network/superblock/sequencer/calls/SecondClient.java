@@ -63,7 +63,8 @@ public final class SecondClient {
           first.payload(number).orElseThrow(() -> new UnavailableException("the head went back"));
       var status = second.adopt(block);
       if (!(status instanceof PayloadStatus.Valid)) {
-        throw new UnavailableException("the second client refuses block " + number + ": " + status);
+        throw new UnavailableException(
+            "the second client does not adopt block " + number + "; see its log");
       }
       return last - number.value();
     } finally {

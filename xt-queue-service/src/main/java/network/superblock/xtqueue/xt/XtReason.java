@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.message.Decision;
@@ -41,7 +42,7 @@ public record XtReason(
     List<ChainId> chains,
     VoteRefusal.@Nullable Cause cause,
     @Nullable String detail,
-    @Nullable LegTransaction transaction,
+    @Nullable BlamedTransaction transaction,
     @Nullable Bytes revertData,
     @Nullable MailboxHeader missingMessage,
     @Nullable Wei missingTip,
@@ -59,6 +60,24 @@ public record XtReason(
     LEADER_CHANGED,
     /** The superblock that held it was rolled back on L1. */
     ROLLED_BACK
+  }
+
+  /**
+   * Names a transaction by its place in the leg, from 0.
+   *
+   * @param hash absent if the transaction is not signed yet
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record BlamedTransaction(int index, @Nullable Hash32 hash) {
+
+    static BlamedTransaction of(LegTransaction named) {
+      return new BlamedTransaction(
+          named.index(), named.hash().equals(Hash32.ZERO) ? null : named.hash());
+    }
+
+    LegTransaction inLeg() {
+      return new LegTransaction(index, requireNonNullElse(hash, Hash32.ZERO));
+    }
   }
 
   public XtReason {
@@ -138,7 +157,7 @@ public record XtReason(
     return new VoteRefusal(
         cause,
         requireNonNullElse(detail, ""),
-        Optional.ofNullable(transaction),
+        Optional.ofNullable(transaction).map(BlamedTransaction::inLeg),
         requireNonNullElse(revertData, Bytes.EMPTY),
         Optional.ofNullable(missingMessage),
         requireNonNullElse(missingTip, Wei.ZERO));
@@ -151,7 +170,7 @@ public record XtReason(
         List.of(chain),
         refusal.cause(),
         refusal.detail(),
-        refusal.transaction().orElse(null),
+        refusal.transaction().map(BlamedTransaction::of).orElse(null),
         refusal.revertData().isEmpty() ? null : refusal.revertData(),
         refusal.missingMessage().orElse(null),
         refusal.missingTip().equals(Wei.ZERO) ? null : refusal.missingTip(),

@@ -417,7 +417,7 @@ public abstract class ExecutionClientContract {
   void accountsAreThoseOfTheHeadAndNotOfATrial() {
     var payment = node.pay(ALICE, Address.fromHex("fd".repeat(20)));
     build(List.of(payment));
-    var nobody = Address.fromHex("fe".repeat(20));
+    var nobody = Address.fromHex("a7".repeat(20));
 
     var accounts = client.accounts(List.of(ALICE.address(), nobody));
 

@@ -63,7 +63,7 @@ class ImpersonationTest {
     for (var claim :
         List.of(new LeaderClaim(TERM, "slot-2"), new LeaderClaim(TERM.next(), "slot-1"))) {
       assertThatThrownBy(() -> slotService.sign(Topic.SLOT, TERM, claim))
-          .hasMessageContaining("writes");
+          .hasMessageContaining("claims term");
       assertRefused(forged(Topic.SLOT, TERM, SLOT_SERVICE, SLOT_KEY, claim), Fault.IMPERSONATION);
     }
   }

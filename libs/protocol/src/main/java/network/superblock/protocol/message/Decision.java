@@ -44,6 +44,12 @@ public sealed interface Decision {
           || (reason instanceof AbortReason.TimedOut timeout && timeout.isOwnFault());
     }
 
+    /** Says whether a leg did not repeat what it wrote or read in an earlier execution. */
+    public boolean isForChangedMessage() {
+      return reason instanceof AbortReason.VotedDown(_, var refusal)
+          && refusal.cause() == VoteRefusal.Cause.HEAD_MOVED;
+    }
+
     /** The queue offers no xT with a nonce gap, so its signer has made the gap afterwards. */
     public boolean isForNonceGap() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)

@@ -16,7 +16,8 @@ public final class ReasonText {
       case AbortReason.VotedDown v ->
           "chain " + v.chain() + " voted against it because " + of(v.refusal());
       case AbortReason.MailboxMismatch m ->
-          "chains %s and %s did not read exactly what the other wrote, in the same order"
+          ("between chains %s and %s a message was written and not read, or the messages were"
+                  + " read in another order than they were written")
               .formatted(m.one(), m.other());
       case AbortReason.CandidateRejected r ->
           "the candidate block of chain %s is not valid: %s"

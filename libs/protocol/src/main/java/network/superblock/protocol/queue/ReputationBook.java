@@ -134,6 +134,9 @@ public final class ReputationBook {
           Optional.of(run);
       case XtEvent.DecidedAs(var run, Decision.Abort abort) when abort.isCausedByAnXt() ->
           Optional.of(run);
+      // A leg can change its messages at will, so a conflict is free only in a bundle.
+      case XtEvent.DecidedAs(var run, Decision.Abort abort) when abort.isForChangedMessage() ->
+          Optional.of(run);
       default -> Optional.empty();
     };
   }

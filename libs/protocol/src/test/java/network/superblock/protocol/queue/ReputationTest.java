@@ -102,6 +102,22 @@ class ReputationTest {
   }
 
   @Test
+  void changingAMessageCostsCreditOnlyWhenTheXtRanAlone() {
+    commit(1);
+    var xt = next(ALICE);
+    var changed = refusal(VoteRefusal.Cause.HEAD_MOVED);
+
+    happen(
+        xt,
+        new XtEvent.PutOff(
+            nextRun(), new Decision.Abort(changed, List.of(new XtId(xt.binding())))));
+    assertThat(standing(NOW)).isEqualTo(Standing.GOOD);
+
+    abort(xt, changed);
+    assertThat(standing(NOW)).isEqualTo(Standing.NEW);
+  }
+
+  @Test
   void aBlameCostsASignerOnceForABundleAndItsNeighboursNothing() {
     commit(16);
     var blamed = List.of(next(ALICE), next(ALICE), next(ALICE));

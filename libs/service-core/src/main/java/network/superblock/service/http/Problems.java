@@ -15,6 +15,7 @@ import org.springframework.web.server.ServerWebInputException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
 /** Turns failures into problem details that name nothing of the service's code. */
 final class Problems {
@@ -94,7 +95,12 @@ final class Problems {
       }
     }
     var subject = path.isEmpty() ? "The body" : "The value of " + path;
-    return subject + whyInvalid(failure).orElse(" is missing, unknown or of a wrong kind" + place);
+    if (failure instanceof UnrecognizedPropertyException unknown) {
+      var known = unknown.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();
+      return "The field %s is unknown; the fields there are %s"
+          .formatted(path, String.join(", ", known));
+    }
+    return subject + whyInvalid(failure).orElse(" is missing or of a wrong kind" + place);
   }
 
   /** The constructors of our value types say what is wrong. */
