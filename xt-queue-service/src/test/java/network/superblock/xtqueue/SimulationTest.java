@@ -261,11 +261,14 @@ class SimulationTest {
   }
 
   @Test
-  void givesUpOnMessagesWithoutEnd() {
+  void messagesWithoutEndExceedTheBudget() {
     onA.simulates(question -> asking(B, A, question.inbox().size()));
     onB.simulates(question -> asking(A, B, question.inbox().size()));
 
-    assertThat(simulate(wallet.xt(A, B)).type()).isEqualTo("simulation-too-deep");
+    var report = simulate(wallet.xt(A, B)).body();
+
+    assertThat(report.get("wouldCommit").asBoolean()).isFalse();
+    assertThat(report.at("/reason/cause").asString()).isEqualTo("OVER_BUDGET");
   }
 
   /** Whatever it is given, it sends one more and asks for one more. */
