@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import network.superblock.clients.execution.ExecutionClient;
@@ -26,6 +27,9 @@ import org.springframework.context.annotation.Configuration;
 class PublicClientConfiguration {
 
   private static final String SECOND_CLIENT = "superblock.sequencer.second-client.node";
+
+  /** Geth works on after we hang up, so a user's call keeps its place until geth answers. */
+  private static final Duration UNTIL_GETH_ANSWERS = Duration.ofSeconds(40);
 
   private final SequencerProperties settings;
   private final CallGuardFactory guards;
@@ -78,7 +82,9 @@ class PublicClientConfiguration {
     return new GethClient(
         new JsonRpcClient(engine, timeout, largest, guards.create(name + "-engine"), token)
             .withOwnConnections(),
-        new JsonRpcClient(node, timeout, largest, guards.create(name)).withOwnConnections(),
+        new JsonRpcClient(node, timeout, largest, guards.create(name))
+            .withOwnConnections()
+            .withForwardTimeout(timeout.plus(UNTIL_GETH_ANSWERS)),
         chain);
   }
 }

@@ -66,6 +66,7 @@ public final class JsonRpcClient {
 
   private final OkHttpClient http;
   private final OkHttpClient withoutRetry;
+  private final OkHttpClient forUsers;
   private final HttpUrl url;
   private final long maxResponse;
   private final CallGuard guard;
@@ -101,10 +102,12 @@ public final class JsonRpcClient {
    */
   public JsonRpcClient(
       URI url, Duration timeout, long maxResponse, CallGuard guard, Interceptor... interceptors) {
-    this(http(timeout, interceptors), HttpUrl.get(url.toString()), maxResponse, guard);
+    this(http(timeout, interceptors), timeout, HttpUrl.get(url.toString()), maxResponse, guard);
   }
 
-  private JsonRpcClient(OkHttpClient http, HttpUrl url, long maxResponse, CallGuard guard) {
+  private JsonRpcClient(
+      OkHttpClient http, Duration forwardTimeout, HttpUrl url, long maxResponse, CallGuard guard) {
+    this.forUsers = http.newBuilder().callTimeout(forwardTimeout).build();
     this.http = http;
     this.withoutRetry = http.newBuilder().retryOnConnectionFailure(false).build();
     this.url = url;
@@ -124,8 +127,14 @@ public final class JsonRpcClient {
 
   /** Returns a client of the same node that shares no connection with any other client. */
   public JsonRpcClient withOwnConnections() {
+    var own = http.newBuilder().connectionPool(newPool()).build();
     return new JsonRpcClient(
-        http.newBuilder().connectionPool(newPool()).build(), url, maxResponse, guard);
+        own, Duration.ofMillis(forUsers.callTimeoutMillis()), url, maxResponse, guard);
+  }
+
+  /** Returns a client of the same node that waits this long in {@link #forward}. */
+  public JsonRpcClient withForwardTimeout(Duration timeout) {
+    return new JsonRpcClient(http, timeout, url, maxResponse, guard);
   }
 
   /** Makes a client for a tool or a test: {@link CallGuard#NONE}, and 30 s for each call. */
@@ -180,7 +189,7 @@ public final class JsonRpcClient {
         Kind.FORWARDED,
         method,
         () -> {
-          try (var response = send(http, request)) {
+          try (var response = send(forUsers, request)) {
             return result(request, forwardedBody(method, response));
           }
         });

@@ -63,6 +63,12 @@ final class OpenFilters {
     filters.remove(id.toString());
   }
 
+  /** Says whether a filter collects logs or whole transactions, and not only hashes. */
+  synchronized boolean collectsContent(JsonNode id) {
+    var filter = filters.get(id.toString());
+    return filter != null && (filter.criteria().isObject() || filter.criteria().asBoolean(false));
+  }
+
   /** Finds a log filter's criteria. */
   synchronized Optional<JsonNode> criteriaOf(JsonNode id) {
     return Optional.ofNullable(filters.get(id.toString()))

@@ -6,16 +6,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.service.jsonrpc.FairCalls;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.SimulationPurpose;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Passes users' calls to the execution clients, within limits that leave the processor to block
@@ -33,19 +35,27 @@ public final class PublicCalls {
           "eth_fillTransaction",
           "eth_feeHistory",
           "eth_getProof",
-          "eth_getStorageValues",
-          "eth_getBlockReceipts");
+          "eth_getStorageValues");
 
   private static final Pattern CHEAP =
       Pattern.compile(
           "(net|web3)_\\w+|eth_(chainId|blockNumber|gasPrice|maxPriorityFeePerGas|blobBaseFee|baseFee"
-              + "|syncing|config|get(Balance|Code|StorageAt|(Raw)?Transaction\\w+|Header\\w+"
-              + "|Block(By|Transaction)\\w+|Uncle\\w+))");
+              + "|syncing|config|get(Balance|Code|StorageAt|TransactionCount|Header\\w+))");
+
+  /** The client loads a block's body or receipts for these, and users choose their size. */
+  private static final Pattern LOOKUPS =
+      Pattern.compile(
+          "eth_get((Raw)?Transaction(By\\w+|Receipt)|Block(By|Transaction)\\w+|Uncle\\w+)");
 
   private static final Duration SLOW = Duration.ofMillis(250);
 
   private final PublicClient clients;
   private final FairCalls reads = new FairCalls("public-read", 16, 4, SLOW);
+  private final FairCalls lookups = new FairCalls("public-lookup", 2, 2, SLOW);
+  private final FairCalls largeReads = FairCalls.paced("public-large-read", Duration.ZERO);
+  private final FairCalls filterChanges = FairCalls.paced("public-filter", SLOW);
+  private final LargeAnswers large = new LargeAnswers();
+  private final Duration patience;
   private final FairCalls executions;
   private final FairCalls offerSimulations;
   private final OpenFilters filters;
@@ -54,10 +64,11 @@ public final class PublicCalls {
   /**
    * Sets the limits up.
    *
-   * @param timeout limits a search for logs
+   * @param timeout limits a search for logs. A call that runs twice as long fails for its caller
    */
   public PublicCalls(PublicClient clients, InstantSource clock, Duration timeout) {
     this.clients = clients;
+    this.patience = timeout.multipliedBy(2);
     var atATime = clients.hasSecondClient() ? 4 : 1;
     this.executions = new FairCalls("public-execution", atATime, Math.ceilDiv(atATime, 2), SLOW);
     this.offerSimulations =
@@ -68,13 +79,34 @@ public final class PublicCalls {
 
   /** Runs cheap work on the client that has the mempool. */
   public <T> Mono<T> read(Caller caller, Function<ExecutionClient, T> work) {
-    return reads.run(caller.name(), () -> work.apply(clients.forReads()));
+    return run(reads, caller, () -> work.apply(clients.forReads()));
+  }
+
+  /** Runs a read whose size users choose on the client that has the mempool. */
+  public <T> Mono<T> lookUp(Caller caller, Function<ExecutionClient, T> work) {
+    return run(lookups, caller, () -> work.apply(clients.forReads()));
   }
 
   /** Runs work that executes code. The queue's simulations before an offer wait for no user. */
   public <T> Mono<T> execute(Caller caller, Callable<T> work) {
     var isBeforeOffer = caller.name().equals(SimulationPurpose.OFFER.callerName());
-    return (isBeforeOffer ? offerSimulations : executions).run(caller.name(), work);
+    return run(isBeforeOffer ? offerSimulations : executions, caller, work);
+  }
+
+  /** A late call fails for its caller, but keeps its place while the client works on it. */
+  private <T> Mono<T> run(FairCalls queue, Caller caller, Callable<T> work) {
+    var started = Sinks.<Boolean>one();
+    return queue
+        .run(
+            caller.name(),
+            () -> {
+              var _ = started.tryEmitValue(true);
+              return work.call();
+            })
+        .timeout(
+            started.asMono().delayElement(patience),
+            Mono.error(
+                () -> new UnavailableException("the execution client does not answer in time")));
   }
 
   /** Gives a client's result for a call, or fails with a {@link JsonRpcException}. */
@@ -92,13 +124,28 @@ public final class PublicCalls {
                   .criteriaOf(first)
                   .orElseThrow(() -> JsonRpcException.refused("filter not found")));
       case "eth_newFilter" -> open(caller, first, call);
-      case "eth_newBlockFilter", "eth_newPendingTransactionFilter" ->
-          open(caller, JsonNodeFactory.instance.nullNode(), call);
-      case "eth_getFilterChanges" -> read(caller, call).doOnNext(_ -> filters.polled(first));
+      case "eth_newBlockFilter", "eth_newPendingTransactionFilter" -> open(caller, first, call);
+      case "eth_getFilterChanges" ->
+          run(
+                  filters.collectsContent(first) ? filterChanges : reads,
+                  caller,
+                  () -> call.apply(clients.forReads()))
+              .doOnNext(_ -> filters.polled(first));
+      case "eth_getBlockReceipts" ->
+          bySize(
+              executions,
+              clients::forExecution,
+              caller,
+              LargeAnswers.key(method, parameters),
+              call);
       case "eth_uninstallFilter" -> read(caller, call).doOnNext(_ -> filters.closed(first));
       default -> {
         if (EXECUTIONS.contains(method)) {
           yield execute(caller, () -> call.apply(clients.forExecution()));
+        }
+        if (LOOKUPS.matcher(method).matches() && !namesPending(parameters)) {
+          yield bySize(
+              lookups, clients::forReads, caller, LargeAnswers.key(method, parameters), call);
         }
         yield isCheap(method, parameters)
             ? read(caller, call)
@@ -107,11 +154,31 @@ public final class PublicCalls {
     };
   }
 
+  /** Asks for the size in the read's own turn, since an earlier read may just have learned it. */
+  private Mono<JsonNode> bySize(
+      FairCalls queue,
+      Supplier<ExecutionClient> usual,
+      Caller caller,
+      String key,
+      Function<ExecutionClient, JsonNode> call) {
+    Function<ExecutionClient, JsonNode> measured =
+        client -> large.measure(key, () -> call.apply(client));
+    Callable<Mono<JsonNode>> turn =
+        () ->
+            large.contains(key)
+                ? run(largeReads, caller, () -> measured.apply(clients.forExecution()))
+                : Mono.just(measured.apply(usual.get()));
+    return run(queue, caller, turn).flatMap(answer -> answer);
+  }
+
+  private static boolean namesPending(ArrayNode parameters) {
+    return parameters.toString().contains("\"pending\"");
+  }
+
   /** Geth executes its mempool to make the pending block. It knows a pending nonce without that. */
   private static boolean isCheap(String method, ArrayNode parameters) {
     return CHEAP.matcher(method).matches()
-        && (method.equals("eth_getTransactionCount")
-            || !parameters.toString().contains("\"pending\""));
+        && (method.equals("eth_getTransactionCount") || !namesPending(parameters));
   }
 
   private Mono<JsonNode> search(Caller caller, JsonNode criteria) {

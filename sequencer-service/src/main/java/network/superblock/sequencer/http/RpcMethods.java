@@ -144,8 +144,7 @@ final class RpcMethods {
     return forward(caller, "eth_getTransactionCount", given)
         .map(Hex::quantity)
         .zipWhen(first -> publisher.nonces(account, first))
-        .flatMap(known ->
-            calls.read(caller, client -> firstFree(client, account, known.getT1(), known.getT2())));
+        .flatMap(known -> firstFree(caller, account, known.getT1(), known.getT2()));
   }
 
   /** viem takes its nonce from this method, and the client would not count the legs of xTs. */
@@ -159,12 +158,15 @@ final class RpcMethods {
         .map(nonce -> call.set("nonce", nonce));
   }
 
-  private static JsonNode firstFree(
-      ExecutionClient client, Address account, long first, List<Long> legs) {
+  private Mono<JsonNode> firstFree(Caller caller, Address account, long first, List<Long> legs) {
+    return legs.isEmpty()
+        ? Mono.just(NODES.stringNode(Hex.of(first)))
+        : calls.lookUp(caller, client -> firstFree(first, legs, client.mempoolNonces(account)));
+  }
+
+  private static JsonNode firstFree(long first, List<Long> legs, List<Long> mempool) {
     var taken = new HashSet<>(legs);
-    if (!legs.isEmpty()) {
-      taken.addAll(client.mempoolNonces(account));
-    }
+    taken.addAll(mempool);
     var nonce = first;
     while (taken.contains(nonce)) {
       nonce++;

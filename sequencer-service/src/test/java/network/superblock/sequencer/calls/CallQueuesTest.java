@@ -1,6 +1,8 @@
 package network.superblock.sequencer.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import java.lang.reflect.Proxy;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.SimulationPurpose;
@@ -27,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 class CallQueuesTest {
 
   private final CountDownLatch release = new CountDownLatch(1);
+  private final AtomicInteger largeReads = new AtomicInteger();
   private final ExecutionClient client =
       (ExecutionClient)
           Proxy.newProxyInstance(
@@ -35,6 +40,13 @@ class CallQueuesTest {
               (_, _, call) -> {
                 if (call[0].equals("eth_call")) {
                   release.await();
+                }
+                if (call[0].equals("eth_getTransactionReceipt")
+                    && ((Object[]) call[1])[0].toString().equalsIgnoreCase("\"0xab\"")) {
+                  if (largeReads.incrementAndGet() > 1) {
+                    release.await();
+                  }
+                  return JsonMapper.shared().createArrayNode().add("0".repeat(1 << 20));
                 }
                 return JsonMapper.shared()
                     .createObjectNode()
@@ -63,6 +75,46 @@ class CallQueuesTest {
     }
 
     assertThat(executions).noneMatch(answer -> answer.join().get("wasHeld").asBoolean());
+  }
+
+  @Test
+  void aLargeReceiptIsReadOneAtATimeAndOtherReceiptsWaitForNothing() {
+    receipt("first", "0xab").join();
+    var _ = call("hog", "eth_call", "latest");
+    var large = IntStream.range(0, 16).mapToObj(i -> receipt("hog" + i, "0xAB")).toList();
+    try {
+      await().until(() -> largeReads.get() > 1);
+      var honest = IntStream.range(0, 200).mapToObj(i -> receipt("wallet", "0x" + i)).toList();
+
+      assertThat(honest).allMatch(answer -> answer.join().get("wasHeld").asBoolean());
+      assertThat(largeReads).hasValue(2);
+    } finally {
+      large.forEach(answer -> answer.cancel(true));
+      release.countDown();
+    }
+  }
+
+  @Test
+  void aLateCallFailsButKeepsItsPlace() {
+    var hasty =
+        new PublicCalls(
+            new PublicClient(client, Optional.empty()),
+            InstantSource.fixed(Instant.EPOCH),
+            Duration.ofMillis(1));
+    var late = hasty.execute(caller("hog"), () -> client.read("eth_call")).toFuture();
+    assertThatThrownBy(late::join).hasMessageContaining("does not answer in time");
+
+    var wasHeld = new CompletableFuture<Boolean>();
+    var _ =
+        hasty.execute(caller("next"), () -> wasHeld.complete(release.getCount() > 0)).toFuture();
+    release.countDown();
+
+    assertThat(wasHeld.join()).isFalse();
+  }
+
+  private CompletableFuture<JsonNode> receipt(String caller, String hash) {
+    var parameters = JsonMapper.shared().createArrayNode().add(hash);
+    return calls.forward(caller(caller), "eth_getTransactionReceipt", parameters).toFuture();
   }
 
   private CompletableFuture<JsonNode> call(String caller, String method, String block) {

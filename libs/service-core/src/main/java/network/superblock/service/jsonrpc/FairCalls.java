@@ -24,9 +24,13 @@ public final class FairCalls {
   /** Beyond this number only callers with no waiting call get a place. */
   private static final int WAITING = 2_048;
 
+  /** A paced queue stays idle this many times as long as a slow call took. */
+  private static final int PAUSE = 2;
+
   private final int atATime;
   private final int perCaller;
   private final Duration slow;
+  private final int pause;
   private final ThreadFactory threads;
 
   /** The caller whose turn is next comes first. */
@@ -45,10 +49,23 @@ public final class FairCalls {
    * @param slow after a longer call, its caller does without that place for as long again
    */
   public FairCalls(String name, int atATime, int perCaller, Duration slow) {
+    this(name, atATime, perCaller, slow, 0);
+  }
+
+  private FairCalls(String name, int atATime, int perCaller, Duration slow, int pause) {
+    this.pause = pause;
     this.atATime = atATime;
     this.perCaller = perCaller;
     this.slow = slow;
     this.threads = Thread.ofVirtual().name(name).factory();
+  }
+
+  /**
+   * Makes a queue with one place, in which calls longer than {@code slow} fill a third of the time
+   * at most, however many callers make them. Such a call's caller waits five times its length.
+   */
+  public static FairCalls paced(String name, Duration slow) {
+    return new FairCalls(name, 1, 1, slow, PAUSE);
   }
 
   /**
@@ -127,11 +144,19 @@ public final class FairCalls {
       task.run();
     } finally {
       var took = Duration.ofNanos(System.nanoTime() - start);
+      var rest = took.compareTo(slow) > 0 ? took.toNanos() : 0;
+      sleep(rest * pause);
       ended(caller);
-      if (took.compareTo(slow) > 0) {
-        LockSupport.parkNanos(took.toNanos());
-      }
+      sleep(rest * (pause + 1));
       rested(caller);
+    }
+  }
+
+  /** A thread that has just waited for a socket may wake early, so it parks again. */
+  private static void sleep(long nanos) {
+    var end = System.nanoTime() + nanos;
+    for (var left = nanos; left > 0; left = end - System.nanoTime()) {
+      LockSupport.parkNanos(left);
     }
   }
 

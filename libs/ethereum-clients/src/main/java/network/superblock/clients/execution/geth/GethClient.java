@@ -398,11 +398,7 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public List<Long> mempoolNonces(Address sender) {
-    return rpc.forward("txpool_contentFrom", sender.toString())
-        .valueStream()
-        .flatMap(JsonNode::valueStream)
-        .map(transaction -> Hex.integer(transaction.path("nonce")).longValue())
-        .toList();
+    return MempoolSender.noncesIn(rpc.forward(MempoolSender.LISTING), sender);
   }
 
   @Override

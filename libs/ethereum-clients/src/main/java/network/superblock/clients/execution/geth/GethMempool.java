@@ -1,7 +1,9 @@
 package network.superblock.clients.execution.geth;
 
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,11 +26,21 @@ import tools.jackson.databind.JsonNode;
 /**
  * Chooses transactions from geth's mempool without geth. Its own choice spends gas and time on
  * transactions that we leave out. These never pay, so they could keep all others out for free.
+ *
+ * <p>A block waits for this choice, and users fill the mempool for free. So an instance serves one
+ * block, and reads only as much as its budgets of bytes and time allow.
  */
 final class GethMempool {
 
-  /** A transaction has 128 KiB at most, and geth limits the answer to a batch to 25 MB. */
-  private static final int BATCH = 90;
+  private static final int BATCH = 250;
+
+  /** No batch of senders can have more bytes, and none starts after we have read as many. */
+  private static final long BYTES = 2 << 20;
+
+  /** These times count from the start. The first batches run in any case, so nobody starves. */
+  private static final Duration TO_READ_SENDERS = Duration.ofMillis(100);
+
+  private static final Duration TO_FETCH = Duration.ofMillis(200);
 
   /**
    * A transaction that waits for nothing but a block.
@@ -39,7 +51,11 @@ final class GethMempool {
    */
   private record Pending(Hash32 hash, Address sender, long gas, double rank) {}
 
+  /** A sender, and the most bytes that its transactions can have in JSON. */
+  private record Candidate(Address sender, long bytes) {}
+
   private final EthereumRpc rpc;
+  private final long start = System.nanoTime();
 
   GethMempool(EthereumRpc rpc) {
     this.rpc = rpc;
@@ -51,8 +67,8 @@ final class GethMempool {
     var room = block.header().gasLimit() - block.header().gasUsed();
     var skipped = new HashSet<>(leftOut);
     var chosen = new ArrayList<PoolTransaction>();
-    var pending = pending(block);
-    for (var from = 0; from < pending.size(); from += BATCH) {
+    var pending = pending(block, contents(candidates(block, room, leftOut)));
+    for (var from = 0; from < pending.size() && (from == 0 || isWithin(TO_FETCH)); from += BATCH) {
       var batch = pending.subList(from, Math.min(from + BATCH, pending.size()));
       var fetched = fetch(batch, room, skipped);
       for (var each : batch) {
@@ -70,6 +86,58 @@ final class GethMempool {
       }
     }
     return chosen;
+  }
+
+  private boolean isWithin(Duration budget) {
+    return System.nanoTime() - start < budget.toNanos();
+  }
+
+  /** A sender whose transactions could be too large to read is left to geth's own choice. */
+  private List<Candidate> candidates(Payload block, long room, Set<Address> leftOut) {
+    if (room < MempoolSender.SMALLEST_GAS) {
+      return List.of();
+    }
+    return MempoolSender.allIn(rpc.call(MempoolSender.LISTING)).stream()
+        .filter(it -> !leftOut.contains(it.address()))
+        .filter(it -> it.mayFollow(room, block.header().baseFee()))
+        .map(it -> new Candidate(it.address(), it.largestContent()))
+        .filter(it -> it.bytes() <= BYTES)
+        .toList();
+  }
+
+  /**
+   * Reads senders' pending transactions. Batches take the smallest senders and random ones in turn,
+   * so neither a few large senders nor many small ones keep the others out. The fee cap gives no
+   * order, because a high one costs nothing.
+   */
+  private List<JsonNode> contents(List<Candidate> candidates) {
+    var shuffled = new ArrayList<>(candidates);
+    Collections.shuffle(shuffled);
+    var smallest = shuffled.stream().sorted(Comparator.comparingLong(Candidate::bytes)).toList();
+    var unread = new HashSet<>(candidates);
+    var contents = new ArrayList<JsonNode>();
+    var bytes = 0L;
+    for (var turn = 0;
+        !unread.isEmpty() && bytes < BYTES && (turn < 2 || isWithin(TO_READ_SENDERS));
+        turn++) {
+      for (var content : rpc.callAll(takeBatch(turn % 2 == 0 ? smallest : shuffled, unread))) {
+        bytes += content.toString().length();
+        contents.add(content.path("pending"));
+      }
+    }
+    return contents;
+  }
+
+  private static List<Call> takeBatch(List<Candidate> order, Set<Candidate> unread) {
+    var calls = new ArrayList<Call>();
+    var left = BYTES;
+    for (var each : order) {
+      if (calls.size() < BATCH && each.bytes() <= left && unread.remove(each)) {
+        calls.add(Call.of("txpool_contentFrom", each.sender().toString()));
+        left -= each.bytes();
+      }
+    }
+    return calls;
   }
 
   /** Reads the transactions that may be chosen, unless they have left the mempool meanwhile. */
@@ -93,11 +161,11 @@ final class GethMempool {
   }
 
   /** Lists what pays a tip and is not in the block, best first, and each sender's by nonce. */
-  private List<Pending> pending(Payload block) {
+  private static List<Pending> pending(Payload block, List<JsonNode> contents) {
     var included =
         block.block().transactions().stream().map(Keccak256::hash).collect(Collectors.toSet());
     var all = new ArrayList<Pending>();
-    for (var ofSender : rpc.call("txpool_content").path("pending")) {
+    for (var ofSender : contents) {
       var rank = Double.MAX_VALUE;
       var byNonce = Comparator.<JsonNode>comparingLong(it -> Hex.quantity(it.path("nonce")));
       for (var each : ofSender.valueStream().sorted(byNonce).toList()) {

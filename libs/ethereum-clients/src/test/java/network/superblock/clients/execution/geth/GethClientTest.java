@@ -50,6 +50,7 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -191,6 +192,49 @@ class GethClientTest extends ExecutionClientContract {
     var top = List.of(node.pay(BOB, ALICE.address()).raw());
 
     assertMinedDespite(burners(BOB), node.pay(CAROL, ALICE.address()), top, _ -> true);
+  }
+
+  /** These cost nothing: one sender's wait behind a gap, and the other's fee cap is too low. */
+  @Test
+  void readsNoCalldataOfTransactionsThatNoBlockCanHold() {
+    var rpc = new JsonRpcClient(geth().node().rpc(), PATIENCE, 1 << 20, CallGuard.NONE);
+    var frugal = new GethClient(engine(geth(), token(geth())), rpc, CHAIN);
+    var top = node.pay(BOB, ALICE.address()).raw();
+    var honest = node.pay(CAROL, ALICE.address()).raw();
+    try {
+      client.submit(node.pay(ERIN, ALICE.address()).raw());
+      for (var i = 0; i < 10; i++) {
+        client.submit(bulky(ERIN, node.nonce(ERIN) + 2 + i, 1_000_000_000));
+        client.submit(bulky(DAVE, node.nonce(DAVE) + i, 1));
+      }
+      burners(BOB).forEach(each -> client.submit(each.raw()));
+      client.submit(honest);
+      await().atMost(PATIENCE).until(() -> pending() == 16);
+      assertThat(built(client.build(next(), List.of(), _ -> true)).block().transactions())
+          .as("geth's own choice")
+          .doesNotContain(honest);
+
+      assertThat(built(frugal.build(next(), List.of(top), _ -> true)).block().transactions())
+          .contains(top, honest);
+      assertThat(frugal.mempoolNonces(ERIN.address())).hasSize(11);
+    } finally {
+      node.ask("debug_clearTxpool");
+    }
+  }
+
+  private static Bytes bulky(SigningKey sender, long nonce, long feeCap) {
+    var body =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            nonce,
+            1_400_000,
+            Wei.of(feeCap),
+            Wei.of(feeCap),
+            Optional.of(ALICE.address()),
+            Wei.ZERO,
+            Bytes.of(new byte[130_000]),
+            List.of());
+    return SignedTransaction.sign(body, sender, CHAIN).raw();
   }
 
   private void assertMinedDespite(
