@@ -10,12 +10,15 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.transaction.Authorization;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
@@ -111,6 +114,13 @@ class MempoolTest {
   }
 
   @Test
+  void onlyAnEarlierAuthorizationExplainsANonceGapInsideALeg() {
+    assertRefused(withLeg(call(1, GWEI, FEE_CAP, GAS), delegation(3)), 422, "nonce-too-high");
+
+    submit(withLeg(delegation(1), call(3, GWEI, FEE_CAP, GAS)));
+  }
+
+  @Test
   void aTipThatIsTenPercentHigherReplacesAWaitingXtForGood() throws SQLException {
     var first = xt(1);
     submit(first);
@@ -122,6 +132,23 @@ class MempoolTest {
     assertThat(client.xt(first.id()).get("replacedBy").asString()).isEqualTo(second.toString());
     assertThat(client.submit(first).type()).isEqualTo("withdrawn");
     assertThat(scene.penaltiesOf(wallet)).isZero();
+  }
+
+  @Test
+  void replacingAnXtThatHasUsedAnAttemptCostsASpoiledRun() {
+    scene.settle(submit(xt(0)));
+    has(A, 1, GWEI * GWEI);
+    has(B, 1, GWEI * GWEI);
+    var first = submit(xt(1));
+    publisher.awaitStart(first);
+    publisher.votesAgainst(first, B, VoteRefusal.Cause.NODE_UNAVAILABLE);
+    await().atMost(PATIENCE).until(() -> client.timeline(first), "QUEUED STARTED REQUEUED"::equals);
+
+    var second = submit(xt(1, 2 * GWEI));
+    assertThat(client.xt(second).get("lane").asString()).isEqualTo("GOOD");
+
+    var third = submit(xt(1, 4 * GWEI));
+    assertThat(client.xt(third).get("lane").asString()).isEqualTo("NEWCOMER");
   }
 
   @Test
@@ -298,6 +325,28 @@ class MempoolTest {
     var xt = Wallet.builder(Wallet.LIFETIME);
     List.of(A, B).forEach(chain -> xt.add(chain, signer.key(), call(nonce, tip, feeCap, gas)));
     return xt.sign();
+  }
+
+  private XtRequest withLeg(Transaction first, Transaction second) {
+    return Wallet.builder(Wallet.LIFETIME)
+        .add(A, wallet.key(), first)
+        .add(A, wallet.key(), second)
+        .add(B, wallet.key(), call(1, GWEI, FEE_CAP, GAS))
+        .sign();
+  }
+
+  private Transaction delegation(long nonce) {
+    return new Transaction(
+        Transaction.Type.SET_CODE,
+        nonce,
+        GAS,
+        Wei.of(FEE_CAP),
+        Wei.of(GWEI),
+        Optional.of(wallet.address()),
+        Wei.ZERO,
+        Bytes.EMPTY,
+        List.of(),
+        List.of(Authorization.sign(A, wallet.address(), nonce + 1, wallet.key())));
   }
 
   /** Each call has other data, so no two xTs are the same. */

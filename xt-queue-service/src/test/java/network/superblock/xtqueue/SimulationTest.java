@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.superblock.embedded.Port;
@@ -14,6 +15,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
@@ -181,6 +183,25 @@ class SimulationTest {
 
     assertThat(answer.type()).isEqualTo("sequencer-declined");
     assertThat(answer.body().get("detail").asString()).contains(B.toString());
+  }
+
+  @Test
+  void aChangedMessageIsTheLegsFaultUnlessTheHeadHasMoved() {
+    onB.simulates(_ -> succeeded(new Written(message(B, A, 1))));
+    onA.measures(question -> neverReading(question).in(Hash32.ZERO, Instant.EPOCH));
+
+    var body = simulate(wallet.xt(A, B)).body();
+    assertThat(body.at("/reason/cause").asString()).isEqualTo("EXECUTION_FAILED");
+    assertThat(body.at("/reason/detail").asString()).contains("same messages", "no longer reads");
+
+    onA.measures(
+        question -> neverReading(question).in(AbiWord.of(question.inbox().size()), Instant.EPOCH));
+    assertThat(simulate(wallet.xt(A, B)).type()).isEqualTo("sequencer-declined");
+  }
+
+  private static SimulatedLeg neverReading(SimulateLegRequest question) {
+    var result = question.inbox().isEmpty() ? reading(message(B, A, 1), question) : succeeded();
+    return new SimulatedLeg(result, List.of());
   }
 
   @Test

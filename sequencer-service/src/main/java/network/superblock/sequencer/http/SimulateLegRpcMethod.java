@@ -70,8 +70,9 @@ final class SimulateLegRpcMethod {
       pause.accept(left.isNegative() ? ADOPTION : left.plus(ADOPTION));
       head = client.head();
     }
-    var simulator = new LegSimulator(client, coordinator, head, after(head), question);
-    return SimulationJson.write(simulator.run());
+    var block = after(head);
+    var answer = new LegSimulator(client, coordinator, head, block, question).run();
+    return SimulationJson.write(answer.in(block.parent().hash(), block.timestamp()));
   }
 
   private BlockAttributes after(BlockHeader head) {

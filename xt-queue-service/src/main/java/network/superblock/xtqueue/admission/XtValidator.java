@@ -4,9 +4,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.SignedTransaction;
@@ -86,6 +89,7 @@ public final class XtValidator {
       if (elsewhere.isPresent()) {
         return refusal(elsewhere.get());
       }
+      objection = objection.or(() -> nonceGap(leg.chain(), leg.transactions()));
       for (var signed : leg.transactions()) {
         objection = objection.or(() -> neverValid(leg.chain(), signed));
         nonces.add(NonceUse.of(leg.chain(), signed));
@@ -118,6 +122,28 @@ public final class XtValidator {
       return refuse(
           AdmissionRefusal.FEE_TOO_LOW,
           "Transaction %s on chain %s has a fee cap below its tip".formatted(signed.hash(), chain));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Finds a nonce that is missing inside a leg. No other transaction can run there and use it, but
+   * an authorization can (EIP-7702), and so can the code that it delegates to.
+   */
+  private static Optional<Refused> nonceGap(ChainId chain, List<SignedTransaction> leg) {
+    var lastNonces = new HashMap<Address, Long>();
+    for (var signed : leg) {
+      var nonce = signed.body().nonce();
+      var last = lastNonces.put(signed.sender(), nonce);
+      if (last != null && nonce > last && nonce - last != 1) {
+        return refuse(
+            AdmissionRefusal.NONCE_TOO_HIGH,
+            "On chain %s, %s follows nonce %d with %d; a leg needs consecutive nonces"
+                .formatted(chain, signed.sender(), last, nonce));
+      }
+      if (!signed.body().authorizations().isEmpty()) {
+        break;
+      }
     }
     return Optional.empty();
   }

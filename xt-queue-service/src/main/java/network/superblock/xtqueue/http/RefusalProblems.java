@@ -29,7 +29,7 @@ final class RefusalProblems {
       case FEE_TOO_LOW -> invalid(refusal, "A fee cap is too low");
       case INSUFFICIENT_FUNDS -> invalid(refusal, "A signer cannot pay for the gas");
       case NONCE_TOO_LOW -> invalid(refusal, "A nonce is used");
-      case NONCE_TOO_HIGH -> invalid(refusal, "Too many earlier nonces are missing");
+      case NONCE_TOO_HIGH -> invalid(refusal, "Earlier nonces are missing");
       case NONCE_TAKEN -> type(refusal, HttpStatus.CONFLICT, "Another xT holds a nonce");
       case REPLACEMENT_UNDERPRICED ->
           type(refusal, HttpStatus.CONFLICT, "The tip is too low to replace a waiting xT");

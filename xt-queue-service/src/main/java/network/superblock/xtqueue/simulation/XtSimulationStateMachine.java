@@ -51,6 +51,9 @@ final class XtSimulationStateMachine {
   private final SortedMap<ChainId, ParticipantState> participants = new TreeMap<>();
   private final Map<ChainId, SimulatedLeg> lastAnswers = new HashMap<>();
 
+  /** These rollups have made a block between two rounds, which excuses a changed message. */
+  private final SortedSet<ChainId> withNewHead = new TreeSet<>();
+
   /** Only messages matter here, so the caller keeps the legs' transactions or unsigned calls. */
   XtSimulationStateMachine(SortedSet<ChainId> chains) {
     for (var chain : chains) {
@@ -79,7 +82,12 @@ final class XtSimulationStateMachine {
     if (!answers.keySet().equals(questions().keySet())) {
       throw new IllegalArgumentException("answers to other questions: " + answers.keySet());
     }
-    lastAnswers.putAll(answers);
+    answers.forEach((chain, answer) -> {
+      var before = lastAnswers.put(chain, answer);
+      if (before != null && !before.block().equals(answer.block())) {
+        withNewHead.add(chain);
+      }
+    });
     answers.forEach((chain, answer) -> executed(chain, answer.result()));
   }
 
@@ -87,7 +95,7 @@ final class XtSimulationStateMachine {
     if (!(participants.get(chain) instanceof ParticipantState.Running leg)) {
       return;
     }
-    var step = ScpParticipant.executed(leg, result);
+    var step = ScpParticipant.executed(leg, result, !withNewHead.contains(chain));
     participants.put(chain, step.state());
     for (var sent : step.effects()) {
       var to = sent.message().header().destination();

@@ -31,7 +31,7 @@ public record VoteRefusal(
   public static final int MAX_LABEL = 256;
 
   public enum Cause {
-    /** A transaction reverted or ran out of gas. */
+    /** A transaction reverted or ran out of gas, or the leg changed its messages by itself. */
     EXECUTION_FAILED,
     /** The client refuses a transaction: its signature, used nonce, fee, balance or chain ID. */
     INVALID_TRANSACTION,

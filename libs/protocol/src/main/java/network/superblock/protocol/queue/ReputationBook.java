@@ -49,7 +49,9 @@ public final class ReputationBook {
     /** The xT wasted the time of an instance. */
     SPOILED,
     /** The xT failed by itself. */
-    FAILED
+    FAILED,
+    /** The xT was blamed for a conflict. That is free unless it then leaves without a commit. */
+    CONFLICTED
   }
 
   private record SignerInRun(Key key, InstanceId instance) {}
@@ -76,22 +78,33 @@ public final class ReputationBook {
   /** An xT that was at fault before costs its signers nothing more, so it gets no trust. */
   public Lane laneOf(SignedXt xt, Instant now) {
     var wasAtFault =
-        Stream.of(Fault.values())
+        Stream.of(Fault.SPOILED, Fault.FAILED)
             .anyMatch(fault -> penalties.contains(new Penalty(xt.binding(), fault)));
     return wasAtFault ? Lane.NEWCOMER : standingOf(xt, now).lane();
   }
 
-  /** Says whether {@link #apply} would do anything with the change. */
+  /** Says whether {@link #apply} may do anything with the change. */
   public static boolean counts(XtChange change) {
     return hasCommitted(change)
         || change.transitions().stream()
-            .anyMatch(each -> spoiledRun(each).isPresent() || hasFailed(each));
+            .anyMatch(each ->
+                spoiledRun(each).isPresent()
+                    || hasFailed(each)
+                    || isBlamed(each)
+                    || isGivenUp(each));
   }
 
   /** Credits or charges the signers of an xT for what has happened to it. */
   public void apply(XtChange change, SignedXt xt, Instant now) {
     for (var transition : change.transitions()) {
       spoiledRun(transition).ifPresent(run -> spoiled(xt, run, now));
+      if (isBlamed(transition) && spoiledRun(transition).isEmpty()) {
+        isNew(new Penalty(xt.binding(), Fault.CONFLICTED));
+      }
+      if (leavesAWastedRun(change, transition, xt)
+          && isNew(new Penalty(xt.binding(), Fault.SPOILED))) {
+        xt.keys().forEach(key -> put(key, reputationOf(key).spoiled(now)));
+      }
       if (hasFailed(transition) && isNew(new Penalty(xt.binding(), Fault.FAILED))) {
         xt.keys().forEach(key -> put(key, reputationOf(key).failed(now)));
       }
@@ -129,8 +142,7 @@ public final class ReputationBook {
 
   private static Optional<InstanceId> spoiledRun(XtTransition transition) {
     return switch (transition.event()) {
-      case XtEvent.PutOff(var run, var abort)
-          when abort.isCausedByAnXt() && abort.blamed().contains(transition.xt().id()) ->
+      case XtEvent.PutOff(var run, var abort) when abort.isCausedByAnXt() && isBlamed(transition) ->
           Optional.of(run);
       case XtEvent.DecidedAs(var run, Decision.Abort abort) when abort.isCausedByAnXt() ->
           Optional.of(run);
@@ -139,6 +151,36 @@ public final class ReputationBook {
           Optional.of(run);
       default -> Optional.empty();
     };
+  }
+
+  private static boolean isBlamed(XtTransition transition) {
+    return transition.event() instanceof XtEvent.PutOff(_, var abort)
+        && abort.blamed().contains(transition.xt().id());
+  }
+
+  /** Says whether the xT was withdrawn or replaced, or has expired. */
+  private static boolean isGivenUp(XtTransition transition) {
+    return transition.xt().isLeaving() && !(transition.xt().status() instanceof XtStatus.Aborted);
+  }
+
+  /**
+   * A new xT starts with no blame and no attempts, so a signer could waste runs without end by
+   * giving up each xT in time. An outage can make an xT expire, so then attempts do not count.
+   */
+  private boolean leavesAWastedRun(XtChange change, XtTransition transition, SignedXt xt) {
+    if (!isGivenUp(transition)) {
+      return false;
+    }
+    var hasUsedAnAttempt =
+        switch (transition.xt().status()) {
+          case XtStatus.Expired _ -> false;
+          case XtStatus.Withdrawing(var attempts) -> attempts > 0;
+          default ->
+              transition.event() instanceof XtEvent.DecidedAs
+                  || (change.before().status() instanceof XtStatus.Queued(var attempts)
+                      && attempts > 0);
+        };
+    return hasUsedAnAttempt || penalties.contains(new Penalty(xt.binding(), Fault.CONFLICTED));
   }
 
   /** A nonce gap is no failure, because one failing xT can leave a thousand behind a gap. */

@@ -25,10 +25,30 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 /** Finds the reasons why a leg cannot commit. See docs/protocol.md, "Executing a leg". */
 final class LegChecks {
 
+  private static final String MUST_REPEAT =
+      "a leg must write and read the same messages each time it runs, so build them from its"
+          + " arguments and read them in calls that do not revert; ";
+
   private LegChecks() {}
 
-  /** Returns the refusal that {@code result} forces, if any. */
-  static Optional<VoteRefusal> to(Executing s, SimulationResult result) {
+  /**
+   * Returns the refusal that {@code result} forces, if any.
+   *
+   * @param isUndisturbed whether all executions of the leg have started from the same state
+   */
+  static Optional<VoteRefusal> to(Executing s, SimulationResult result, boolean isUndisturbed) {
+    var isOwnFault = isUndisturbed && !(result instanceof Failed);
+    return to(s, result).map(why -> isOwnFault ? withoutExcuse(why) : why);
+  }
+
+  /** Only the leg itself can have changed its messages, and it would do so in every attempt. */
+  private static VoteRefusal withoutExcuse(VoteRefusal why) {
+    return why.cause() == HEAD_MOVED
+        ? new VoteRefusal(EXECUTION_FAILED, MUST_REPEAT + why.detail())
+        : why;
+  }
+
+  private static Optional<VoteRefusal> to(Executing s, SimulationResult result) {
     return switch (result) {
       case Failed failed -> Optional.of(failed.refusal());
       case Succeeded succeeded ->

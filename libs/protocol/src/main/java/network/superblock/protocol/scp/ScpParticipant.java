@@ -49,11 +49,16 @@ public final class ScpParticipant {
     return new Executing(s.leg(), s.exchange());
   }
 
-  /** Takes the result of the leg's latest execution. */
+  /**
+   * Takes the result of the leg's latest execution.
+   *
+   * @param isUndisturbed whether all its executions ran in the same block and behind the same
+   *     transactions. Then a changed message is the leg's own fault
+   */
   public static Step<ParticipantState, CircMessage> executed(
-      Running before, SimulationResult result) {
+      Running before, SimulationResult result, boolean isUndisturbed) {
     var s = again(before);
-    var objection = LegChecks.to(s, result).<SimulationResult>map(Failed::new);
+    var objection = LegChecks.to(s, result, isUndisturbed).<SimulationResult>map(Failed::new);
     return switch (objection.orElse(result)) {
       case Failed(var refusal) -> Step.to(new Refused(s.leg(), refusal));
       case Succeeded r ->

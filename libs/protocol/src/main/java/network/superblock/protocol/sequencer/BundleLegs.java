@@ -2,10 +2,12 @@ package network.superblock.protocol.sequencer;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.LegBinding;
 import network.superblock.protocol.mailbox.Digests;
@@ -27,13 +29,19 @@ import network.superblock.protocol.scp.ScpParticipant;
  * @param inTurn whether a leg's result counts only after all earlier legs have succeeded
  * @param deadline from when on the finished legs no longer wait for the others' messages
  * @param bindings one for each leg, in the same order
+ * @param triedIn the blocks for which trials have executed the legs so far
  */
 public record BundleLegs(
-    List<Running> all, boolean inTurn, Instant deadline, List<LegBinding> bindings) {
+    List<Running> all,
+    boolean inTurn,
+    Instant deadline,
+    List<LegBinding> bindings,
+    Set<BlockAttributes> triedIn) {
 
   public BundleLegs {
     all = List.copyOf(all);
     bindings = List.copyOf(bindings);
+    triedIn = Set.copyOf(triedIn);
   }
 
   static BundleLegs start(StartSc start, SequencerRules rules, Instant now) {
@@ -44,7 +52,7 @@ public record BundleLegs(
     var deadline = now.plus(timer.dividedBy(4).multipliedBy(inTurn ? 3 : 2));
     var legs = start.bundle().xts().stream().map(xt -> Leg.of(start.instance(), chain, xt));
     return new BundleLegs(
-        legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline, bindings);
+        legs.<Running>map(ScpParticipant::start).toList(), inTurn, deadline, bindings, Set.of());
   }
 
   /** Hands each message to the leg of its xT. */
@@ -66,7 +74,18 @@ public record BundleLegs(
   }
 
   BundleLegs with(List<Running> legs) {
-    return new BundleLegs(legs, inTurn, deadline, bindings);
+    return new BundleLegs(legs, inTurn, deadline, bindings, triedIn);
+  }
+
+  BundleLegs afterTrialIn(BlockAttributes block) {
+    var blocks = new HashSet<>(triedIn);
+    blocks.add(block);
+    return new BundleLegs(all, inTurn, deadline, bindings, blocks);
+  }
+
+  /** Says whether neither a new head nor another leg can have changed what a leg does. */
+  boolean areUndisturbed() {
+    return triedIn.size() == 1 && (inTurn || all.size() == 1);
   }
 
   /** Finds the xTs whose binding keeps them out of a block with this timestamp, in order. */

@@ -277,7 +277,8 @@ final class SequencerTable {
   private SequencerState voteIfDone(Unvoted unvoted, TrialExecuted executed, Instant now) {
     var results = executed.built().results();
     var ofBundle = results.subList(results.size() - unvoted.legs().top().size(), results.size());
-    var next = voting.executed(unvoted, ofBundle);
+    var tried = unvoted.legs().afterTrialIn(executed.trial().attributes());
+    var next = voting.executed(unvoted.with(tried), ofBundle);
     var legs = executed.trial().top().size();
     var needed = margin.before(legs, legs - ofBundle.size());
     if (!(next instanceof Unvoted done) || !blocks.next().isDueAfter(now.plus(needed))) {

@@ -55,7 +55,8 @@ final class XtVoting {
         running.add(ScpParticipant.again(before));
         continue;
       }
-      var step = ScpParticipant.executed(before, results.get(i));
+      var step =
+          ScpParticipant.executed(before, results.get(i), participation.legs().areUndisturbed());
       counts = !participation.legs().inTurn() || step.state() instanceof ParticipantState.Executed;
       messages.addAll(step.effects());
       switch (step.state()) {

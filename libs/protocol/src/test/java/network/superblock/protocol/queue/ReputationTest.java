@@ -35,6 +35,8 @@ class ReputationTest {
   private static final XtEvent FAILED_SIMULATION =
       new XtEvent.FailedSimulation(refusal(VoteRefusal.Cause.EXECUTION_FAILED));
 
+  private static final XtStatus EXPIRED = new XtStatus.Expired();
+
   private final ReputationBook book = new ReputationBook(Map.of(), List.of());
   private int xts;
   private long runs;
@@ -118,6 +120,36 @@ class ReputationTest {
   }
 
   @Test
+  void anXtThatHasConflictedPaysOnceIfItLeavesWithoutACommit() {
+    for (var end : List.of(new XtStatus.Withdrawing(0), new XtStatus.Replaced(), EXPIRED)) {
+      commit(32);
+      var xt = next(ALICE);
+      var blame = List.of(new XtId(xt.binding()));
+      var conflict = new Decision.Abort(refusal(VoteRefusal.Cause.HEAD_MOVED), blame);
+      happen(xt, new XtEvent.PutOff(nextRun(), conflict));
+      assertThat(credit(xt)).isEqualTo(32);
+      assertThat(book.laneOf(xt, NOW)).isEqualTo(Lane.ESTABLISHED);
+
+      leave(xt, 0, end);
+      leave(xt, 0, end);
+
+      assertThat(credit(xt)).as("%s", end).isEqualTo(24);
+    }
+  }
+
+  @Test
+  void takingAnXtBackCostsCreditOnlyAfterAnAttempt() {
+    commit(1);
+
+    leave(next(ALICE), 0, new XtStatus.Replaced());
+    leave(next(ALICE), 5, EXPIRED);
+    assertThat(standing(NOW)).isEqualTo(Standing.GOOD);
+
+    leave(next(ALICE), 1, new XtStatus.Replaced());
+    assertThat(standing(NOW)).isEqualTo(Standing.NEW);
+  }
+
+  @Test
   void aBlameCostsASignerOnceForABundleAndItsNeighboursNothing() {
     commit(16);
     var blamed = List.of(next(ALICE), next(ALICE), next(ALICE));
@@ -182,6 +214,23 @@ class ReputationTest {
     var entry = entry(xt, new XtStatus.Queued(0));
     var transitions = List.of(new XtTransition(entry, event, NOW));
     book.apply(new XtEventApplier.XtChange(entry, entry, transitions), xt, NOW);
+  }
+
+  private void leave(SignedXt xt, int attempts, XtStatus end) {
+    var before = entry(xt, new XtStatus.Queued(attempts));
+    var event =
+        end.equals(EXPIRED)
+            ? new XtEvent.ExpiryPassed(false)
+            : new XtEvent.WithdrawalRequested(end instanceof XtStatus.Withdrawing);
+    var transitions = List.of(new XtTransition(before.with(end), event, NOW));
+    var change = new XtEventApplier.XtChange(before, before.with(end), transitions);
+    if (ReputationBook.counts(change)) {
+      book.apply(change, xt, NOW);
+    }
+  }
+
+  private double credit(SignedXt xt) {
+    return book.changed().getOrDefault(xt.keys().getFirst(), Reputation.NONE).credit();
   }
 
   private static XtEntry entry(SignedXt xt, XtStatus status) {

@@ -285,7 +285,7 @@ class ScpParticipantTest {
   }
 
   private static Event ended(SimulationResult result) {
-    return s -> ScpParticipant.executed(s, result);
+    return s -> ScpParticipant.executed(s, result, false);
   }
 
   private static Step<ParticipantState, CircMessage> headMoves(ParticipantState.Running leg) {

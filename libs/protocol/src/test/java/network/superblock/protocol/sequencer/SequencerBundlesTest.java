@@ -183,6 +183,50 @@ class SequencerBundlesTest {
     assertThat(rollup.lastSent(CandidateBlock.class).block().includedXts()).containsExactly(X);
   }
 
+  @Test
+  void aLegThatChangesItsMessageInTheSameBlockFailsForGood() {
+    pingAndAwaitPong();
+    rollup.startBundle(false, "x");
+
+    var refusal = answerAndTakeBackPing();
+
+    assertThat(refusal.cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+    assertThat(refusal.detail()).contains("must write and read the same messages");
+  }
+
+  @Test
+  void inTurnAChangedMessageIsTheLegsOwnFaultToo() {
+    pingAndAwaitPong();
+    rollup.startBundle(true, "x", "y");
+
+    assertThat(answerAndTakeBackPing().cause()).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
+    assertThat(blamed()).containsExactly(X);
+  }
+
+  @Test
+  void aNewHeadExcusesAChangedMessage() {
+    pingAndAwaitPong();
+    rollup.startBundle(false, "x");
+    rollup.blockDue();
+
+    assertThat(answerAndTakeBackPing().cause()).isEqualTo(VoteRefusal.Cause.HEAD_MOVED);
+  }
+
+  @Test
+  void theOtherLegsOfABundleExcuseAChangedMessage() {
+    pingAndAwaitPong();
+    rollup.startBundle(false, "y", "x");
+
+    assertThat(answerAndTakeBackPing().cause()).isEqualTo(VoteRefusal.Cause.HEAD_MOVED);
+  }
+
+  private VoteRefusal answerAndTakeBackPing() {
+    var honest = rollup.client.execution;
+    rollup.client.execution = xt -> xt.leg().xt().equals(X) ? TestClient.SUCCESS : honest.apply(xt);
+    answer(X);
+    return ((Vote.Ballot.Abort) rollup.lastSent(Vote.class).ballot()).refusal();
+  }
+
   private void pingBothAndAnswer(XtId... answered) {
     pingAndAwaitPong();
     rollup.startBundle(false, "x", "y");

@@ -1,6 +1,8 @@
 package network.superblock.service.simulation;
 
+import java.time.Instant;
 import java.util.List;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
@@ -8,8 +10,16 @@ import network.superblock.protocol.scp.SimulationResult;
  * with a JSON-RPC error instead, so the result is always a statement about the leg.
  *
  * @param transactions one entry for each transaction or call if the leg has succeeded, else none
+ * @param block the block in which the leg ran
  */
-public record SimulatedLeg(SimulationResult result, List<Usage> transactions) {
+public record SimulatedLeg(SimulationResult result, List<Usage> transactions, NextBlock block) {
+
+  /**
+   * Names a block that is not built yet.
+   *
+   * @param timestamp in seconds since 1970
+   */
+  public record NextBlock(Hash32 parent, long timestamp) {}
 
   /**
    * Says what one transaction needed.
@@ -22,5 +32,15 @@ public record SimulatedLeg(SimulationResult result, List<Usage> transactions) {
 
   public SimulatedLeg {
     transactions = List.copyOf(transactions);
+  }
+
+  /** Makes an answer that names no block yet. {@link #in} adds the block. */
+  public SimulatedLeg(SimulationResult result, List<Usage> transactions) {
+    this(result, transactions, new NextBlock(Hash32.ZERO, 0));
+  }
+
+  public SimulatedLeg in(Hash32 parent, Instant timestamp) {
+    return new SimulatedLeg(
+        result, transactions, new NextBlock(parent, timestamp.getEpochSecond()));
   }
 }
