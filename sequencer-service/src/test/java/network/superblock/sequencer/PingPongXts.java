@@ -31,7 +31,7 @@ final class PingPongXts {
     var session = Hash32.fromHex("%064x".formatted(SESSIONS.incrementAndGet()));
     var ping = PingPongContract.ping(PEER, rollup.pingPong(), session, HELLO).input();
     var leg = rollup.leg(TestRollup.ALICE, rollup.pingPong(), ping).body();
-    // Nobody runs the peer's transaction, so its data can hold the session.
+    // The peer's transaction never runs, so its data can hold the session.
     var there =
         Transaction.call(0, 100_000, Wei.ZERO, Wei.ZERO, rollup.pingPong(), session.bytes());
     return rollup

@@ -35,7 +35,7 @@ public record IdleReport(
     }
   }
 
-  /** Where the rollup's legs stand. */
+  /** Says whether the rollup's legs have all succeeded, or some wait. */
   public sealed interface Legs {}
 
   /** Every leg has succeeded. */
