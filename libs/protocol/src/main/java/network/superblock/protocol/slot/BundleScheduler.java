@@ -61,7 +61,7 @@ final class BundleScheduler {
     this.shares = shares;
   }
 
-  /** Says whether a lane's pause kept an offer back the last time. No timer ends a pause. */
+  /** Says whether a pause kept an offer back the last time. No timer ends a pause. */
   boolean hasPausedOffers() {
     return hasPausedOffers;
   }
@@ -84,7 +84,7 @@ final class BundleScheduler {
     for (var instance : s.running().values()) {
       room -= instance.start().bundle().size();
     }
-    var offers = inOrderOfLanes(readyOffers(s.openSlot(), now), now);
+    var offers = inOrderOfLanes(readyOffers(s.openSlot(), now), s.openSlot(), now);
     var passedOver = new HashSet<WalletOnChain>();
     for (var i = 0; i < offers.size() && room > 0; i++) {
       if (s.running().size() + starting.size() >= rules.maxConcurrentInstances()) {
@@ -112,8 +112,8 @@ final class BundleScheduler {
    * Leaves out the offers of paused lanes, and moves newcomers to the front, so that they get their
    * share at once. No offer overtakes one of its wallet, or one that reserves its chains.
    */
-  private List<XtOffer> inOrderOfLanes(List<XtOffer> byRank, Instant now) {
-    var isPaused = shares.pausedAmong(byRank, now);
+  private List<XtOffer> inOrderOfLanes(List<XtOffer> byRank, OpenSlotState openSlot, Instant now) {
+    var isPaused = shares.pausedAmong(byRank, now).or(offer -> isTooEarly(offer, openSlot, now));
     hasPausedOffers = byRank.stream().anyMatch(isPaused);
     if (!hasPausedOffers && byRank.stream().noneMatch(offer -> offer.lane() == Lane.NEWCOMER)) {
       return byRank;
@@ -139,6 +139,17 @@ final class BundleScheduler {
     }
     front.addAll(rest);
     return front;
+  }
+
+  /**
+   * A slot usually opens just before a block is due, and the queue offers its retries then. An xT
+   * that fails on a new head would fail each time, so it waits for the old slot's cutover.
+   */
+  private boolean isTooEarly(XtOffer offer, OpenSlotState openSlot, Instant now) {
+    var schedule = rules.schedule();
+    return offer.attempt() >= 2
+        && pastBundles.isSuspect(offer.id())
+        && now.isBefore(schedule.cutoverOf(openSlot.slot()).minus(schedule.duration()));
   }
 
   /** The bundle's own fields and its rollups' ids take room in the record too. */
