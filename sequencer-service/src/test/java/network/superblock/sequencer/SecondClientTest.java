@@ -1,10 +1,14 @@
 package network.superblock.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,13 @@ class SecondClientTest {
       settings.put("superblock.sequencer.second-client.jwt-secret-file", second.jwtSecret());
       try (var sequencer = RunningSequencer.start(network, rollup, settings)) {
         sequencer.awaitReady();
+        // The sequencer first makes the blocks that fell due while it started, all at once.
+        var ready = Instant.now();
+        var patience = Duration.ofMinutes(1);
+        await().atMost(patience).until(() -> rollup.client().head().timestamp().isAfter(ready));
+        var height = rollup.client().head().number().value();
+        var copy = JsonRpcClient.of(second.node().rpc());
+        await().atMost(patience).until(() -> Hex.quantity(copy.call("eth_blockNumber")) >= height);
         rollup.awaitBlocks(2);
         var head = rollup.client().head();
         var answer = sequencer.call("eth_call", PARENT, Hex.of(head.number().value()));
