@@ -55,6 +55,7 @@ class PreparationTest {
     onA.close();
     onB.close();
     scene.registry.sequencers.clear();
+    scene.clear();
   }
 
   @Test
