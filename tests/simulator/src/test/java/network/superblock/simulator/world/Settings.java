@@ -7,7 +7,7 @@ import network.superblock.protocol.queue.OfferRules;
 import network.superblock.protocol.slot.SlotRules;
 
 /**
- * What the operators of a simulated network have chosen.
+ * Holds the settings that the operators of a simulated network have chosen.
  *
  * @param slowBlocks how probably a rollup has a block time of 2 s instead of 1 s
  * @param unverified how probably a rollup has no verifying client
