@@ -213,7 +213,7 @@ public final class ProcessDevnet extends TestDevnet {
   }
 
   /** The process that runs a service now. */
-  ProcessHandle process(String label) {
+  public ProcessHandle process(String label) {
     return processIn(data.resolve("processes").resolve(label + ".pid"));
   }
 

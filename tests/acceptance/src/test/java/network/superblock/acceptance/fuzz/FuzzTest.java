@@ -3,42 +3,56 @@ package network.superblock.acceptance.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
+import com.sun.tools.attach.VirtualMachine;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
+import java.lang.management.MemoryMXBean;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
 import network.superblock.acceptance.Queue;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
+import network.superblock.acceptance.crash.ProcessDevnet;
 import network.superblock.devnet.demo.Demo;
-import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.protocol.XtId;
+import network.superblock.testkit.ProcessMemory;
 import network.superblock.testkit.RunningService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random programs, as legs, simulations and ordinary transactions, must not harm a rollup. */
+/**
+ * Random programs, as legs, simulations and ordinary transactions, must not harm a rollup. Each
+ * service has its own process, because a pause of this JVM's collector would make blocks late.
+ */
 @WholeNetwork
 class FuzzTest {
 
   private static final long MIB = 1024 * 1024;
+
+  /** These services read what users send. */
+  private static final List<String> SERVICES =
+      List.of(
+          "sequencer-" + TestDevnet.A,
+          "sequencer-" + TestDevnet.B,
+          "xt-queue-service",
+          "block-store-service");
 
   @TempDir private Path data;
 
   /** The gas keeps the client's own work for an ordinary transaction well below a block time. */
   @Test
   @Timeout(400)
-  void survivesFortyRounds() throws IOException {
+  void survivesFortyRounds() throws Exception {
     fuzz(27, 40, 3_000_000);
   }
 
@@ -46,19 +60,20 @@ class FuzzTest {
   @Test
   @Tag("nightly")
   @Timeout(3_600)
-  void survivesManyRoundsOfANewSeed() throws IOException {
+  void survivesManyRoundsOfANewSeed() throws Exception {
     fuzz(Long.getLong("fuzz.seed", new Random().nextLong()), 500, 8_000_000);
   }
 
-  private void fuzz(long seed, int rounds, int mostGas) throws IOException {
+  private void fuzz(long seed, int rounds, int mostGas) throws Exception {
     assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     System.out.println("fuzzing with the seed " + seed);
-    try (var network = TestDevnet.start(data, RollupClient.GETH)) {
+    try (var network = ProcessDevnet.start(data)) {
       var fuzzer = new Fuzzer(network, seed, rounds, mostGas);
       var signers = fuzzer.trustedKeys(rounds);
       var sequencers = network.devnet().endpoints().sequencers().values();
+      var services = SERVICES.stream().map(network::process).toList();
+      var heapBefore = liveHeap(services);
       var blocks = sequencers.stream().map(BlockCount::start).toList();
-      var heapBefore = usedHeap();
 
       var ordinary = new ArrayList<Fuzzer.Sent>();
       var ends = new TreeMap<String, Integer>();
@@ -86,7 +101,10 @@ class FuzzTest {
             .isNotEmpty()
             .allMatch(line -> line.endsWith(" 0.0"));
       }
-      assertThat(usedHeap() - heapBefore).as("growth of the heap").isLessThan(200 * MIB);
+      assertThat(services)
+          .as("services that never ran out of memory")
+          .allMatch(ProcessHandle::isAlive);
+      assertThat(liveHeap(services) - heapBefore).as("growth of the heaps").isLessThan(200 * MIB);
       assertThat(peakMemoryOfClients()).isNotEmpty().allMatch(peak -> peak < 1_024 * MIB);
     }
   }
@@ -103,20 +121,29 @@ class FuzzTest {
         : report.get("status").asString();
   }
 
-  private static long usedHeap() {
-    var memory = ManagementFactory.getMemoryMXBean();
-    memory.gc();
-    return memory.getHeapMemoryUsage().getUsed();
-  }
-
-  private List<Long> peakMemoryOfClients() throws IOException {
-    var peaks = new ArrayList<Long>();
-    for (var process : ProcessHandle.current().descendants().toList()) {
-      if (process.info().commandLine().orElse("").contains("--datadir=" + data)) {
-        var status = Files.readString(Path.of("/proc/" + process.pid() + "/status"));
-        peaks.add(1024 * Long.parseLong(status.replaceFirst("(?s).*VmHWM:\\s*(\\d+).*", "$1")));
+  /** Collects the garbage of these JVMs, and returns the bytes that remain in all. */
+  private static long liveHeap(List<ProcessHandle> jvms) throws Exception {
+    var bytes = 0L;
+    for (var process : jvms) {
+      var jvm = VirtualMachine.attach(Long.toString(process.pid()));
+      try (var jmx =
+          JMXConnectorFactory.connect(new JMXServiceURL(jvm.startLocalManagementAgent()))) {
+        var memory =
+            ManagementFactory.getPlatformMXBean(jmx.getMBeanServerConnection(), MemoryMXBean.class);
+        memory.gc();
+        bytes += memory.getHeapMemoryUsage().getUsed();
+      } finally {
+        jvm.detach();
       }
     }
-    return peaks;
+    return bytes;
+  }
+
+  private List<Long> peakMemoryOfClients() {
+    return ProcessHandle.current()
+        .descendants()
+        .filter(process -> process.info().commandLine().orElse("").contains("--datadir=" + data))
+        .map(ProcessMemory::peakOf)
+        .toList();
   }
 }

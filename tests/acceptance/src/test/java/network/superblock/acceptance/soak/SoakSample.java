@@ -2,14 +2,13 @@ package network.superblock.acceptance.soak;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.Endpoints;
+import network.superblock.testkit.ProcessMemory;
 import network.superblock.testkit.RunningService;
 
 /**
@@ -29,8 +28,7 @@ record SoakSample(double resident, double besides, double heap, double database,
     var memory = ManagementFactory.getMemoryMXBean();
     memory.gc();
     var heap = memory.getHeapMemoryUsage();
-    var status = Files.readString(Path.of("/proc/self/status"));
-    var resident = Long.parseLong(status.replaceFirst("(?s).*VmRSS:\\s*(\\d+).*", "$1")) / 1024.0;
+    var resident = ProcessMemory.of(ProcessHandle.current()) / MIB;
     return new SoakSample(
         resident,
         resident - heap.getCommitted() / MIB,
