@@ -95,7 +95,7 @@ final class BundleScheduler {
       if (Collections.disjoint(taken, chains)
           && Collections.disjoint(passedOver, accountsOf(offer))) {
         var bundle = fill(offers.subList(i, offers.size()), passedOver, s.openSlot(), now);
-        starting.add(new Start(bundle, shares.laneOf(offer)));
+        starting.add(new Start(bundle, shares.laneOf(offer, now)));
         room -= bundle.size();
         taken.addAll(chains);
       } else {
@@ -190,7 +190,7 @@ final class BundleScheduler {
       return Bundle.of(first.xt());
     }
     var chains = first.xt().chains();
-    var lane = shares.laneOf(first);
+    var lane = shares.laneOf(first, now);
     // A retried bundle takes no xT with fewer put-offs, and halves with each further retry.
     // Otherwise a stream of bad xTs could make it fail for ever.
     var putOffs = history.putOffsOf(first);
@@ -208,7 +208,7 @@ final class BundleScheduler {
       }
       var named = offer.xt().chains();
       if (named.equals(chains)
-          && shares.laneOf(offer) == lane
+          && shares.laneOf(offer, now) == lane
           && modeOf(offer, history) == mode
           && history.putOffsOf(offer) >= putOffs
           && Collections.disjoint(passedOver, accountsOf(offer))) {

@@ -38,6 +38,13 @@ final class LaneShares {
   /** An xT that is started again and again gets no more of the better lanes' time for free. */
   private static final int ATTEMPTS_IN_ITS_LANE = 3;
 
+  /**
+   * Good and established signers share their bundles, because two half-empty bundles take twice the
+   * time of a full one. An abort keeps them apart for this long. So the cheaper standing can spoil
+   * only one of the others' bundles in that time.
+   */
+  private static final Duration APART_FOR = Duration.ofSeconds(30);
+
   private record LaneOnChain(Lane lane, ChainId chain) {}
 
   private record Pause(Instant until, boolean isAfterWaste) {}
@@ -51,6 +58,7 @@ final class LaneShares {
   private final Map<InstanceId, Run> runs = new HashMap<>();
   private final Map<LaneOnChain, Pause> pauses = new HashMap<>();
   private final Map<LaneOnChain, Instant> lastCommits = new HashMap<>();
+  private final Map<ChainId, Instant> apartUntil = new HashMap<>();
   private final Set<SignerOnChains> demoted = new HashSet<>();
 
   LaneShares(SlotRules rules) {
@@ -62,15 +70,20 @@ final class LaneShares {
     demoted.clear();
   }
 
-  /** Returns the offer's lane, or the lowest if it keeps failing or a signer was at fault. */
-  Lane laneOf(XtOffer offer) {
-    if (offer.attempt() >= ATTEMPTS_IN_ITS_LANE) {
+  /** Returns the lane in which an offer runs: the lowest if it keeps failing or a signer failed. */
+  Lane laneOf(XtOffer offer, Instant now) {
+    if (offer.attempt() >= ATTEMPTS_IN_ITS_LANE
+        || (!demoted.isEmpty() && signersOf(offer).anyMatch(demoted::contains))) {
       return Lane.NEWCOMER;
     }
-    if (demoted.isEmpty()) {
-      return offer.lane();
-    }
-    return signersOf(offer).anyMatch(demoted::contains) ? Lane.NEWCOMER : offer.lane();
+    return offer.lane() == Lane.GOOD && !areApart(offer.xt().chains(), now)
+        ? Lane.ESTABLISHED
+        : offer.lane();
+  }
+
+  private boolean areApart(Set<ChainId> chains, Instant now) {
+    return chains.stream()
+        .anyMatch(chain -> now.isBefore(apartUntil.getOrDefault(chain, Instant.MIN)));
   }
 
   /** Returns a test for the offers that must wait now, given all offers that are ready. */
@@ -80,11 +93,11 @@ final class LaneShares {
     }
     var offered = new HashSet<LaneOnChain>();
     for (var offer : ready) {
-      var lane = laneOf(offer);
+      var lane = laneOf(offer, now);
       offer.xt().chains().forEach(chain -> offered.add(new LaneOnChain(lane, chain)));
     }
     return offer -> {
-      var lane = laneOf(offer);
+      var lane = laneOf(offer, now);
       return offer.xt().chains().stream().anyMatch(chain -> isPaused(lane, chain, offered, now));
     };
   }
@@ -136,19 +149,22 @@ final class LaneShares {
       }
       if (end.decision().isCommit()) {
         lastCommits.put(lane, now);
+      } else if (run.lane() != Lane.NEWCOMER && !isCutOffEarly(end, took)) {
+        apartUntil.put(chain, now.plus(APART_FOR));
       }
     }
   }
 
   /** A newcomer may have caused any abort. A large bundle of others may just have been slow. */
   private boolean isWaste(Decided end, Lane lane, Duration took) {
-    if (!(end.decision() instanceof Decision.Abort abort)) {
-      return false;
-    }
-    if (abort.reason() instanceof AbortReason.CutOff && took.compareTo(timer.dividedBy(2)) < 0) {
-      return false;
-    }
-    return lane == Lane.NEWCOMER || !end.putsOff() || !end.culprits().isEmpty();
+    return !end.decision().isCommit()
+        && !isCutOffEarly(end, took)
+        && (lane == Lane.NEWCOMER || !end.putsOff() || !end.culprits().isEmpty());
+  }
+
+  private boolean isCutOffEarly(Decided end, Duration took) {
+    return end.decision() instanceof Decision.Abort(AbortReason.CutOff _, _)
+        && took.compareTo(timer.dividedBy(2)) < 0;
   }
 
   private static Stream<SignerOnChains> signersOf(XtOffer offer) {

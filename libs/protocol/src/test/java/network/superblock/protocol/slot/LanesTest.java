@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.Lane;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,7 @@ class LanesTest {
   private long height = 1;
 
   @Test
-  void aBundleHoldsOneLaneAndNewcomersGetTheirShareFirst() {
+  void newcomersGetTheirShareFirstAndAllOthersShareABundle() {
     offer(Lane.ESTABLISHED);
     var busy = started();
     var established = offer(Lane.ESTABLISHED);
@@ -36,9 +38,32 @@ class LanesTest {
     commit(busy, 100);
     assertThat(started().bundle().xts()).isEqualTo(newcomers);
     commit(started(), 100);
+    assertThat(started().bundle().xts()).containsExactly(established, good, alsoEstablished);
+  }
+
+  @Test
+  void anAbortKeepsGoodSignersOutOfTheEstablishedOnesBundles() {
+    offer(Lane.GOOD);
+    var failing = started();
+    var established = offer(Lane.ESTABLISHED);
+    var good = offer(Lane.GOOD);
+    var alsoEstablished = offer(Lane.ESTABLISHED);
+
+    refuse(failing, 100);
     assertThat(started().bundle().xts()).containsExactly(established, alsoEstablished);
     commit(started(), 100);
     assertThat(started().bundle().xts()).containsExactly(good);
+  }
+
+  @Test
+  void aFailingNewcomerDoesNotSplitTheOthersBundles() {
+    offer(Lane.NEWCOMER);
+    var failing = started();
+    var others = List.of(offer(Lane.ESTABLISHED), offer(Lane.GOOD));
+
+    refuse(failing, 100);
+
+    assertThat(started().bundle().xts()).isEqualTo(others);
   }
 
   @Test
@@ -118,6 +143,21 @@ class LanesTest {
     leader.at(leader.now().plusSeconds(3)).when(new SlotEvent.VotingTimedOut(newcomers));
 
     assertThat(started().bundle().size()).isEqualTo(16);
+  }
+
+  @Test
+  void anXtThatHasFailedTwiceDoesNotStartJustBeforeTheBlockAtWhichItsSlotOpens() {
+    var xt = offer(Lane.ESTABLISHED);
+    var moved = new VoteRefusal(VoteRefusal.Cause.HEAD_MOVED, "a message changed");
+    leader.when(Fixtures.votesAgainst(started().instance(), xt, A, moved));
+    var next = new Slot(Fixtures.SLOT.value() + 1);
+    leader.at(Fixtures.SCHEDULE.cutoverOf(Fixtures.SLOT).minusMillis(250));
+    leader.when(new SlotEvent.CutoverNear(Fixtures.SLOT)).opens(next, A, B);
+
+    leader.when(Fixtures.offer(next, xt, 2)).thenNothing();
+
+    blockAfter(250);
+    assertThat(started().bundle().xts()).containsExactly(xt);
   }
 
   private XtRequest offer(Lane lane, Address... signers) {
