@@ -34,8 +34,16 @@ import reactor.core.scheduler.Schedulers;
 @Component
 public final class AccountReader {
 
-  /** A call costs far more than an account in it, so a busy queue lets accounts gather. */
-  private static final Duration BETWEEN_CALLS = Duration.ofMillis(20);
+  /**
+   * A call, and the database transaction that follows it, cost far more than an account in them. So
+   * accounts gather between two calls, and for longer when the machines are busy.
+   */
+  private static final Duration SHORTEST_REST = Duration.ofMillis(20);
+
+  private static final Duration LONGEST_REST = Duration.ofMillis(250);
+
+  /** A call that was delayed by a millisecond lengthens the next rest by this many. */
+  private static final int REST_PER_DELAY = 10;
 
   private static final int ENOUGH_FOR_A_CALL = 32;
   private static final int MAX_WAITING = 8192;
@@ -87,6 +95,8 @@ public final class AccountReader {
     private int waiting;
     private boolean isCalling;
     private boolean isResting;
+    private long fastestNanos = Long.MAX_VALUE;
+    private Duration rest = SHORTEST_REST;
 
     Line(ChainId chain) {
       this.chain = chain;
@@ -112,13 +122,14 @@ public final class AccountReader {
       isCalling = true;
       if (!isResting) {
         isResting = true;
-        Mono.delay(BETWEEN_CALLS).subscribe(_ -> rested());
+        Mono.delay(rest).subscribe(_ -> rested());
       }
+      var began = System.nanoTime();
       call(batch.stream().flatMap(each -> each.accounts().stream()).distinct().toList())
           // The answers go on without this lock.
           .publishOn(Schedulers.parallel())
           .subscribe(states -> {
-            called();
+            called(System.nanoTime() - began, !states.states().isEmpty());
             batch.forEach(each -> each.answer().complete(only(each.accounts(), states)));
           });
     }
@@ -157,7 +168,14 @@ public final class AccountReader {
       return new AccountStates(all.baseFees(), states);
     }
 
-    private synchronized void called() {
+    /** Only the time beyond the fastest answer shows load; the rest is the way to the rollup. */
+    private synchronized void called(long nanos, boolean isAnswered) {
+      if (isAnswered) {
+        fastestNanos = Math.min(fastestNanos, nanos);
+        var wanted = REST_PER_DELAY * (nanos - fastestNanos);
+        rest =
+            Duration.ofNanos(Math.clamp(wanted, SHORTEST_REST.toNanos(), LONGEST_REST.toNanos()));
+      }
       isCalling = false;
       callIfDue();
     }
