@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.testkit.ProcessMemory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,16 @@ class HostileLegsOnGethTest extends HostileLegsContract {
 
     assertRefused(legs.run(NOTHING, bomb), OVER_BUDGET);
     assertThat(legs.calls).contains("watch");
+  }
+
+  /** Geth's {@code callTracer} would copy 3 GB for this leg. */
+  @Test
+  void largeInputsDoNotFillTheClientsMemory() {
+    assertRefused(
+        legs.run(NOTHING, legs.program().calls(EMPTY_ACCOUNT, 6_000, 500_000).revert()),
+        OVER_BUDGET);
+
+    assertThat(ProcessMemory.peakOf(rollup.process().handle())).isLessThan(500L << 20);
   }
 
   @Test

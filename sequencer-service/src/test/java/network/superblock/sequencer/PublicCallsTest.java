@@ -3,6 +3,7 @@ package network.superblock.sequencer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import network.superblock.ethereum.Bytes;
 import network.superblock.service.http.SlowReaders;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.TestNetwork;
@@ -67,13 +69,7 @@ class PublicCallsTest {
     var sockets = new ArrayList<Socket>();
     try {
       for (var i = 0; i < 3; i++) {
-        var socket = new Socket();
-        sockets.add(socket);
-        socket.setReceiveBufferSize(4096);
-        socket.connect(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), sequencer.base().getPort()));
-        socket.getOutputStream().write(request.getBytes(UTF_8));
-        await().atMost(PATIENCE).until(() -> socket.getInputStream().available() > 0);
+        sockets.add(askWithoutReading(request));
       }
 
       await().atMost(PATIENCE).until(() -> readers.unsentBytes() > 0);
@@ -87,6 +83,39 @@ class PublicCallsTest {
       }
     }
     await().atMost(PATIENCE).until(() -> readers.unsentBytes() == 0);
+  }
+
+  @Test
+  void aWebSocketThatNeverReadsIsCutOff() throws IOException {
+    var upgrade =
+        "GET / HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+            + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
+    // These are masked frames of RFC 6455, section 5.2. A mask of zeroes changes nothing.
+    var call = Bytes.fromHex("81fe%04x00000000".formatted(LARGE.length()));
+    var pong = Bytes.fromHex("8a8000000000");
+    try (var socket = askWithoutReading(upgrade)) {
+      var out = socket.getOutputStream();
+      for (var i = 0; i < 5; i++) {
+        out.write(call.concat(Bytes.of(LARGE.getBytes(UTF_8))).toArray());
+      }
+
+      await().atMost(PATIENCE).until(() -> readers.unsentBytes() > 0);
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(() -> assertThatIOException().isThrownBy(() -> out.write(pong.toArray())));
+    }
+    await().atMost(PATIENCE).until(() -> readers.unsentBytes() == 0);
+  }
+
+  /** Returns when the answer has begun. */
+  private static Socket askWithoutReading(String request) throws IOException {
+    var socket = new Socket();
+    socket.setReceiveBufferSize(4096);
+    socket.connect(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), sequencer.base().getPort()));
+    socket.getOutputStream().write(request.getBytes(UTF_8));
+    await().atMost(PATIENCE).until(() -> socket.getInputStream().available() > 0);
+    return socket;
   }
 
   private static boolean isCutOff(Socket socket, int length) {

@@ -6,9 +6,15 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.sequencer.calls.SecondClient;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,5 +61,33 @@ class SecondClientTest {
         rollup.awaitBlocks(2);
       }
     }
+  }
+
+  @Test
+  void followsTheFirstClientWhenThatReplacesBlocks() {
+    try (var rollup = TestRollup.onGeth(71_144);
+        var geth = rollup.secondGeth()) {
+      var first = rollup.client();
+      var second = TestRollup.clientOf(geth);
+      var copier = new SecondClient(first, second);
+      var sibling = next(first, 2);
+      for (var i = 0; i < 3; i++) {
+        first.adopt(next(first, 1));
+      }
+      copier.catchUp();
+      assertThat(second.head().number().value()).isEqualTo(4);
+
+      first.adopt(sibling);
+      copier.catchUp();
+
+      assertThat(second.head()).isEqualTo(sibling.header());
+    }
+  }
+
+  private static Payload next(ExecutionClient client, int seconds) {
+    var head = client.head();
+    var time = head.timestamp().plusSeconds(seconds);
+    var attributes = BlockAttributes.after(head.ref(), time, TestRollup.ALICE.address());
+    return ((BuildResult.Built) client.build(attributes, List.of())).payload();
   }
 }

@@ -97,14 +97,18 @@ public final class TestRollup implements AutoCloseable {
     assumeTrue(Geth.isInstalled(), "geth is missing: CONTRIBUTING.md says how to build it");
     var chain = new ChainId(number);
     var geth = Geth.start(GethOptions.of(genesis(number, new WallClock())));
-    var token = EngineToken.of(geth.jwtSecret(), new WallClock());
-    var engine = TestNodes.client(geth.engine(), token, Duration.ofSeconds(30));
-    var client = new GethClient(engine, TestNodes.client(geth.node().rpc()), chain);
     var settings =
         Map.of(
             "superblock.sequencer.engine", geth.engine(),
             "superblock.sequencer.jwt-secret-file", geth.jwtSecret());
-    return new TestRollup(chain, geth.node(), client, settings);
+    return new TestRollup(chain, geth.node(), clientOf(geth), settings);
+  }
+
+  static GethClient clientOf(Geth geth) {
+    var token = EngineToken.of(geth.jwtSecret(), new WallClock());
+    var engine = TestNodes.client(geth.engine(), token, Duration.ofSeconds(30));
+    var chain = new ChainId(geth.node().chainId());
+    return new GethClient(engine, TestNodes.client(geth.node().rpc()), chain);
   }
 
   private static Genesis genesis(long chain, InstantSource clock) {

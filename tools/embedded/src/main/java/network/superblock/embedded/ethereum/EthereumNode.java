@@ -120,6 +120,11 @@ public final class EthereumNode implements AutoCloseable {
     return port.http();
   }
 
+  /** Returns the process that runs the node now. */
+  public ProcessHandle handle() {
+    return running().handle();
+  }
+
   /** Sends SIGKILL. The node comes back by itself, perhaps without its last blocks. */
   public synchronized void kill() {
     running().kill();
