@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import network.superblock.bench.attacks.Bytecode.Op;
 import network.superblock.devnet.chain.ChainClient;
@@ -19,6 +20,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 
 /** The inputs that try to make a rollup's blocks late. */
@@ -144,23 +146,19 @@ enum HostileInput {
     }
   }
 
-  /** The first nonce comes last, so that all transfers become ready for the same block. */
+  /** A first transfer below the base fee holds the others back, until it is replaced. */
   private static void transfers(Rollup rollup) {
-    var firsts = new ArrayList<Bytes>();
-    for (var i = 0; i < 200; i++) {
-      var key = rollup.keys().next();
-      for (var nonce = 0; nonce < 14; nonce++) {
-        var gwei = FreshKeys.GWEI;
-        var transfer = Transaction.call(nonce, 21_000, gwei.times(20), gwei, NOBODY, Bytes.EMPTY);
-        var signed = SignedTransaction.sign(transfer, key, rollup.chain()).raw();
-        if (nonce == 0) {
-          firsts.add(signed);
-        } else {
-          rollup.node().send(signed);
-        }
-      }
+    var key = rollup.keys().next();
+    BiConsumer<Integer, Wei> transfer =
+        (nonce, fee) -> {
+          var body = Transaction.call(nonce, 21_000, fee, fee, NOBODY, Bytes.EMPTY);
+          rollup.node().send(SignedTransaction.sign(body, key, rollup.chain()).raw());
+        };
+    transfer.accept(0, Wei.of(1));
+    for (var nonce = 1; nonce < 2_800; nonce++) {
+      transfer.accept(nonce, FreshKeys.GWEI.times(20));
     }
-    firsts.forEach(rollup.node()::send);
+    transfer.accept(0, FreshKeys.GWEI.times(20));
   }
 
   private static Transaction paying(Transaction body) {

@@ -47,6 +47,10 @@ import network.superblock.protocol.message.XtRequest;
 public final class StarvationBenchmark implements Benchmark {
 
   private static final Duration LOAD = Duration.ofSeconds(30);
+
+  /** Eight commits make a wallet established, and the others warm the services up. */
+  private static final int HISTORY = 12;
+
   private static final int NEWCOMERS = 3;
   private static final ChainId A = Rollup.number(0).chain();
   private static final ChainId B = Rollup.number(1).chain();
@@ -80,15 +84,24 @@ public final class StarvationBenchmark implements Benchmark {
         var honest = new XtWallets(devnet);
         var strangers = new Strangers(devnet)) {
       results.tell("  warms up, and gives the wallets a history");
-      rate(honest, time);
+      honest.commitEach(fraction.of(HISTORY));
       var peak = rate(honest, time);
       results.add(Measurement.of("starvation.peak", "transfers without an attacker", peak, "/s"));
+      var overload = honest.offer(3 * peak, time);
+      results.add(
+          share(
+              "overload",
+              "commits when three times the peak is offered",
+              overload.whileOffered() / peak,
+              80));
+      var afterwards = 100 * overload.afterwards() / peak;
+      results.add(
+          Measurement.of(
+              "starvation.backlog", "    afterwards, until the backlog is gone", afterwards, "%"));
+      // Most xTs of the last attack still wait afterwards, so nothing can be measured behind it.
       for (var attack : Attack.values()) {
         measure(attack, strangers, honest, peak, time, results);
       }
-      var committed = honest.offer(3 * peak, time) * 1000.0 / time.toMillis();
-      results.add(
-          share("overload", "commits when three times the peak is offered", committed / peak, 80));
     }
   }
 

@@ -39,6 +39,8 @@ public final class BareClient implements AutoCloseable {
     var token = EngineToken.of(geth.jwtSecret(), InstantSource.system());
     this.client = new GethClient(rpc(geth.engine(), token), rpc(geth.node().rpc()), chain);
     this.users = new ChainClient(geth.node().rpc(), chain.value());
+    // Geth answers no question for a receipt until it has indexed a block.
+    makeBlock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
     this.thread = Thread.ofVirtual().start(this::makeBlocks);
   }
 
@@ -65,13 +67,17 @@ public final class BareClient implements AutoCloseable {
       while (true) {
         var due = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
         Thread.sleep(Duration.between(Instant.now(), due));
-        var attributes = BlockAttributes.after(client.head().ref(), due, NOBODY);
-        if (client.build(attributes, List.of(), _ -> true) instanceof Built(var payload)) {
-          var _ = client.adopt(payload);
-        }
+        makeBlock(due);
       }
     } catch (InterruptedException | UnavailableException _) {
       // It was closed, or its geth was.
+    }
+  }
+
+  private void makeBlock(Instant timestamp) {
+    var attributes = BlockAttributes.after(client.head().ref(), timestamp, NOBODY);
+    if (client.build(attributes, List.of(), _ -> true) instanceof Built(var payload)) {
+      var _ = client.adopt(payload);
     }
   }
 

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -57,6 +59,9 @@ public final class XtWallets implements AutoCloseable {
   private final Decisions decisions;
   private final Address numberedPing;
   private final List<Account> wallets = Stream.generate(Account::new).limit(WALLETS).toList();
+
+  /** Holds the commits a second while too many xTs were offered, and after the offers had ended. */
+  public record Overload(double whileOffered, double afterwards) {}
 
   private static final class Account {
     final SigningKey key = SigningKey.generate(new SecureRandom());
@@ -130,46 +135,66 @@ public final class XtWallets implements AutoCloseable {
     return committed.get();
   }
 
-  /**
-   * Offers transfers at a fixed rate without waiting for decisions, and counts those that commit
-   * within {@code time}. A wallet whose xT is refused offers the same nonce at its next turn. The
-   * wallets are of no further use afterwards, because many of their xTs still wait.
-   */
-  public int offer(double perSecond, Duration time) throws Exception {
-    var begin = Instant.now();
-    var end = begin.plus(time);
-    var turn = Duration.ofNanos((long) (1e9 / perSecond));
-    var committed = new AtomicInteger();
+  /** Lets each wallet commit this many transfers. */
+  public void commitEach(int count) throws Exception {
     var tasks = new ArrayList<Callable<Account>>();
     for (var wallet : wallets) {
-      var first = begin.plus(turn.multipliedBy(tasks.size()));
       tasks.add(() -> {
-        for (var at = first; at.isBefore(end); at = at.plus(turn.multipliedBy(WALLETS))) {
-          Thread.sleep(Duration.between(Instant.now(), at));
-          offerOne(wallet, () -> committed.addAndGet(Instant.now().isBefore(end) ? 1 : 0));
+        for (var i = 0; i < count; i++) {
+          send(wallet, Workload.TRANSFER);
         }
         return wallet;
       });
     }
     runAll(tasks);
-    Thread.sleep(Duration.between(Instant.now(), end));
-    return committed.get();
   }
 
-  private void offerOne(Account wallet, Runnable onCommit) {
+  /**
+   * Offers transfers at a fixed rate without waiting for decisions, and returns when all are
+   * decided. A wallet whose xT is refused offers the same nonce at its next turn.
+   */
+  public Overload offer(double perSecond, Duration time) throws Exception {
+    var begin = Instant.now();
+    var end = begin.plus(time);
+    var turn = Duration.ofNanos((long) (1e9 / perSecond));
+    var committed = new AtomicInteger();
+    var late = new AtomicInteger();
+    var tasks = new ArrayList<Callable<Account>>();
+    for (var wallet : wallets) {
+      var first = begin.plus(turn.multipliedBy(tasks.size()));
+      tasks.add(() -> {
+        var decided = new ArrayList<Future<?>>();
+        for (var at = first; at.isBefore(end); at = at.plus(turn.multipliedBy(WALLETS))) {
+          Thread.sleep(Duration.between(Instant.now(), at));
+          decided.add(
+              offerOne(
+                  wallet,
+                  () -> (Instant.now().isBefore(end) ? committed : late).incrementAndGet()));
+        }
+        for (var each : decided) {
+          each.get(5, TimeUnit.MINUTES);
+        }
+        return wallet;
+      });
+    }
+    runAll(tasks);
+    var draining = Math.max(1, Duration.between(end, Instant.now()).toMillis());
+    return new Overload(committed.get() * 1e3 / time.toMillis(), late.get() * 1e3 / draining);
+  }
+
+  private Future<?> offerOne(Account wallet, Runnable onCommit) {
     var xt = request(wallet, Workload.TRANSFER);
     if (!queue.offer(xt)) {
-      return;
+      return CompletableFuture.completedFuture(null);
     }
     wallet.nonce++;
-    var _ =
-        decisions
-            .of(xt.id())
-            .thenAccept(decision -> {
-              if (decision.isCommit()) {
-                onCommit.run();
-              }
-            });
+    return decisions
+        .of(xt.id())
+        .thenAccept(decision -> {
+          if (decision.isCommit()) {
+            onCommit.run();
+          }
+        });
   }
 
   /** Sends xTs at random moments, the same ones in every run, and times their decisions. */
