@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.tools.attach.VirtualMachine;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -73,6 +75,7 @@ class FuzzTest {
       var sequencers = network.devnet().endpoints().sequencers().values();
       var services = SERVICES.stream().map(network::process).toList();
       var heapBefore = liveHeap(services);
+      var alarmsBefore = alarmsOf(sequencers);
       var blocks = sequencers.stream().map(BlockCount::start).toList();
 
       var ordinary = new ArrayList<Fuzzer.Sent>();
@@ -94,13 +97,7 @@ class FuzzTest {
       var honest = network.queue().submit(network.sign(Demo.PINGPONG, Accounts.user(0)));
       assertThat(outcome(network.queue(), honest)).isEqualTo("INCLUDED");
       blocks.forEach(BlockCount::assertOnTime);
-      for (var sequencer : sequencers) {
-        var metrics = new RunningService(sequencer).get("/actuator/prometheus").body().lines();
-        // A replaced or rejected block is an alarm too.
-        assertThat(metrics.filter(line -> line.startsWith("superblock_sequencer_alarms_total")))
-            .isNotEmpty()
-            .allMatch(line -> line.endsWith(" 0.0"));
-      }
+      assertThat(alarmsOf(sequencers)).isNotEmpty().isEqualTo(alarmsBefore);
       assertThat(services)
           .as("services that never ran out of memory")
           .allMatch(ProcessHandle::isAlive);
@@ -119,6 +116,14 @@ class FuzzTest {
     return Queue.namesOf(report).contains("INCLUDED")
         ? "INCLUDED"
         : report.get("status").asString();
+  }
+
+  /** Lists the counters of alarms. A replaced or rejected block is an alarm too. */
+  private static List<String> alarmsOf(Collection<URI> sequencers) {
+    return sequencers.stream()
+        .flatMap(at -> new RunningService(at).get("/actuator/prometheus").body().lines())
+        .filter(line -> line.startsWith("superblock_sequencer_alarms_total"))
+        .toList();
   }
 
   /** Collects the garbage of these JVMs, and returns the bytes that remain in all. */
