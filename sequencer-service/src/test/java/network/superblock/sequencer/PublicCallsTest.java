@@ -88,8 +88,15 @@ class PublicCallsTest {
   @Test
   void aWebSocketThatNeverReadsIsCutOff() throws IOException {
     var upgrade =
-        "GET / HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
-            + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
+        """
+        GET / HTTP/1.1\r
+        Host: x\r
+        Connection: Upgrade\r
+        Upgrade: websocket\r
+        Sec-WebSocket-Version: 13\r
+        Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+        \r
+        """;
     // These are masked frames of RFC 6455, section 5.2. A mask of zeroes changes nothing.
     var call = Bytes.fromHex("81fe%04x00000000".formatted(LARGE.length()));
     var pong = Bytes.fromHex("8a8000000000");

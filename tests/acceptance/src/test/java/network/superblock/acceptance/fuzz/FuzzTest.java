@@ -127,6 +127,7 @@ class FuzzTest {
   }
 
   /** Collects the garbage of these JVMs, and returns the bytes that remain in all. */
+  @SuppressWarnings("BanJNDI") // The address comes from a JVM that this test has started.
   private static long liveHeap(List<ProcessHandle> jvms) throws Exception {
     var bytes = 0L;
     for (var process : jvms) {
