@@ -9,6 +9,7 @@ import java.util.Set;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.sequencer.proxy.OpStackProperties;
 import network.superblock.service.settings.AccountKey;
 import network.superblock.service.settings.SignerProperties;
 import org.hibernate.validator.constraints.time.DurationMin;
@@ -36,6 +37,7 @@ import org.springframework.validation.annotation.Validated;
  * @param publisher the network's HTTP address, which the sequencer asks on behalf of wallets
  * @param secondClient executes users' calls and simulations in place of {@code node}
  * @param extraMethods more methods of the client that users may call, such as {@code txpool_status}
+ * @param opStack makes the sequencer a proxy between op-node and {@code engine}
  */
 @Validated
 @ConfigurationProperties("superblock.sequencer")
@@ -53,7 +55,8 @@ public record SequencerProperties(
     @DefaultValue("5s") @DurationMin(nanos = 1) Duration nodeTimeout,
     @NotNull URI publisher,
     @Valid @Nullable SecondClientProperties secondClient,
-    @DefaultValue Set<String> extraMethods) {
+    @DefaultValue Set<String> extraMethods,
+    @Nullable OpStackProperties opStack) {
 
   /**
    * A second geth of the rollup. The sequencer gives it the blocks.
@@ -73,6 +76,10 @@ public record SequencerProperties(
     if ((engine == null) != (jwtSecretFile == null)) {
       throw new IllegalArgumentException(
           "superblock.sequencer.engine and jwt-secret-file belong together");
+    }
+    if (opStack != null && engine == null) {
+      throw new IllegalArgumentException(
+          "superblock.sequencer.engine is missing: op-stack needs the client's Engine API");
     }
     var _ = new BlockClock(blockTime, mailbox);
   }

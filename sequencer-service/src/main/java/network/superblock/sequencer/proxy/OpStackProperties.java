@@ -1,0 +1,55 @@
+package network.superblock.sequencer.proxy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.DurationStyle;
+
+/**
+ * The settings of a sequencer that follows op-node instead of its own clock.
+ *
+ * @param port where op-node finds the Engine API, on the service's {@code server.address}. It asks
+ *     for the client's JWT secret
+ * @param modeFile keeps the mode over a restart. Without that file the mode is {@code observe}
+ * @param maxBlockDelay how long a block may wait for the publisher: a duration, or {@code
+ *     unlimited}
+ * @param maxSafeLag the sequencer does not vote while the safe head is older than this
+ * @param maxDoubt how long local transactions may wait for a vote that has no answer
+ * @param maxRestore how long the sequencer tries to put a lost xT back
+ */
+public record OpStackProperties(
+    int port,
+    Path modeFile,
+    @DefaultValue("3s") String maxBlockDelay,
+    @DefaultValue("30m") Duration maxSafeLag,
+    @DefaultValue("2m") Duration maxDoubt,
+    @DefaultValue("10m") Duration maxRestore) {
+
+  private static final String UNLIMITED = "unlimited";
+
+  public OpStackProperties {
+    if (port < 1 || port > 65_535 || modeFile == null) {
+      throw new IllegalArgumentException(
+          "superblock.sequencer.op-stack needs a port from 1 to 65535 and a mode-file");
+    }
+    var _ = parse(maxBlockDelay);
+  }
+
+  /** Returns {@code max-block-delay}; empty if it is unlimited. */
+  public Optional<Duration> longestHold() {
+    return parse(maxBlockDelay);
+  }
+
+  private static Optional<Duration> parse(String delay) {
+    if (delay.equals(UNLIMITED)) {
+      return Optional.empty();
+    }
+    if (!delay.matches("\\d{1,9}(ms|s|m|h)")) {
+      throw new IllegalArgumentException(
+          "superblock.sequencer.op-stack.max-block-delay must be a duration such as 3s, or "
+              + UNLIMITED);
+    }
+    return Optional.of(DurationStyle.SIMPLE.parse(delay));
+  }
+}
