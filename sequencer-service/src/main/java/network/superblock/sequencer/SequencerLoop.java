@@ -113,6 +113,8 @@ final class SequencerLoop {
         monitor.headMoved(timestamp, now);
         plan(head, timestamp, now);
       }
+      case SequencerEffect.AnswerPayload _ ->
+          throw new IllegalStateException("nobody has asked for a payload");
       case SequencerEffect.Report(var alarm) -> {
         log.error("alarm: {}", alarm.text());
         monitor.alarmed(alarm, now);

@@ -84,6 +84,8 @@ public final class BlockBuilder {
         case ClientOrder.Adopt(var block) -> adopt(block);
         case ClientOrder.GoBack(var block) -> goBack(block);
         case ClientOrder.ReadBlock(var number) -> read(number);
+        case ClientOrder.Repeat _, ClientOrder.Trace _ ->
+            new Failed("only an OP rollup repeats xTs");
       };
     } catch (RuntimeException e) {
       return failed(order, e);
@@ -104,7 +106,11 @@ public final class BlockBuilder {
       switch (order) {
         case ClientOrder.Build build when build.isTrial() -> client.endTrial();
         case ClientOrder.Adopt(var block) -> noteParent(payload(block));
-        case ClientOrder.Build _, ClientOrder.GoBack _, ClientOrder.ReadBlock _ -> {}
+        case ClientOrder.Build _,
+            ClientOrder.GoBack _,
+            ClientOrder.ReadBlock _,
+            ClientOrder.Repeat _,
+            ClientOrder.Trace _ -> {}
       }
     } catch (UnavailableException | JsonRpcException | IllegalArgumentException _) {
       // The next order fails too, and reports it.
@@ -132,6 +138,8 @@ public final class BlockBuilder {
     var built =
         switch (order.pool()) {
           case Pool.Empty _ -> client.build(attributes, top);
+          case Pool.Listed(var listed) ->
+              client.build(attributes, top, each -> listed.contains(each.raw()));
           case Pool.Mempool(var withheld) ->
               client.build(
                   attributes,

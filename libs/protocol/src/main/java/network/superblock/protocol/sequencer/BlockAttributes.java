@@ -3,6 +3,7 @@ package network.superblock.protocol.sequencer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -16,9 +17,20 @@ import network.superblock.ethereum.hash.Keccak256;
  *
  * @param timestamp in whole seconds; the block is due when the clock reaches it
  * @param randomness what contracts read as {@code prevrandao}
+ * @param op all of op-node's attributes; empty for a rollup on our own clock
  */
 public record BlockAttributes(
-    BlockRef parent, Instant timestamp, Address feeRecipient, Hash32 randomness) {
+    BlockRef parent,
+    Instant timestamp,
+    Address feeRecipient,
+    Hash32 randomness,
+    Optional<OpAttributes> op) {
+
+  /** Creates the attributes of a rollup on our own clock. */
+  public BlockAttributes(
+      BlockRef parent, Instant timestamp, Address feeRecipient, Hash32 randomness) {
+    this(parent, timestamp, feeRecipient, randomness, Optional.empty());
+  }
 
   /**
    * Returns the next block's attributes for a chain without a beacon. The randomness is

@@ -47,7 +47,34 @@ public sealed interface ClientAnswer {
   /** The client lacks the parent of the block to adopt, or its state; its head is this one. */
   record ParentMissing(BlockRef head, Instant timestamp) implements ClientAnswer {}
 
-  record BlockRead(BuiltBlock block) implements ClientAnswer {}
+  /**
+   * The head's chain holds this block.
+   *
+   * @param xts the xTs that the block begins. Only an OP rollup looks for them, and then the
+   *     evidence covers the top
+   */
+  record BlockRead(BuiltBlock block, List<XtId> xts) implements ClientAnswer {
+    public BlockRead {
+      xts = List.copyOf(xts);
+    }
+
+    public BlockRead(BuiltBlock block) {
+      this(block, List.of());
+    }
+  }
+
+  /**
+   * This xT is the first one of a {@link ClientOrder.Repeat} that the client refuses, that fails,
+   * or whose messages differ from those of its first run.
+   */
+  record Unrepeatable(XtId xt, String detail) implements ClientAnswer {}
+
+  /** These are the block's transactions behind its deposits, in order. */
+  record Traced(List<Footprint> transactions) implements ClientAnswer {
+    public Traced {
+      transactions = List.copyOf(transactions);
+    }
+  }
 
   /** The head's chain has no block of this number. */
   record NoBlock() implements ClientAnswer {}

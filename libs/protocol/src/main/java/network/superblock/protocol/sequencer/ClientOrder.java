@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.L2Block;
 
 /** An order to the execution client. Any order may be answered by Failed. */
@@ -36,6 +37,13 @@ public sealed interface ClientOrder {
 
     record Empty() implements Pool {}
 
+    /** The pool part holds those of these transactions that are valid. Only OP rollups use it. */
+    record Listed(List<Bytes> transactions) implements Pool {
+      public Listed {
+        transactions = List.copyOf(transactions);
+      }
+    }
+
     /**
      * The client fills the block from its mempool. It skips the coordinator's transactions and
      * {@code withheld}, the legs of undecided xTs.
@@ -59,4 +67,37 @@ public sealed interface ClientOrder {
 
   /** Hand out the block of this number in the head's chain. Answered by BlockRead or NoBlock. */
   record ReadBlock(BlockNumber number) implements ClientOrder {}
+
+  /**
+   * Build and execute [deposits][before][top][after] on op-node's head, without adopting it. The
+   * top holds {@code xts} as they ran in {@code first}, each with a new {@code begin}. Transactions
+   * of {@code after} that are no longer valid are left out. Answered by Built without results, or
+   * by Unrepeatable. A block with {@code before} is only a test, and needs no evidence.
+   *
+   * @param first a lost block or a candidate block, with its evidence
+   * @param xts some of its xTs, in order; may be empty
+   */
+  record Repeat(BlockAttributes attributes, L2Block first, List<XtId> xts, Around around)
+      implements ClientOrder {
+    public Repeat {
+      xts = List.copyOf(xts);
+    }
+  }
+
+  /** The transactions around the top of a {@link Repeat}. */
+  sealed interface Around {
+
+    record Nothing() implements Around {}
+
+    /** The pool part of the first block comes after the top. */
+    record OldPool() implements Around {}
+
+    /** All transactions of this block, which has the same attributes, come before the top. */
+    record Behind(L2Block block) implements Around {}
+  }
+
+  /**
+   * Say what each transaction of a block on op-node's head reads and changes. Answered by Traced.
+   */
+  record Trace(L2Block block) implements ClientOrder {}
 }

@@ -16,6 +16,8 @@ import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
 import network.superblock.protocol.sequencer.ClientAnswer.NoBlock;
 import network.superblock.protocol.sequencer.ClientAnswer.ParentMissing;
 import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
+import network.superblock.protocol.sequencer.ClientAnswer.Traced;
+import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
 import network.superblock.protocol.sequencer.ClientOrder.Adopt;
 import network.superblock.protocol.sequencer.ClientOrder.Build;
 import network.superblock.protocol.sequencer.ClientOrder.GoBack;
@@ -246,7 +248,8 @@ final class RollupBlocks {
         }
         yield Optional.of(a.detail());
       }
-      case ParentMissing _ -> throw new IllegalArgumentException(answer + " to " + order);
+      case ParentMissing _, Unrepeatable _, Traced _ ->
+          throw new IllegalArgumentException(answer + " to " + order);
     };
   }
 

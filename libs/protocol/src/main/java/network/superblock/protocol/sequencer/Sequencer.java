@@ -15,12 +15,16 @@ import network.superblock.protocol.sequencer.SequencerInput.BlockFetched;
 import network.superblock.protocol.sequencer.SequencerInput.CircReceived;
 import network.superblock.protocol.sequencer.SequencerInput.ClaimRead;
 import network.superblock.protocol.sequencer.SequencerInput.ClientAnswered;
+import network.superblock.protocol.sequencer.SequencerInput.HeadChosen;
 import network.superblock.protocol.sequencer.SequencerInput.HistoryRead;
+import network.superblock.protocol.sequencer.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.SequencerInput.NextBlockPlanned;
 import network.superblock.protocol.sequencer.SequencerInput.OwnRecordRead;
+import network.superblock.protocol.sequencer.SequencerInput.PayloadRequested;
 import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.SequencerInput.Ticked;
 import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
+import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
 
 /**
@@ -80,6 +84,13 @@ public final class Sequencer {
     return wakeAt;
   }
 
+  /** Says whether no vote is open and accepted blocks hold all committed xTs. */
+  public boolean mayLeave() {
+    return !recovery.isReading()
+        && !(table.state() instanceof BuildingLocked)
+        && outstanding.ids().isEmpty();
+  }
+
   public SequencerStatus status(Instant now) {
     return new SequencerStatus(
         table.state(),
@@ -110,7 +121,8 @@ public final class Sequencer {
       case NextBlockPlanned(var attributes) -> blocks.next().plan(attributes);
       case BlockFetched(var block) -> blocks.know(block);
       case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
-      case Ticked _ -> {}
+      case LeavingChanged e -> table.on(e, now);
+      case HeadChosen _, PayloadRequested _, Ticked _ -> {}
     }
   }
 

@@ -26,9 +26,12 @@ public sealed interface SequencerEffect {
 
   /**
    * The client's head is this block. The answer is NextBlockPlanned at once, and BlockDue when the
-   * clock reaches the next block's timestamp.
+   * clock reaches the next block's timestamp. On an OP rollup it needs no answer.
    */
   record HeadMoved(BlockRef head, Instant timestamp) implements SequencerEffect {}
+
+  /** Answer the getPayload call that {@link SequencerInput.PayloadRequested} has announced. */
+  record AnswerPayload(long request, PayloadAnswer answer) implements SequencerEffect {}
 
   record Report(SequencerAlert alarm) implements SequencerEffect {}
 }

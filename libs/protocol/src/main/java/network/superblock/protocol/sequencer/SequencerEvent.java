@@ -8,6 +8,7 @@ import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
 import network.superblock.protocol.sequencer.ClientOrder.Build;
 import network.superblock.protocol.sequencer.SequencerInput.BlockDue;
 import network.superblock.protocol.sequencer.SequencerInput.CircReceived;
+import network.superblock.protocol.sequencer.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.SequencerInput.Ticked;
 import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
@@ -22,6 +23,7 @@ sealed interface SequencerEvent
         VerdictRead,
         BlockDue,
         Ticked,
+        LeavingChanged,
         SequencerEvent.Recovered,
         SequencerEvent.NewHead,
         SequencerEvent.TrialExecuted,

@@ -1,5 +1,9 @@
 package network.superblock.protocol.sequencer;
 
+import java.time.Instant;
+import java.util.Optional;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CircBatch;
@@ -36,10 +40,42 @@ public sealed interface SequencerInput {
 
   record BlockFetched(L2Block block) implements SequencerInput {}
 
-  /** The head has moved, and the next block will have these attributes. */
+  /**
+   * The next block will have these attributes. On an OP rollup this follows the {@link HeadChosen}
+   * of each fork choice with which op-node has started a job.
+   */
   record NextBlockPlanned(BlockAttributes attributes) implements SequencerInput {}
 
   record BlockDue(BlockAttributes attributes) implements SequencerInput, SequencerEvent {}
+
+  /**
+   * The client has answered VALID to a fork choice of op-node. The head may be the same as before.
+   *
+   * @param timestamp the head's
+   * @param safeTimestamp the safe block's
+   */
+  record HeadChosen(
+      BlockRef head,
+      Hash32 parentHash,
+      Instant timestamp,
+      Instant safeTimestamp,
+      BlockRef finalized)
+      implements SequencerInput {}
+
+  /**
+   * op-node calls getPayload. Each request gets exactly one {@link SequencerEffect.AnswerPayload}.
+   *
+   * @param request any number that differs from those of earlier requests
+   * @param job the attributes for which the client gave out the payload id; empty if this process
+   *     has not seen them
+   */
+  record PayloadRequested(long request, Optional<BlockAttributes> job) implements SequencerInput {}
+
+  /**
+   * The operator wants an OP rollup to leave the mode {@code on}, or takes that wish back. A
+   * leaving rollup takes no further xT, and {@link Sequencer#mayLeave()} says when it owes nothing.
+   */
+  record LeavingChanged(boolean isLeaving) implements SequencerInput, SequencerEvent {}
 
   /** The client has answered the order with this number. */
   record ClientAnswered(long order, ClientAnswer answer) implements SequencerInput {}

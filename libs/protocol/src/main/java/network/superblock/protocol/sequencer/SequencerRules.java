@@ -2,6 +2,7 @@ package network.superblock.protocol.sequencer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.binding.BindingSource;
@@ -14,19 +15,31 @@ import network.superblock.protocol.message.L2Block;
  * @param buildsAhead whether the client can hold a built block until it is due; anvil drops the
  *     block at the next read
  * @param bindings must answer at once for a bundle that starts, because blocks wait meanwhile
+ * @param op empty for a rollup on our own clock
  */
 public record SequencerRules(
     ChainId chain,
     String process,
     SlotSchedule schedule,
     boolean buildsAhead,
-    BindingSource bindings) {
+    BindingSource bindings,
+    Optional<OpRules> op) {
 
   /** The sequencer casts no vote when a block is due within this time. */
   static final Duration VOTE_MARGIN = Duration.ofMillis(200);
 
   /** How long a due block waits for the answer to a withdrawal. */
   static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
+
+  /** Creates the rules of a rollup on our own clock. */
+  public SequencerRules(
+      ChainId chain,
+      String process,
+      SlotSchedule schedule,
+      boolean buildsAhead,
+      BindingSource bindings) {
+    this(chain, process, schedule, buildsAhead, bindings, Optional.empty());
+  }
 
   /** The message for a block with these xTs in its top. */
   L2Block block(BuiltBlock built, List<TopXt> top) {

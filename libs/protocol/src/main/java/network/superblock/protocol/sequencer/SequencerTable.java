@@ -45,6 +45,7 @@ import network.superblock.protocol.sequencer.SequencerEvent.TrialFailed;
 import network.superblock.protocol.sequencer.SequencerEvent.TrialRefused;
 import network.superblock.protocol.sequencer.SequencerInput.BlockDue;
 import network.superblock.protocol.sequencer.SequencerInput.CircReceived;
+import network.superblock.protocol.sequencer.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.SequencerInput.Ticked;
 import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
@@ -181,6 +182,7 @@ final class SequencerTable {
           When(_, VerdictRead(CandidateAccepted _)),
           When(_, CircReceived _),
           When(_, BlockDue _),
+          When(_, LeavingChanged _),
           When(_, NewHead _),
           When(_, TrialExecuted _),
           When(_, TrialRefused _),

@@ -83,6 +83,7 @@ final class TestClient {
         yield headIs();
       }
       case ClientOrder.ReadBlock(var number) -> read(number);
+      case ClientOrder.Repeat _, ClientOrder.Trace _ -> throw new AssertionError(order);
     };
   }
 

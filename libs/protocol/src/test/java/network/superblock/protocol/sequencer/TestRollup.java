@@ -457,6 +457,7 @@ final class TestRollup {
       case SequencerEffect.Claim(var topic, var claim) -> own(new ClaimRead(topic, claim));
       case SequencerEffect.Send(var term, var message) -> send(term, message);
       case SequencerEffect.HeadMoved _ -> plan();
+      case SequencerEffect.AnswerPayload _ -> throw new AssertionError(effect);
       case SequencerEffect.Report(var alarm) -> alarms.add(alarm);
     }
   }

@@ -111,6 +111,7 @@ public enum SequencerRow {
       case SequencerEffect.Report _,
           SequencerEffect.GiveOrder _,
           SequencerEffect.Claim _,
+          SequencerEffect.AnswerPayload _,
           SequencerEffect.HeadMoved _ ->
           List.of();
     };

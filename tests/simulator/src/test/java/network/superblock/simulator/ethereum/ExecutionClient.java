@@ -120,6 +120,7 @@ public final class ExecutionClient {
     return switch (order) {
       case ClientOrder.Build(var attributes, var top, var pool) ->
           attributes.parent().equals(head.ref()) ? build(attributes, top, pool) : headIs();
+      case ClientOrder.Repeat _, ClientOrder.Trace _ -> throw new AssertionError(order);
       case ClientOrder.Adopt(var block) -> adopt(block);
       case ClientOrder.GoBack(var block) -> {
         if (executed.contains(block.hash())) {

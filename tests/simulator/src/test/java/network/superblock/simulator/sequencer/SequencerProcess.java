@@ -211,7 +211,7 @@ public final class SequencerProcess {
       case SequencerEffect.HeadMoved(var head, var timestamp) ->
           plan(blockClock.after(head, timestamp, process.now()));
       case SequencerEffect.Report(SequencerAlert.Replaced _) -> process.exit();
-      case SequencerEffect.Report _ -> {}
+      case SequencerEffect.Report _, SequencerEffect.AnswerPayload _ -> {}
     }
   }
 
