@@ -23,6 +23,8 @@ enum ContractArtifact {
   BRIDGE("Bridge"),
   TOKEN("DemoToken"),
   RELAY("Relay"),
+  DEV_PORTAL("DevPortal"),
+  DEV_L1_BLOCK("DevL1Block"),
   REGISTRY("RollupRegistry"),
   SETTLEMENT("SuperblockSettlement");
 

@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ServerCommand;
 
 /** Gives anvil's command line and protects its state file. */
 record AnvilCommand(Path program, NodeOptions options, StateFile state, Port port)
-    implements NodeCommand {
+    implements ServerCommand {
   @Override
   public List<String> prepare() {
     state.repair();
@@ -22,8 +23,7 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
         "--no-request-size-limit",
         // The network knows this fork's header fields and rules.
         "--hardfork=osaka",
-        // A block is final after two more blocks.
-        "--slots-in-an-epoch=1",
+        "--slots-in-an-epoch=" + options.epoch(),
         "--chain-id=" + options.genesis().chainId(),
         "--gas-limit=" + Genesis.GAS_LIMIT,
         "--block-base-fee-per-gas=" + Genesis.BASE_FEE,

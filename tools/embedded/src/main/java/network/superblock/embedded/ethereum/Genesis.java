@@ -12,8 +12,8 @@ public record Genesis(long chainId, Optional<Instant> timestamp) {
   static final String MNEMONIC = "test test test test test test test test test test test junk";
   static final int ACCOUNTS = 20;
   static final long ETHER_EACH = 1_000_000;
-  static final long BASE_FEE = 1_000_000_000;
-  static final long GAS_LIMIT = 60_000_000;
+  public static final long BASE_FEE = 1_000_000_000;
+  public static final long GAS_LIMIT = 60_000_000;
 
   public Genesis {
     if (chainId <= 0) {

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ServerCommand;
 
 /** Gives geth's command line and writes its genesis. */
 record GethCommand(
@@ -19,7 +20,7 @@ record GethCommand(
     DataDirectory.LockedDirectory directory,
     Port port,
     Port enginePort)
-    implements NodeCommand {
+    implements ServerCommand {
   /** All options but paths, ports and the chain. docs/rollups/sequencer.md explains each. */
   static final List<String> OPTIONS =
       List.of(

@@ -3,6 +3,7 @@ package network.superblock.embedded.ethereum;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
 import org.web3j.crypto.Bip32ECKeyPair;
@@ -12,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a genesis for geth: a chain on Osaka that has been proof-of-stake from block 0. */
-final class GethGenesis {
+public final class GethGenesis {
 
   private static final BigInteger ETHER = BigInteger.TEN.pow(18);
 
@@ -47,12 +48,18 @@ final class GethGenesis {
       }
     }
 
+    addAccounts(accounts, options.accounts());
+    return json.writeValueAsString(root);
+  }
+
+  /** Adds the funded test accounts and {@code others} to the {@code alloc} of a genesis. */
+  public static void addAccounts(
+      ObjectNode accounts, SortedMap<Address, GethOptions.Account> others) {
     var balance = hex(ETHER.multiply(BigInteger.valueOf(Genesis.ETHER_EACH)));
     for (var funded : testAccounts()) {
       accounts.putObject(funded).put("balance", balance);
     }
-    options.accounts().forEach((address, account) -> write(account, accounts, address));
-    return json.writeValueAsString(root);
+    others.forEach((address, account) -> write(account, accounts, address));
   }
 
   private static void write(GethOptions.Account account, ObjectNode accounts, Address address) {

@@ -1,0 +1,253 @@
+package network.superblock.embedded.opstack;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.contracts.OpStackStubs;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.DataDirectory.LockedDirectory;
+import network.superblock.embedded.Polling;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.StartFailedException;
+import network.superblock.embedded.SupervisedProcess;
+import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.embedded.ethereum.Geth;
+import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.JsonRpcClient;
+
+/**
+ * Runs one OP Stack rollup on an anvil L1. At first only the sequencer's op-geth runs, so that the
+ * caller can put something between it and op-node. Closing the chain ends all its programs.
+ */
+public final class OpChain implements AutoCloseable {
+  /** op-node moves on by at most one L1 block for each of its own, so L1 must be slower. */
+  public static final Duration L1_INTERVAL = Duration.ofSeconds(3);
+
+  private static final long L1_CHAIN = 900;
+  private static final int L1_EPOCH = 4;
+  private static final long DEPOSIT_GAS_ON_L1 = 10_000_000;
+  private static final Wei DEPOSIT_FEE = Wei.of(10_000_000_000L);
+  private static final Duration TO_DERIVE = Duration.ofMinutes(2);
+
+  private final LockedDirectory directory;
+  private final OpConfig config;
+  private final Deque<SupervisedProcess> parts;
+  private final Geth client;
+  private final OpNode node;
+  private final SupervisedProcess batcher;
+  private Optional<Replica> replica = Optional.empty();
+
+  private record Replica(Geth client, OpNode node) {}
+
+  private OpChain(LockedDirectory directory, OpConfig config, Deque<SupervisedProcess> parts)
+      throws IOException {
+    this.parts = parts;
+    this.directory = directory;
+    this.config = config;
+    var isNew = !Files.exists(config.rollup());
+    if (isNew) {
+      // An interrupted first start may have left a client with another genesis.
+      DataDirectory.delete(directory.resolve("client"));
+      config.writeGenesis();
+    }
+    this.client = startClient("client", config.options().port, config.options().enginePort);
+    if (isNew) {
+      config.writeRollup(client.node());
+    }
+    var role =
+        List.of(
+            "--sequencer.enabled", "--sequencer.l1-confs=0", "--rpc.enable-admin", "--p2p.disable");
+    this.node = node("node", client.engine(), role);
+    this.batcher = batcher("batcher", client, node);
+  }
+
+  /** Starts a temporary L1 for tests. A block is final after eight more, which allows a reorg. */
+  public static EthereumNode startL1() {
+    return EthereumNode.start(NodeOptions.l1(L1_CHAIN, L1_INTERVAL).withEpochOf(L1_EPOCH));
+  }
+
+  /**
+   * Creates the chain or continues a saved one, and returns when its op-geth answers.
+   *
+   * @param l1 an anvil, which several chains may share; the caller closes it
+   * @throws StartFailedException if a program is missing or fails, or a port is in use
+   */
+  public static OpChain start(EthereumNode l1, OpChainOptions options) {
+    var directory = options.data.lock("rollup");
+    var parts = new ArrayDeque<SupervisedProcess>();
+    try {
+      return new OpChain(directory, new OpConfig(directory.root(), options, l1), parts);
+    } catch (IOException | RuntimeException e) {
+      parts.forEach(SupervisedProcess::close);
+      directory.close();
+      throw new StartFailedException("rollup " + options.chainId + ": " + e.getMessage(), e);
+    }
+  }
+
+  public long chainId() {
+    return config.options().chainId;
+  }
+
+  /** Returns the folder with {@code rollup.json}, and with a folder and a log for each program. */
+  public Path directory() {
+    return directory.root();
+  }
+
+  /** Returns the sequencer's op-geth. All programs of the chain share its JWT secret. */
+  public Geth client() {
+    return client;
+  }
+
+  /** Returns the sequencer's op-node, which runs after {@link #sequence}. */
+  public OpNode node() {
+    return node;
+  }
+
+  /** Returns op-batcher, which runs after {@link #sequence}. */
+  public SupervisedProcess batcher() {
+    return batcher;
+  }
+
+  /** Starts op-node on an Engine API that answers already, and op-batcher. Blocks then come. */
+  public void sequence(URI engine) {
+    node.pointAt(engine);
+    batcher.start();
+  }
+
+  /** Starts one more op-geth of this chain, without an op-node: a verifying client, for example. */
+  public Geth startClient(String name, Port rpc, Port engine) {
+    var program = OpGethCommand.PROGRAM;
+    var data = SupervisedProcess.lock(DataDirectory.kept(directory.resolve(name)), program);
+    return data.startOn(
+        rpc,
+        port ->
+            engine.startOn(enginePort -> {
+              var command = new OpGethCommand(config, data, port, enginePort);
+              var started = own(new EthereumNode(program, command, data, port, chainId()));
+              return new Geth(started, enginePort.http(), config.jwtSecret());
+            }));
+  }
+
+  /** Returns an op-geth whose op-node reads only L1. The first call starts the two. */
+  public Geth replica() {
+    return startedReplica().client();
+  }
+
+  private synchronized Replica startedReplica() {
+    if (replica.isEmpty()) {
+      var geth = startClient("replica-client", Port.FREE, Port.FREE);
+      var reader = node("replica-node", geth.engine(), List.of("--p2p.disable"));
+      reader.process().start();
+      replica = Optional.of(new Replica(geth, reader));
+    }
+    return replica.orElseThrow();
+  }
+
+  /**
+   * Waits until the {@link #replica} has derived a block's height from L1, and says whether it has
+   * the same hash there. All earlier blocks are then the same too.
+   *
+   * @throws IllegalStateException if the height is not derived within two minutes
+   */
+  public boolean isDerivedFromL1(BlockRef block) {
+    var reader = startedReplica();
+    var height = block.number().value();
+    if (!Polling.until(TO_DERIVE, () -> reader.node().safeHead().number().value() >= height)) {
+      throw new IllegalStateException(
+          "L1 gives only %s, not %s".formatted(reader.node().safeHead(), block));
+    }
+    var derived =
+        JsonRpcClient.of(reader.client().node().rpc())
+            .call("eth_getBlockByNumber", "0x" + Long.toHexString(height), false);
+    return Hash32.fromHex(derived.required("hash").asString()).equals(block.hash());
+  }
+
+  /** Sends a user's deposit to L1. The rollup mints {@code value} and calls {@code to} with it. */
+  public void deposit(Address to, Wei value, long gasLimit, Bytes input) {
+    var key = config.key("depositor");
+    var l1 = JsonRpcClient.of(config.l1().rpc());
+    var nonce = l1.call("eth_getTransactionCount", key.address().toString(), "pending");
+    var call =
+        new Transaction(
+            Transaction.Type.DYNAMIC_FEE,
+            Long.decode(nonce.asString()),
+            DEPOSIT_GAS_ON_L1,
+            DEPOSIT_FEE,
+            DEPOSIT_FEE,
+            Optional.of(config.portal()),
+            value,
+            OpStackStubs.deposit(to, gasLimit, input),
+            List.of());
+    var signed = SignedTransaction.sign(call, key, new ChainId(config.l1().chainId()));
+    l1.callOnce("eth_sendRawTransaction", signed.raw().toString());
+  }
+
+  /**
+   * Replaces L1's newest blocks with empty ones. anvil forgets their transactions and would leave a
+   * gap in each batcher's nonces, so this also empties its mempool and restarts the batchers.
+   *
+   * @param depth in blocks; it must not reach a final one
+   * @param chains all chains that share the L1, each with a running batcher
+   */
+  public static void reorgL1(int depth, List<OpChain> chains) {
+    chains.forEach(chain -> chain.batcher.stop());
+    var l1 = JsonRpcClient.of(chains.getFirst().config.l1().rpc());
+    l1.callOnce("anvil_reorg", depth, List.of());
+    l1.call("anvil_dropAllTransactions");
+    chains.forEach(chain -> chain.batcher.start());
+  }
+
+  OpConfig config() {
+    return config;
+  }
+
+  OpNode node(String name, URI engine, List<String> role) {
+    var created = new OpNode(config, name, engine, role);
+    own(created.process());
+    return created;
+  }
+
+  SupervisedProcess batcher(String name, Geth blocks, OpNode heads) {
+    var flags =
+        List.of(
+            "--l1-eth-rpc=" + config.l1().rpc(),
+            "--l2-eth-rpc=" + blocks.node().rpc(),
+            "--rollup-rpc=" + heads.process().rpc(),
+            "--private-key=" + config.key("batcher").exportHex(),
+            "--data-availability-type=calldata",
+            // These post each block as soon as L1 allows, so that it is final within seconds.
+            "--max-channel-duration=1",
+            "--poll-interval=1s",
+            "--sub-safety-margin=2",
+            "--num-confirmations=1",
+            "--txmgr.receipt-query-interval=1s");
+    return own(OpService.process(config, name, "op-batcher", () -> flags));
+  }
+
+  synchronized <T extends SupervisedProcess> T own(T part) {
+    parts.push(part);
+    return part;
+  }
+
+  @Override
+  public synchronized void close() {
+    while (!parts.isEmpty()) {
+      parts.pop().close();
+    }
+    directory.close();
+  }
+}

@@ -1,0 +1,72 @@
+package network.superblock.embedded.opstack;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.ethereum.GethOptions.Account;
+import network.superblock.ethereum.Address;
+
+/** Collects the choices for an {@link OpChain}. A saved chain keeps its genesis and its rules. */
+public final class OpChainOptions {
+  final long chainId;
+  SortedMap<Address, Account> accounts = new TreeMap<>();
+  DataDirectory data = DataDirectory.temporary();
+  Port port = Port.FREE;
+  Port enginePort = Port.FREE;
+  Duration blockTime = Duration.ofSeconds(2);
+  int sequencingWindow = 3600;
+  Duration jovianAfter = Duration.ZERO;
+
+  private OpChainOptions(long chainId) {
+    this.chainId = chainId;
+  }
+
+  /** Describes a temporary chain on free ports, with 2 s blocks and Jovian from its genesis on. */
+  public static OpChainOptions of(long chainId) {
+    return new OpChainOptions(chainId);
+  }
+
+  /** Puts accounts into the genesis, besides those of the well-known test mnemonic. */
+  public OpChainOptions with(SortedMap<Address, Account> others) {
+    accounts = new TreeMap<>(others);
+    return this;
+  }
+
+  public OpChainOptions keptIn(Path directory) {
+    data = DataDirectory.kept(directory);
+    return this;
+  }
+
+  /** Sets the ports of the sequencer's op-geth. */
+  public OpChainOptions on(Port rpc, Port engine) {
+    port = rpc;
+    enginePort = engine;
+    return this;
+  }
+
+  /** Sets the block time in whole seconds. It must be shorter than L1's. */
+  public OpChainOptions blockTime(Duration value) {
+    if (value.toSeconds() < 1 || value.toNanosPart() != 0) {
+      throw new IllegalArgumentException("an OP rollup's blocks take whole seconds, not " + value);
+    }
+    blockTime = value;
+    return this;
+  }
+
+  /**
+   * Sets how many L1 blocks the batcher has to post a block, before op-node replaces that block.
+   */
+  public OpChainOptions sequencingWindow(int l1Blocks) {
+    sequencingWindow = l1Blocks;
+    return this;
+  }
+
+  /** Starts the chain on Isthmus, and activates Jovian this long after its genesis. */
+  public OpChainOptions jovianAfter(Duration value) {
+    jovianAfter = value;
+    return this;
+  }
+}

@@ -1,0 +1,64 @@
+package network.superblock.embedded.opstack;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import network.superblock.embedded.DataDirectory.LockedDirectory;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.ServerCommand;
+
+/** Gives op-geth's command line, and hands it the genesis before its first start. */
+record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port enginePort)
+    implements ServerCommand {
+  static final String PROGRAM = "op-geth";
+
+  private static final List<String> OPTIONS =
+      List.of(
+          "--http",
+          // op-batcher throttles the sequencer through the miner's methods.
+          "--http.api=eth,net,web3,debug,txpool,miner",
+          "--ws",
+          "--ws.api=eth,net,web3",
+          "--syncmode=full",
+          "--state.scheme=hash",
+          "--gcmode=archive",
+          // By default op-geth reads its mempool only once for each block.
+          "--miner.recommit=100ms",
+          "--cache=128",
+          "--history.logs.disable",
+          "--cache.noprefetch",
+          "--rollup.disabletxpoolgossip",
+          "--nodiscover",
+          "--maxpeers=0",
+          "--nat=none",
+          "--ipcdisable",
+          "--verbosity=2");
+
+  @Override
+  public List<String> prepare() throws IOException {
+    var program = OpPrograms.ofThisProcess().path(PROGRAM);
+    var data = "--datadir=" + directory.resolve("data");
+    if (!Files.exists(directory.resolve("initialized"))) {
+      var log = Redirect.appendTo(directory.resolve(PROGRAM + ".log").toFile());
+      var init = List.of(program, data, "init", "--state.scheme=hash", config.genesis().toString());
+      var process = new ProcessBuilder(init).redirectErrorStream(true).redirectOutput(log).start();
+      if (process.onExit().join().exitValue() != 0) {
+        throw new IOException("it refused the genesis:\n" + directory.tail(PROGRAM + ".log"));
+      }
+      Files.createFile(directory.resolve("initialized"));
+    }
+    var line = new ArrayList<>(List.of(program, data, "--config=" + config.gethSettings()));
+    line.addAll(OPTIONS);
+    Collections.addAll(
+        line,
+        "--networkid=" + config.options().chainId,
+        "--http.port=" + port.number(),
+        "--ws.port=" + port.number(),
+        "--authrpc.port=" + enginePort.number(),
+        "--authrpc.jwtsecret=" + config.jwtSecret());
+    return line;
+  }
+}

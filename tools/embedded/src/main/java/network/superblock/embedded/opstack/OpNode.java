@@ -1,0 +1,85 @@
+package network.superblock.embedded.opstack;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import network.superblock.embedded.SupervisedProcess;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.jsonrpc.JsonRpcClient;
+import tools.jackson.databind.JsonNode;
+
+/** Runs one op-node, which drives an Engine API. */
+public final class OpNode {
+  private final AtomicReference<URI> engine;
+  private final SupervisedProcess process;
+  private final JsonRpcClient rpc;
+
+  OpNode(OpConfig config, String name, URI firstEngine, List<String> role) {
+    var address = new AtomicReference<>(firstEngine);
+    this.engine = address;
+    this.process = OpService.process(config, name, "op-node", () -> flags(config, address, role));
+    this.rpc = JsonRpcClient.of(process.rpc());
+  }
+
+  private static List<String> flags(
+      OpConfig config, AtomicReference<URI> engine, List<String> role) {
+    var flags = new ArrayList<>(role);
+    Collections.addAll(
+        flags,
+        "--rollup.config=" + config.rollup(),
+        "--rollup.l1-chain-config=" + config.l1Rules(),
+        "--l1=" + config.l1().rpc(),
+        "--l1.rpckind=standard",
+        // anvil has no beacon chain, so the batcher posts calldata.
+        "--l1.beacon.ignore",
+        "--l1.http-poll-interval=500ms",
+        "--l1.epoch-poll-interval=1s",
+        "--l2=" + engine.get(),
+        "--l2.enginekind=geth",
+        "--l2.jwt-secret=" + config.jwtSecret());
+    return flags;
+  }
+
+  /** Returns the handle to stop, start, kill or pause op-node. */
+  public SupervisedProcess process() {
+    return process;
+  }
+
+  /** Starts or restarts op-node with another Engine API, as an operator does to join or leave. */
+  public void pointAt(URI other) {
+    process.stop();
+    engine.set(other);
+    process.start();
+  }
+
+  /** Returns the newest block. */
+  public BlockRef unsafeHead() {
+    return head("unsafe_l2");
+  }
+
+  /** Returns the newest block that op-node has derived from L1. */
+  public BlockRef safeHead() {
+    return head("safe_l2");
+  }
+
+  /** Returns the newest block that op-node has derived from final L1 blocks. */
+  public BlockRef finalizedHead() {
+    return head("finalized_l2");
+  }
+
+  /** Calls a method of op-node, such as {@code optimism_syncStatus}. */
+  public JsonNode call(String method, Object... parameters) {
+    return rpc.call(method, parameters);
+  }
+
+  private BlockRef head(String name) {
+    var head = call("optimism_syncStatus").required(name);
+    return new BlockRef(
+        new BlockNumber(head.required("number").asLong()),
+        Hash32.fromHex(head.required("hash").asString()));
+  }
+}

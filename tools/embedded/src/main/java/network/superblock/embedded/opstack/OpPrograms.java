@@ -1,0 +1,112 @@
+package network.superblock.embedded.opstack;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.StartFailedException;
+
+/**
+ * Finds op-geth, op-node, op-batcher and op-conductor, and builds them with Go if they are missing.
+ * They are in the folder that {@code OP_STACK} names, or else in the user's cache.
+ */
+public final class OpPrograms {
+  private static final List<String> NAMES =
+      List.of("op-geth", "op-node", "op-batcher", "op-conductor");
+  private static final List<String> BUILD_FILES = List.of("build.sh", "go.mod", "go.sum");
+  private static final int ERROR_LINES = 10;
+  private static final int MODULES_PER_REPORT = 25;
+
+  private final Path folder;
+  private final String searchPath;
+
+  OpPrograms(Map<String, String> variables) {
+    var home = variables.getOrDefault("HOME", System.getProperty("user.home", ""));
+    var cache = variables.getOrDefault("XDG_CACHE_HOME", home + "/.cache");
+    var named = variables.getOrDefault("OP_STACK", "");
+    this.folder =
+        Path.of(named.isBlank() ? cache + "/superblock/op-stack" : named).toAbsolutePath();
+    this.searchPath = variables.getOrDefault("PATH", "");
+  }
+
+  public static OpPrograms ofThisProcess() {
+    return new OpPrograms(System.getenv());
+  }
+
+  public boolean areInstalled() {
+    return NAMES.stream().map(folder::resolve).allMatch(Files::isExecutable);
+  }
+
+  /**
+   * Builds the programs that are missing.
+   *
+   * @param progress gets a line for each step
+   * @throws StartFailedException if Go is missing or the build fails
+   */
+  public void install(Consumer<String> progress) {
+    if (areInstalled()) {
+      return;
+    }
+    if (Stream.of(searchPath.split(File.pathSeparator))
+        .noneMatch(directory -> Files.isExecutable(Path.of(directory, "go")))) {
+      throw new StartFailedException(
+          "the OP Stack's programs are not in %s. Install Go 1.26 or newer to have them built, or set OP_STACK to a folder with %s"
+              .formatted(folder, String.join(", ", NAMES)));
+    }
+    progress.accept(
+        "building the OP Stack into %s. This happens once, and takes some minutes and 2 GB of disk"
+            .formatted(folder));
+    try (var module = DataDirectory.temporary().lock("build")) {
+      for (var name : BUILD_FILES) {
+        try (var content = requireNonNull(OpPrograms.class.getResourceAsStream(name))) {
+          Files.copy(content, module.resolve(name));
+        }
+      }
+      build(module.resolve("build.sh"), progress);
+    } catch (IOException e) {
+      throw new StartFailedException("cannot build the OP Stack: " + e.getMessage(), e);
+    }
+  }
+
+  private void build(Path script, Consumer<String> progress) throws IOException {
+    var builder = new ProcessBuilder("sh", script.toString(), folder.toString());
+    builder.environment().put("PATH", searchPath);
+    var build = builder.redirectErrorStream(true).start();
+    var complaints = new ArrayDeque<String>();
+    var modules = 0;
+    try (var output = build.inputReader()) {
+      for (var line = output.readLine(); line != null; line = output.readLine()) {
+        if (line.startsWith("building ")) {
+          progress.accept(line);
+        } else if (line.startsWith("go: downloading ")) {
+          if (++modules % MODULES_PER_REPORT == 0) {
+            progress.accept("downloading Go modules: " + modules + " so far");
+          }
+        } else if (complaints.size() < ERROR_LINES) {
+          complaints.add(line);
+        }
+      }
+    }
+    if (build.onExit().join().exitValue() != 0) {
+      throw new IOException("it needs Go 1.26 or newer.\n" + String.join("\n", complaints));
+    }
+  }
+
+  /** Returns a program's path, and throws a {@link StartFailedException} if it is missing. */
+  String path(String name) {
+    var program = folder.resolve(name);
+    if (!Files.isExecutable(program)) {
+      throw new StartFailedException(
+          "no program at %s: './superblock devnet --client op-stack' builds it".formatted(program));
+    }
+    return program.toString();
+  }
+}

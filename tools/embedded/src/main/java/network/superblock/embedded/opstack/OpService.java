@@ -1,0 +1,56 @@
+package network.superblock.embedded.opstack;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import network.superblock.embedded.DataDirectory;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.ServerCommand;
+import network.superblock.embedded.SupervisedProcess;
+import network.superblock.jsonrpc.JsonRpcClient;
+
+/**
+ * Gives the command line of op-node, op-batcher or op-conductor.
+ *
+ * @param flags is asked at each start
+ */
+record OpService(String program, Port port, Supplier<List<String>> flags) implements ServerCommand {
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+
+  /** Returns the process, not yet started, with its log in the chain's folder {@code name}. */
+  static SupervisedProcess process(
+      OpConfig config, String name, String program, Supplier<List<String>> flags) {
+    var directory =
+        SupervisedProcess.lock(DataDirectory.kept(config.root().resolve(name)), program);
+    var port = Port.findFree();
+    var rpc = JsonRpcClient.of(port.http(), PROBE_TIMEOUT);
+    var command = new OpService(program, port, flags);
+    return new SupervisedProcess(program, command, directory, port, () -> answers(rpc));
+  }
+
+  private static boolean answers(JsonRpcClient rpc) {
+    try {
+      rpc.call("health_status");
+      return true;
+    } catch (UncheckedIOException _) {
+      return false;
+    }
+  }
+
+  @Override
+  public List<String> prepare() {
+    var line = new ArrayList<>(flags.get());
+    line.addFirst(OpPrograms.ofThisProcess().path(program));
+    line.add("--rpc.addr=127.0.0.1");
+    line.add("--rpc.port=" + port.number());
+    return line;
+  }
+
+  /** These programs recover from L1 and the client. op-batcher would first post all that it has. */
+  @Override
+  public String stopSignal() {
+    return "KILL";
+  }
+}

@@ -1,0 +1,69 @@
+package network.superblock.embedded.opstack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.JsonRpcClient;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shows that the chain and its faults work without any of our services. */
+class OpChainTest {
+  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final String USER = "0x" + "ab".repeat(20);
+  private static final String L1_BLOCK = "0x4200000000000000000000000000000000000015";
+
+  // The programs' logs stay after a failure.
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path data;
+
+  @Test
+  @Tag("acceptance")
+  void takesADepositAndPostsBlocksThatAReplicaDerives() {
+    try (var l1 = OpChain.startL1();
+        var chain = OpChain.start(l1, OpChainOptions.of(901).keptIn(data))) {
+      chain.sequence(chain.client().engine());
+      var rpc = JsonRpcClient.of(chain.client().node().rpc());
+
+      chain.deposit(Address.fromHex(USER), Wei.of(7), 100_000, Bytes.EMPTY);
+
+      await()
+          .atMost(LIMIT)
+          .until(() -> rpc.call("eth_getBalance", USER, "latest").asString().equals("0x7"));
+      var feeScalars = rpc.call("eth_getStorageAt", L1_BLOCK, "0x3", "latest").asString();
+      assertThat(feeScalars).contains("%08x%08x".formatted(1368, 810_949));
+      var head = chain.node().unsafeHead();
+      assertThat(chain.isDerivedFromL1(head)).isTrue();
+      assertThat(
+              chain.isDerivedFromL1(
+                  new BlockRef(head.number(), chain.node().finalizedHead().hash())))
+          .isFalse();
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void anL1ReorgReplacesBlocksAcrossAFork() {
+    var options = OpChainOptions.of(901).keptIn(data).jovianAfter(Duration.ofSeconds(6));
+    try (var l1 = OpChain.startL1();
+        var chain = OpChain.start(l1, options)) {
+      chain.sequence(chain.client().engine());
+      await().atMost(LIMIT).until(() -> chain.node().unsafeHead().number().value() >= 10);
+      var before = chain.node().unsafeHead();
+
+      OpChain.reorgL1(4, List.of(chain));
+
+      assertThat(chain.isDerivedFromL1(before)).isFalse();
+      assertThat(chain.isDerivedFromL1(chain.node().unsafeHead())).isTrue();
+    }
+  }
+}
