@@ -8,7 +8,7 @@ import { compiled } from './compile.js';
 
 const url = process.env.SUPERBLOCK_URL ?? 'http://127.0.0.1:8080';
 // The mailbox and this funded test account are the same on every devnet.
-const mailbox = '0xb16ae1b7334660a2af32aaf214a4dab1105d1c0a';
+const mailbox = '0xeb9ae8b6c39a217aaa8e933154c7b4d175905ae7';
 const account = privateKeyToAccount(keccak256(toHex('superblock devnet user 2')));
 
 await fetch(url).catch(() => {

@@ -59,7 +59,7 @@ interface IMailbox {
         bytes data
     );
 
-    /// @notice The coordinator handed its role over.
+    /// @notice The admin named a new coordinator.
     event CoordinatorChanged(address indexed previous, address indexed current);
 
     /// @notice Reads a message addressed to the caller, or reverts with MessageNotFound.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IMailbox} from "./IMailbox.sol";
 import {Inbox} from "./Inbox.sol";
@@ -27,6 +28,27 @@ contract Mailbox is IMailbox {
 
     /// @notice begin() was called in another block than the one that it was built for.
     error WrongBlock(uint256 named, uint256 current);
+
+    /// @notice The mailbox has an admin already.
+    error AlreadyActive(address admin);
+
+    /// @notice The permit is not the owner's signature over this chain's id and the caller.
+    error NotPermitted(address caller);
+
+    /// @notice Only the rollup's admin changes keys and resets roots.
+    error NotAdmin(address caller);
+
+    /// @notice The admin cannot be the zero address.
+    error NoAdmin();
+
+    /// @notice Roots cannot be reset between begin() and end().
+    error XtRunning();
+
+    event AdminChanged(address indexed previous, address indexed current);
+
+    /// @notice Both roots for this partner are zero again.
+    /// @param count how often they have been reset, this time included
+    event RootsReset(uint256 indexed partner, uint256 count);
 
     /// @notice The transactions that follow are the legs of this xT.
     event XtBegun(bytes32 indexed xtId);
@@ -68,6 +90,16 @@ contract Mailbox is IMailbox {
     /// @dev The messages delivered to the running xT. Storage slots 4 to 35.
     bytes32[32] private _inbox;
 
+    /// @notice The rollup's admin, or zero until activate(). Storage slot 36.
+    address public admin;
+
+    /// @notice How often the roots for a partner were reset. A proof of it shows a reset without any receipt.
+    /// Storage slot 37.
+    mapping(uint256 partner => uint256) public resets;
+
+    /// @notice The network's owner. It is all that the init code names, so CREATE2 gives one address on every rollup.
+    address public immutable owner;
+
     /// @dev The transient slot that counts the words of the transaction's writes. The words follow it.
     uint256 private constant WRITES = 0x100000000;
 
@@ -78,16 +110,31 @@ contract Mailbox is IMailbox {
         _;
     }
 
+    modifier onlyAdmin() {
+        require(msg.sender == admin, NotAdmin(msg.sender));
+        _;
+    }
+
     modifier whenOpen() {
         require(_isOpen && _lastBlock == block.number, Closed());
         _;
     }
 
-    constructor(address initialCoordinator) {
-        _setCoordinator(initialCoordinator);
+    constructor(address networkOwner) {
+        owner = networkOwner;
         Inbox.initialize(_inbox);
         // A leg that was priced on new slots would use less gas, and so pay fewer tips, once another xT filled them.
         for (uint256 i = 0; i < 16; i++) _folded[i] = Inbox.overwrite(0, 0);
+    }
+
+    /// @notice Makes the caller the admin and names the first coordinator. Anybody may deploy the mailbox, but
+    /// nobody can open it before this call, which succeeds once.
+    /// @param permit the owner's signature (EIP-2098) of `permitHash(caller)`. The owner itself needs none.
+    function activate(address firstCoordinator, bytes calldata permit) external {
+        require(admin == address(0), AlreadyActive(admin));
+        require(msg.sender == owner || _permits(permit, msg.sender), NotPermitted(msg.sender));
+        _setAdmin(msg.sender);
+        _setCoordinator(firstCoordinator);
     }
 
     /// @notice Delivers an xT's messages and opens the mailbox for its legs, which follow. What the xT before
@@ -156,8 +203,29 @@ contract Mailbox is IMailbox {
 
     /// @notice Hands the role to another key. The contract's address is shared by all rollups, so a key
     /// that leaked must be replaceable without a new deployment.
-    function setCoordinator(address next) external onlyCoordinator {
+    function setCoordinator(address next) external onlyAdmin {
         _setCoordinator(next);
+    }
+
+    /// @notice Hands the admin's role to another account.
+    function setAdmin(address next) external onlyAdmin {
+        _setAdmin(next);
+    }
+
+    /// @notice Sets both roots for a partner to zero. A suspended pair resumes when both admins have done that.
+    function resetRoots(uint256 partner) external onlyAdmin {
+        require(!_isOpen || _lastBlock != block.number, XtRunning());
+        require(partner != 0 && partner < 1 << 63 && partner != block.chainid, InvalidRecipientChain(partner));
+        delete inboxRoot[partner];
+        delete outboxRoot[partner];
+        emit RootsReset(partner, ++resets[partner]);
+    }
+
+    /// @notice The digest that the owner signs to let an admin activate this chain's mailbox. It is an EIP-191
+    /// message of 32 bytes, so a wallet can sign it.
+    function permitHash(address firstAdmin) public view returns (bytes32) {
+        bytes32 content = keccak256(abi.encode(keccak256("Superblock mailbox permit v1"), block.chainid, firstAdmin));
+        return keccak256(abi.encodePacked("\x19Ethereum Signed Message:\n32", content));
     }
 
     /// @notice The key of a message, from its six header fields.
@@ -253,6 +321,19 @@ contract Mailbox is IMailbox {
                 mstore(add(writes, mul(i, 32)), tload(add(WRITES, i)))
             }
         }
+    }
+
+    function _permits(bytes calldata permit, address firstAdmin) private view returns (bool) {
+        if (permit.length != 64) return false;
+        (address signer, ECDSA.RecoverError failure,) =
+            ECDSA.tryRecover(permitHash(firstAdmin), bytes32(permit[:32]), bytes32(permit[32:]));
+        return failure == ECDSA.RecoverError.NoError && signer == owner;
+    }
+
+    function _setAdmin(address next) private {
+        require(next != address(0), NoAdmin());
+        emit AdminChanged(admin, next);
+        admin = next;
     }
 
     function _setCoordinator(address next) private {

@@ -10,13 +10,23 @@ import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet
 contract RollupRegistry is Ownable2Step {
     using EnumerableSet for EnumerableSet.AddressSet;
 
+    /// @notice Says who decides when a rollup's blocks are due. Append, never reorder.
+    enum RollupKind {
+        OwnClock,
+        OpStack
+    }
+
     /// @notice One rollup.
+    /// @param kind only an OP Stack rollup may replace blocks, so only the owner sets it
+    /// @param admin the only account that changes the rollup's keys
     /// @param anchorNumber the number of the block after which the network follows the rollup. Its
     /// mailbox must be empty there
     /// @param sequencer the address of the sequencer's signing key
     /// @param startingSlot the first slot that the rollup takes part in
     struct Rollup {
         uint256 chainId;
+        RollupKind kind;
+        address admin;
         uint64 anchorNumber;
         bytes32 anchorHash;
         address sequencer;
@@ -45,26 +55,14 @@ contract RollupRegistry is Ownable2Step {
     error MissingField(string name);
     error AlreadyRegistered(uint256 chainId);
     error NotActive(uint256 chainId);
+    error NotAdmin(uint256 chainId, address caller);
     error PublisherKeyExists(PublisherRole role, address key);
     error UnknownPublisherKey(PublisherRole role, address key);
 
-    event RollupRegistered(
-        uint256 indexed chainId,
-        address indexed sequencer,
-        uint64 anchorNumber,
-        bytes32 anchorHash,
-        address coordinator,
-        address mailbox,
-        string endpoint,
-        uint64 startingSlot
-    );
-    event RollupUpdated(
-        uint256 indexed chainId,
-        address indexed sequencer,
-        address coordinator,
-        address mailbox,
-        string endpoint
-    );
+    event RollupRegistered(Rollup rollup);
+
+    /// @notice The rollup's keys or its endpoint have changed. The event holds the whole new entry.
+    event RollupUpdated(Rollup rollup);
     event RollupDeactivated(uint256 indexed chainId);
     event VerificationRequired(uint256 indexed chainId, bool required);
     event XtsHalted(bool halted);
@@ -83,54 +81,49 @@ contract RollupRegistry is Ownable2Step {
 
     constructor(address initialOwner) Ownable(initialOwner) {}
 
-    /// @notice Adds a rollup, or brings a deactivated one back, with a new anchor.
-    function register(
-        uint256 chainId,
-        uint64 anchorNumber,
-        bytes32 anchorHash,
-        address sequencer,
-        address coordinator,
-        address mailbox,
-        string calldata endpoint,
-        uint64 startingSlot
-    ) external onlyOwner {
+    /// @notice Admits a rollup, or brings a deactivated one back, with a new anchor. The admin can do neither: the
+    /// partners trust the state at the anchor and the code at `mailbox`, and the publisher calls `endpoint`.
+    /// @param entry its `active` is ignored
+    function register(Rollup calldata entry) external onlyOwner {
+        uint256 chainId = entry.chainId;
         // EIP-2294 bounds chain ids below 2^63.
         require(chainId != 0 && chainId < 1 << 63, InvalidChainId(chainId));
-        require(anchorHash != bytes32(0), MissingField("anchorHash"));
-        Rollup storage rollup_ = _rollups[chainId];
-        require(!rollup_.active, AlreadyRegistered(chainId));
-        if (rollup_.chainId == 0) {
-            _chainIds.push(chainId);
-            rollup_.chainId = chainId;
-        }
-        rollup_.anchorNumber = anchorNumber;
-        rollup_.anchorHash = anchorHash;
-        rollup_.startingSlot = startingSlot;
-        rollup_.active = true;
-        _set(rollup_, sequencer, coordinator, mailbox, endpoint);
-        emit RollupRegistered(
-            chainId, sequencer, anchorNumber, anchorHash, coordinator, mailbox, endpoint, startingSlot
-        );
+        require(entry.anchorHash != bytes32(0), MissingField("anchorHash"));
+        require(entry.mailbox != address(0), MissingField("mailbox"));
+        require(bytes(entry.endpoint).length != 0, MissingField("endpoint"));
+        _requireKeys(entry.admin, entry.sequencer, entry.coordinator);
+        require(!_rollups[chainId].active, AlreadyRegistered(chainId));
+        if (_rollups[chainId].chainId == 0) _chainIds.push(chainId);
+        _rollups[chainId] = entry;
+        _rollups[chainId].active = true;
+        emit RollupRegistered(_rollups[chainId]);
     }
 
-    /// @notice Changes an active rollup's keys, mailbox and endpoint.
-    function update(
-        uint256 chainId,
-        address sequencer,
-        address coordinator,
-        address mailbox,
-        string calldata endpoint
-    ) external onlyOwner {
-        Rollup storage rollup_ = _rollups[chainId];
-        require(rollup_.active, NotActive(chainId));
-        _set(rollup_, sequencer, coordinator, mailbox, endpoint);
-        emit RollupUpdated(chainId, sequencer, coordinator, mailbox, endpoint);
+    /// @notice Changes an active rollup's keys. Only its admin may.
+    function setKeys(uint256 chainId, address admin, address sequencer, address coordinator) external {
+        Rollup storage rollup_ = _active(chainId);
+        require(msg.sender == rollup_.admin, NotAdmin(chainId, msg.sender));
+        _requireKeys(admin, sequencer, coordinator);
+        rollup_.admin = admin;
+        rollup_.sequencer = sequencer;
+        rollup_.coordinator = coordinator;
+        emit RollupUpdated(rollup_);
     }
 
-    /// @notice Takes a rollup out. Its entry stays, so that its past superblocks can be checked.
-    function deactivate(uint256 chainId) external onlyOwner {
-        require(_rollups[chainId].active, NotActive(chainId));
-        _rollups[chainId].active = false;
+    /// @notice Changes where an active rollup's sequencer answers.
+    function setEndpoint(uint256 chainId, string calldata endpoint) external onlyOwner {
+        Rollup storage rollup_ = _active(chainId);
+        require(bytes(endpoint).length != 0, MissingField("endpoint"));
+        rollup_.endpoint = endpoint;
+        emit RollupUpdated(rollup_);
+    }
+
+    /// @notice Takes a rollup out: its admin leaves, or the owner suspends it. Its entry stays, so that its past
+    /// superblocks can be checked.
+    function deactivate(uint256 chainId) external {
+        Rollup storage rollup_ = _active(chainId);
+        require(msg.sender == rollup_.admin || msg.sender == owner(), NotAdmin(chainId, msg.sender));
+        rollup_.active = false;
         emit RollupDeactivated(chainId);
     }
 
@@ -193,20 +186,14 @@ contract RollupRegistry is Ownable2Step {
         return _publisherKeys[role].contains(key);
     }
 
-    function _set(
-        Rollup storage rollup_,
-        address sequencer,
-        address coordinator,
-        address mailbox,
-        string calldata endpoint
-    ) private {
+    function _active(uint256 chainId) private view returns (Rollup storage rollup_) {
+        rollup_ = _rollups[chainId];
+        require(rollup_.active, NotActive(chainId));
+    }
+
+    function _requireKeys(address admin, address sequencer, address coordinator) private pure {
+        require(admin != address(0), MissingField("admin"));
         require(sequencer != address(0), MissingField("sequencer"));
         require(coordinator != address(0), MissingField("coordinator"));
-        require(mailbox != address(0), MissingField("mailbox"));
-        require(bytes(endpoint).length != 0, MissingField("endpoint"));
-        rollup_.sequencer = sequencer;
-        rollup_.coordinator = coordinator;
-        rollup_.mailbox = mailbox;
-        rollup_.endpoint = endpoint;
     }
 }

@@ -5,7 +5,7 @@ import {Bridge} from "../src/Bridge.sol";
 import {DemoToken} from "../src/DemoToken.sol";
 import {IMailbox} from "../src/IMailbox.sol";
 import {Mailbox} from "../src/Mailbox.sol";
-import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator} from "./Coordinator.sol";
+import {CHAIN_A, CHAIN_B, Coordinator, activeMailbox} from "./Coordinator.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
 uint256 constant BALANCE = 1_000;
@@ -29,7 +29,7 @@ contract TwoRollups {
         for (uint256 i = 0; i < holders.length; i++) holders[i] = user(i);
         uint256[2] memory chains = [CHAIN_A, CHAIN_B];
         for (uint256 i = 0; i < chains.length; i++) {
-            Mailbox mailbox = new Mailbox(COORDINATOR);
+            Mailbox mailbox = activeMailbox();
             mailboxOn[chains[i]] = mailbox;
             // The constructor must run at the shared address, because the token remembers its creator.
             bytes memory arguments = abi.encode(mailbox, holders, BALANCE);

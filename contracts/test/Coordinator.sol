@@ -8,6 +8,16 @@ uint256 constant CHAIN_A = 77777;
 uint256 constant CHAIN_B = 88888;
 address constant COORDINATOR = address(0xc0);
 
+/// @notice Creates a mailbox whose owner and admin is the calling contract.
+function activeMailbox() returns (Mailbox mailbox) {
+    address self;
+    assembly ("memory-safe") {
+        self := address()
+    }
+    mailbox = new Mailbox(self);
+    mailbox.activate(COORDINATOR, "");
+}
+
 /// @notice Sends the coordinator's transactions.
 library Coordinator {
     function open(Mailbox mailbox, Mailbox.Message[] memory messages) internal {

@@ -3,15 +3,15 @@ pragma solidity ^0.8.37;
 
 import {IMailbox} from "../src/IMailbox.sol";
 import {Mailbox} from "../src/Mailbox.sol";
-import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator, noise} from "./Coordinator.sol";
+import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator, noise, activeMailbox} from "./Coordinator.sol";
 import {vm} from "./Vm.sol";
 
 /// @dev The test contract is the application on both chains.
 contract MailboxTest {
     using Coordinator for Mailbox;
 
-    Mailbox private onA = new Mailbox(COORDINATOR);
-    Mailbox private onB = new Mailbox(COORDINATOR);
+    Mailbox private onA = activeMailbox();
+    Mailbox private onB = activeMailbox();
 
     function setUp() external {
         vm.chainId(CHAIN_B);
@@ -116,10 +116,9 @@ contract MailboxTest {
     function testFuzz_AUserCannotActThroughTheCoordinatorsAccount(address user) external {
         vm.assume(user != COORDINATOR);
         onB.open();
-        bytes[3] memory calls = [
+        bytes[2] memory calls = [
             abi.encodeCall(Mailbox.begin, (block.number, "xT", new Mailbox.Message[](0))),
-            abi.encodeCall(Mailbox.end, ()),
-            abi.encodeCall(Mailbox.setCoordinator, (address(this)))
+            abi.encodeCall(Mailbox.end, ())
         ];
 
         for (uint256 i = 0; i < calls.length; i++) {

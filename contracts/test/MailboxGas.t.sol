@@ -2,7 +2,7 @@
 pragma solidity ^0.8.37;
 
 import {Mailbox} from "../src/Mailbox.sol";
-import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator, noise} from "./Coordinator.sol";
+import {CHAIN_A, CHAIN_B, Coordinator, noise, activeMailbox} from "./Coordinator.sol";
 import {vm} from "./Vm.sol";
 
 interface GasMeter {
@@ -16,7 +16,7 @@ interface GasMeter {
 contract MailboxGasTest {
     using Coordinator for Mailbox;
 
-    Mailbox private mailbox = new Mailbox(COORDINATOR);
+    Mailbox private mailbox = activeMailbox();
 
     function setUp() external {
         vm.chainId(CHAIN_B);

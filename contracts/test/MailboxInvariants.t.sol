@@ -3,7 +3,7 @@ pragma solidity ^0.8.37;
 
 import {IMailbox} from "../src/IMailbox.sol";
 import {Mailbox} from "../src/Mailbox.sol";
-import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator, noise} from "./Coordinator.sol";
+import {CHAIN_A, CHAIN_B, COORDINATOR, Coordinator, noise, activeMailbox} from "./Coordinator.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
 /// @notice Uses a mailbox in any order, and holds each answer to a plain model of docs/protocol.md, "The mailbox".
@@ -12,7 +12,7 @@ contract MailboxModel {
 
     uint256 private constant SESSIONS = 4;
 
-    Mailbox public immutable mailbox = new Mailbox(COORDINATOR);
+    Mailbox public immutable mailbox = activeMailbox();
     bytes32 public inboxRoot;
     bytes32 public outboxRoot;
 

@@ -8,9 +8,14 @@ import {InvariantTest, vm} from "./Vm.sol";
 uint256 constant CHAINS = 4;
 uint256 constant ROLES = 5;
 uint160 constant KEYS = 3;
+address constant ADMIN = address(0xad);
 
 function registration(uint256 chainId, address sequencer) pure returns (bytes memory) {
-    return abi.encodeCall(RollupRegistry.register, (chainId, 1, "anchor", sequencer, address(1), address(2), "url", 1));
+    RollupRegistry.RollupKind kind = RollupRegistry.RollupKind.OpStack;
+    return abi.encodeCall(
+        RollupRegistry.register,
+        (RollupRegistry.Rollup(chainId, kind, ADMIN, 1, "anchor", sequencer, address(1), address(2), "url", 1, false))
+    );
 }
 
 /// @notice Owns a registry, changes it in any order, and predicts which changes succeed.
@@ -36,14 +41,16 @@ contract RegistryOwner {
         sequencerOf[chainId] = sequencer;
     }
 
-    function update(uint256 chainId, address sequencer) external {
+    function setKeys(uint256 chainId, address sequencer, bool asAdmin) external {
         chainId %= CHAINS + 1;
-        bytes memory call = abi.encodeCall(RollupRegistry.update, (chainId, sequencer, address(1), address(2), "url"));
-        if (_expect(isActive[chainId] && sequencer != address(0), call)) sequencerOf[chainId] = sequencer;
+        bytes memory call = abi.encodeCall(RollupRegistry.setKeys, (chainId, ADMIN, sequencer, address(1)));
+        if (asAdmin) vm.prank(ADMIN);
+        if (_expect(asAdmin && isActive[chainId] && sequencer != address(0), call)) sequencerOf[chainId] = sequencer;
     }
 
-    function deactivate(uint256 chainId) external {
+    function deactivate(uint256 chainId, bool asAdmin) external {
         chainId %= CHAINS + 1;
+        if (asAdmin) vm.prank(ADMIN);
         _expect(isActive[chainId], abi.encodeCall(RollupRegistry.deactivate, (chainId)));
         isActive[chainId] = false;
     }
@@ -101,13 +108,27 @@ contract RollupRegistryTest is InvariantTest {
         vm.assertEq(succeeded, chainId != 0 && chainId < 2 ** 63);
     }
 
+    function testFuzz_AStrangerNeitherChangesKeysNorTakesARollupOut(address stranger) external {
+        vm.assume(stranger != ADMIN && stranger != address(owner));
+        owner.register(1, address(3));
+        bytes[2] memory calls = [
+            abi.encodeCall(RollupRegistry.setKeys, (1, stranger, stranger, stranger)),
+            abi.encodeCall(RollupRegistry.deactivate, (1))
+        ];
+
+        for (uint256 i = 0; i < calls.length; i++) {
+            vm.prank(stranger);
+            (, bytes memory answer) = address(registry).call(calls[i]);
+            vm.assertEq(answer, abi.encodeWithSelector(RollupRegistry.NotAdmin.selector, 1, stranger));
+        }
+    }
+
     function testFuzz_OnlyTheOwnerChangesIt(address stranger) external {
         vm.assume(stranger != address(owner));
         RollupRegistry.PublisherRole role = RollupRegistry.PublisherRole.SlotService;
-        bytes[9] memory calls = [
+        bytes[8] memory calls = [
             registration(1, stranger),
-            abi.encodeCall(RollupRegistry.update, (1, stranger, stranger, stranger, "url")),
-            abi.encodeCall(RollupRegistry.deactivate, (1)),
+            abi.encodeCall(RollupRegistry.setEndpoint, (1, "url")),
             abi.encodeCall(RollupRegistry.requireVerification, (1, false)),
             abi.encodeCall(RollupRegistry.haltXts, (true)),
             abi.encodeCall(RollupRegistry.addPublisherKey, (role, stranger)),

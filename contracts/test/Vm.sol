@@ -3,6 +3,7 @@ pragma solidity ^0.8.37;
 
 /// @notice The cheatcodes of forge that our tests use. npm has no official forge-std, so add one here when you need it.
 interface Vm {
+    function addr(uint256 key) external pure returns (address);
     function assume(bool condition) external pure;
     function assertEq(bytes32 left, bytes32 right) external pure;
     function assertEq(bytes calldata left, bytes calldata right) external pure;
@@ -18,6 +19,7 @@ interface Vm {
     function prank(address sender) external;
     function prank(address sender, address origin) external;
     function roll(uint256 number) external;
+    function signCompact(uint256 key, bytes32 digest) external pure returns (bytes32 r, bytes32 vs);
 }
 
 Vm constant vm = Vm(address(uint160(uint256(keccak256("hevm cheat code")))));

@@ -11,8 +11,8 @@ superblock:
     genesis-hash: "0xc0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0"
   l1:
     url: http://l1:8545
-    registry: "0xb16ae1b7334660a2af32aaf214a4dab1105d1c0a"
-    settlement: "0x7d7ade7a7a5b93bb841418a8f0d0d54233165257"
+    registry: "0xf7df9c50c66a17c153aef91a4720000ea89b23ea"
+    settlement: "0x5548404b361e846e1e6a1649e6136166e7bb9efd"
 ---
 spring.config.activate.on-profile: xt-queue-service | block-store-service | superblock-service | p2p-gateway
 superblock.postgres.url: postgresql://postgres:5432/postgres
@@ -31,7 +31,7 @@ superblock.identity.key: "0x9256cb30c1f2f3c821b5b30a804c5e67a308138e9fc9462fd5ba
 superblock.publishing.key: "0xda0acd909e5597d443e8e7e6c472cb32ebdf100b1026609f601c9d9dd07d4097"
 ---
 spring.config.activate.on-profile: sequencer-a | sequencer-b
-superblock.sequencer: { mailbox: "0xb16ae1b7334660a2af32aaf214a4dab1105d1c0a", preconfirmation.slasher: "${slasher}" }
+superblock.sequencer: { mailbox: "0xeb9ae8b6c39a217aaa8e933154c7b4d175905ae7", preconfirmation.slasher: "${slasher}" }
 superblock.sequencer.publisher: http://console:8080
 ---
 spring.config.activate.on-profile: sequencer-a

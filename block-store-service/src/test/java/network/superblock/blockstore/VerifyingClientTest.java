@@ -19,6 +19,7 @@ import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.clients.l1.RegistryReader;
+import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.RollupDeployment;
@@ -156,7 +157,13 @@ class VerifyingClientTest {
       assertThat(verdicts.on(third)).isInstanceOf(Accepted.class);
 
       var withMailbox =
-          adopt(client, sign(0, Optional.empty(), MailboxContract.creation(KEY.address())));
+          adopt(
+              client,
+              sign(
+                  0,
+                  Optional.of(Create2Deployer.ADDRESS),
+                  MailboxContract.deployment(KEY.address())),
+              sign(1, Optional.of(MAILBOX), MailboxContract.activate(KEY.address(), Bytes.EMPTY)));
       store.submit(withMailbox);
       assertThat(verdicts.on(withMailbox)).isInstanceOf(Accepted.class);
       refusesACandidateWithAnInventedBalance(client, store);
@@ -170,7 +177,7 @@ class VerifyingClientTest {
   private static void refusesACandidateWithAnInventedBalance(
       ExecutionClient client, TestStore store) {
     var verdicts = store.verdicts;
-    var call = unsigned(2, Optional.of(KEY.address()), Bytes.EMPTY);
+    var call = unsigned(3, Optional.of(KEY.address()), Bytes.EMPTY);
     var xt =
         new XtBuilder(TestNetwork.ID, MAILBOX, client.head().timestamp().plusSeconds(600))
             .add(CHAIN, KEY, call)
@@ -180,9 +187,9 @@ class VerifyingClientTest {
     var begin = MailboxContract.begin(client.head().number().next(), xt.id(), List.of());
     var top =
         List.of(
-            sign(1, Optional.of(MAILBOX), begin),
+            sign(2, Optional.of(MAILBOX), begin),
             leg,
-            sign(3, Optional.of(MAILBOX), MailboxContract.end()));
+            sign(4, Optional.of(MAILBOX), MailboxContract.end()));
     var honest = build(client, FEE_RECIPIENT, top);
     var richer = build(client, Address.fromHex("ba".repeat(20)), top);
     var instance = store.publisher.start(xt);

@@ -230,9 +230,9 @@ public final class TestRollup implements AutoCloseable {
   private BlockHeader deploy() {
     var creations =
         contracts
-            .creations(COORDINATOR.address(), List.of(ALICE.address()), BigInteger.valueOf(1_000))
+            .steps(COORDINATOR.address(), List.of(ALICE.address()), BigInteger.valueOf(1_000))
             .stream()
-            .map(code -> sign(DEPLOYER, Optional.empty(), code, Wei.ZERO, 5_000_000).raw())
+            .map(step -> sign(DEPLOYER, step.to(), step.data(), Wei.ZERO, 5_000_000).raw())
             .toList();
     var head = client.head();
     var attributes =

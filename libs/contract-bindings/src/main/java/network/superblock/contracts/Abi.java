@@ -11,6 +11,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import org.web3j.abi.FunctionEncoder;
@@ -62,6 +63,26 @@ final class Abi {
       case Address address -> typeOf(AbiWord.of(address));
       case ChainId chain -> new Uint256(chain.value());
       case PublisherRole role -> new Uint256(role.number());
+      case RollupKind kind ->
+          new Uint256(
+              switch (kind) {
+                case OWN_CLOCK -> 0;
+                case OP_STACK -> 1;
+              });
+      case RegisteredRollup r ->
+          new DynamicStruct(
+              typed(
+                  r.chain(),
+                  r.kind(),
+                  r.admin(),
+                  r.anchor().number().value(),
+                  r.anchor().hash(),
+                  r.sequencer(),
+                  r.coordinator(),
+                  r.mailbox(),
+                  r.endpoint(),
+                  r.startingSlot().value(),
+                  r.active()));
       case Long number -> new Uint256(number);
       case BigInteger number -> new Uint256(number);
       case Boolean flag -> new Bool(flag);

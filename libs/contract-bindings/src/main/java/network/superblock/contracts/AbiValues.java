@@ -15,6 +15,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiReader;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 
@@ -61,6 +62,17 @@ final class AbiValues {
 
   Slot slot() {
     return new Slot(number());
+  }
+
+  RollupKind kind() {
+    var number = number();
+    if (number == 0) {
+      return RollupKind.OWN_CLOCK;
+    }
+    if (number == 1) {
+      return RollupKind.OP_STACK;
+    }
+    throw new AbiMismatchException("unknown kind of rollup: " + number);
   }
 
   SuperblockNumber superblockNumber() {

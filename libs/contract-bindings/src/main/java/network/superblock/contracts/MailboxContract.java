@@ -2,12 +2,14 @@ package network.superblock.contracts;
 
 import static network.superblock.contracts.ContractArtifact.MAILBOX;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
@@ -20,8 +22,58 @@ public final class MailboxContract {
 
   private MailboxContract() {}
 
-  public static Bytes creation(Address coordinator) {
-    return MAILBOX.creation(coordinator);
+  /** The init code. It names only the network's owner, and the mailbox starts closed. */
+  public static Bytes creation(Address owner) {
+    return MAILBOX.creation(owner);
+  }
+
+  /**
+   * The input for {@link Create2Deployer#ADDRESS} that creates the mailbox. Anybody may send it.
+   */
+  public static Bytes deployment(Address owner) {
+    return Create2Deployer.input(creation(owner));
+  }
+
+  /** Returns the address at which {@link #deployment} creates the mailbox, on every rollup. */
+  public static Address address(Address owner) {
+    return Create2Deployer.addressOf(creation(owner));
+  }
+
+  /** Returns the digest (EIP-191) that the owner signs to let an admin activate a mailbox. */
+  public static Hash32 permitHash(ChainId chain, Address admin) {
+    var content = Abi.encode(Abi.hash("Superblock mailbox permit v1"), chain, admin);
+    var prefix = Bytes.of("\u0019Ethereum Signed Message:\n32".getBytes(StandardCharsets.US_ASCII));
+    return Keccak256.hash(prefix.concat(Keccak256.hash(content).bytes()));
+  }
+
+  /**
+   * Makes the sender the mailbox's admin and names the first coordinator. It succeeds once.
+   *
+   * @param permit the owner's signature (EIP-2098) of {@link #permitHash}; may be empty if the
+   *     owner is the sender
+   */
+  public static Bytes activate(Address coordinator, Bytes permit) {
+    return MAILBOX.call("activate", coordinator, permit);
+  }
+
+  /** Names another coordinator. Only the admin may. */
+  public static Bytes setCoordinator(Address next) {
+    return MAILBOX.call("setCoordinator", next);
+  }
+
+  /** Sets both roots for a partner to zero. Only the admin may, and not inside an xT. */
+  public static Bytes resetRoots(ChainId partner) {
+    return MAILBOX.call("resetRoots", partner);
+  }
+
+  /** Counts the resets of the roots for a partner. */
+  public static ContractCall<Long> resets(ChainId partner) {
+    return MAILBOX.query(AbiValues::number, "resets", partner);
+  }
+
+  /** The rollup's admin; the zero address until the mailbox is activated. */
+  public static ContractCall<Address> admin() {
+    return MAILBOX.query(AbiValues::address, "admin");
   }
 
   /**

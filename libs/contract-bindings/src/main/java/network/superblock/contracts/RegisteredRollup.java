@@ -4,11 +4,13 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 
 /**
  * A rollup as L1 knows it. See docs/protocol.md, "Joining and leaving".
  *
+ * @param admin the only account that changes the keys; it may also take the rollup out
  * @param anchor the block after which the network follows the rollup; its mailbox is empty there
  * @param sequencer the address of the sequencer's signing key
  * @param coordinator may deliver messages to the rollup's mailbox
@@ -18,6 +20,8 @@ import network.superblock.protocol.Slot;
  */
 public record RegisteredRollup(
     ChainId chain,
+    RollupKind kind,
+    Address admin,
     BlockRef anchor,
     Address sequencer,
     Address coordinator,
@@ -26,9 +30,17 @@ public record RegisteredRollup(
     Slot startingSlot,
     boolean active) {
 
+  /** Returns the same entry, no longer active. */
+  public RegisteredRollup deactivated() {
+    return new RegisteredRollup(
+        chain, kind, admin, anchor, sequencer, coordinator, mailbox, endpoint, startingSlot, false);
+  }
+
   static RegisteredRollup of(AbiValues values) {
     return new RegisteredRollup(
         values.chainId(),
+        values.kind(),
+        values.address(),
         new BlockRef(new BlockNumber(values.number()), values.word()),
         values.address(),
         values.address(),

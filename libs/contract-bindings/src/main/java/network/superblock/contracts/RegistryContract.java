@@ -10,7 +10,8 @@ import network.superblock.ethereum.ChainId;
 /**
  * Calls of the rollup registry on L1. See docs/protocol.md, "L1". Read it at a finalized block.
  *
- * <p>A method that returns {@link Bytes} gives the input of a transaction of the owner.
+ * <p>A method that returns {@link Bytes} gives the input of a transaction. The owner sends it,
+ * unless the method says otherwise.
  */
 public final class RegistryContract {
 
@@ -26,33 +27,26 @@ public final class RegistryContract {
    * @param rollup its {@code active} is not sent: it becomes active
    */
   public static Bytes register(RegisteredRollup rollup) {
-    return REGISTRY.call(
-        "register",
-        rollup.chain(),
-        rollup.anchor().number().value(),
-        rollup.anchor().hash(),
-        rollup.sequencer(),
-        rollup.coordinator(),
-        rollup.mailbox(),
-        rollup.endpoint(),
-        rollup.startingSlot().value());
+    return REGISTRY.call("register", rollup);
   }
 
-  /**
-   * Changes an active rollup's keys, mailbox and endpoint.
-   *
-   * @param rollup its anchor, starting slot and {@code active} are not sent: they stay
-   */
-  public static Bytes update(RegisteredRollup rollup) {
-    return REGISTRY.call(
-        "update",
-        rollup.chain(),
-        rollup.sequencer(),
-        rollup.coordinator(),
-        rollup.mailbox(),
-        rollup.endpoint());
+  /** Changes an active rollup's keys. Only its admin may. */
+  public static Bytes setKeys(
+      ChainId chain, Address admin, Address sequencer, Address coordinator) {
+    return REGISTRY.call("setKeys", chain, admin, sequencer, coordinator);
   }
 
+  /** Changes where an active rollup's sequencer answers. */
+  public static Bytes setEndpoint(ChainId chain, String endpoint) {
+    return REGISTRY.call("setEndpoint", chain, endpoint);
+  }
+
+  /** The account that admits and suspends rollups. */
+  public static ContractCall<Address> owner() {
+    return REGISTRY.query(AbiValues::address, "owner");
+  }
+
+  /** Takes a rollup out. Its admin may, and so may the owner. */
   public static Bytes deactivate(ChainId chain) {
     return REGISTRY.call("deactivate", chain);
   }

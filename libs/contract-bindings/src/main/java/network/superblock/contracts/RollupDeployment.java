@@ -2,42 +2,58 @@ package network.superblock.contracts;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 
 /**
- * The contracts of one rollup. A fresh deployer key creates them in the same order on every rollup,
- * so each has the same address everywhere.
+ * The mailbox and the demo contracts of a rollup that the network's owner sets up itself. Each has
+ * the same address on every rollup.
  */
 public record RollupDeployment(
-    Address mailbox, Address pingPong, Address bridge, Address token, Address relay) {
+    Address owner,
+    Address mailbox,
+    Address pingPong,
+    Address bridge,
+    Address token,
+    Address relay) {
+
+  /**
+   * A transaction of the owner.
+   *
+   * @param to empty if it creates a contract
+   */
+  public record Step(Optional<Address> to, Bytes data) {}
 
   /**
    * Computes the contracts' addresses.
    *
-   * @param deployer an account that has sent no transaction on the rollup yet
+   * @param owner the network's owner, who has sent no transaction on the rollup yet
    */
-  public static RollupDeployment by(Address deployer) {
-    var bridge = Abi.created(deployer, 2);
+  public static RollupDeployment by(Address owner) {
+    var bridge = Abi.created(owner, 2);
     // A contract's own nonce starts at 1.
     return new RollupDeployment(
-        Abi.created(deployer, 0),
-        Abi.created(deployer, 1),
+        owner,
+        MailboxContract.address(owner),
+        Abi.created(owner, 1),
         bridge,
         Abi.created(bridge, 1),
-        Abi.created(deployer, 3));
+        Abi.created(owner, 3));
   }
 
   /**
-   * The data of the creation transactions, for the deployer's nonces 0, 1, 2, 3.
+   * The owner's transactions, for its nonces 0 to 4. They make the owner the mailbox's admin. The
+   * rollup must have the {@link Create2Deployer}.
    *
    * @param holders each starts with {@code amount} of the demo token
    */
-  public List<Bytes> creations(Address coordinator, List<Address> holders, BigInteger amount) {
+  public List<Step> steps(Address coordinator, List<Address> holders, BigInteger amount) {
     return List.of(
-        MailboxContract.creation(coordinator),
-        PingPongContract.creation(mailbox),
-        BridgeContract.creation(mailbox, holders, amount),
-        RelayContract.creation(mailbox));
+        new Step(Optional.of(Create2Deployer.ADDRESS), MailboxContract.deployment(owner)),
+        new Step(Optional.empty(), PingPongContract.creation(mailbox)),
+        new Step(Optional.empty(), BridgeContract.creation(mailbox, holders, amount)),
+        new Step(Optional.empty(), RelayContract.creation(mailbox)),
+        new Step(Optional.of(mailbox), MailboxContract.activate(coordinator, Bytes.EMPTY)));
   }
 }

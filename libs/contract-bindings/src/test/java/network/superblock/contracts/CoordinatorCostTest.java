@@ -29,7 +29,7 @@ class CoordinatorCostTest {
   @AutoClose private static final TestChain CHAIN = TestChain.start(77777);
 
   private final Address coordinator = CHAIN.newAccount();
-  private final Address mailbox = CHAIN.deploy(coordinator, MailboxContract.creation(coordinator));
+  private final Address mailbox = CHAIN.deployMailbox(coordinator);
 
   @Test
   void beginCostsTheSameWhateverEarlierXtsDelivered() {

@@ -28,7 +28,7 @@ class MailboxStorageTest {
   void provesTheRoots() {
     try (var chain = TestChain.start(77777)) {
       var app = chain.newAccount();
-      var mailbox = chain.deploy(app, MailboxContract.creation(app));
+      var mailbox = chain.deployMailbox(app);
       var sent = message(new MailboxHeader(chain.id(), PEER, app, app, SESSION, text("PING")));
       var received = message(new MailboxHeader(PEER, chain.id(), app, app, SESSION, text("PONG")));
       var xt = new XtId(Hash32.ZERO);
@@ -58,7 +58,7 @@ class MailboxStorageTest {
   void provesHowOftenABlockHasCalledBegin() {
     try (var chain = TestChain.start(77777)) {
       var app = chain.newAccount();
-      var mailbox = chain.deploy(app, MailboxContract.creation(app));
+      var mailbox = chain.deployMailbox(app);
       for (var tops : List.of(2, 1)) {
         var block = chain.nextBlock();
         var begin = MailboxContract.begin(block, new XtId(Hash32.ZERO), List.of());
@@ -90,7 +90,9 @@ class MailboxStorageTest {
             tuple("inboxRoot", 1, 0),
             tuple("outboxRoot", 2, 0),
             tuple("_folded", 3, 0),
-            tuple("_inbox", 4, 0));
+            tuple("_inbox", 4, 0),
+            tuple("admin", 36, 0),
+            tuple("resets", 37, 0));
   }
 
   private static List<Tuple> layoutOf(ContractArtifact mailbox) {

@@ -62,7 +62,7 @@ class MailboxTest {
   @BeforeEach
   void deploy() {
     coordinator = chain.newAccount();
-    mailbox = chain.deploy(coordinator, MailboxContract.creation(coordinator));
+    mailbox = chain.deployMailbox(coordinator);
   }
 
   @Test
@@ -151,12 +151,12 @@ class MailboxTest {
   @Test
   void obeysItsCoordinatorOnly() {
     var begin = MailboxContract.begin(chain.nextBlock(), XT, List.of(incoming("PONG")));
-    for (var input : List.of(begin, MailboxContract.end(), TestCalls.setCoordinator(APP))) {
+    for (var input : List.of(begin, MailboxContract.end())) {
       assertThat(chain.refusal(APP, mailbox, input).text())
           .isEqualTo("NotCoordinator(caller: " + APP + ")");
     }
 
-    chain.send(coordinator, mailbox, TestCalls.setCoordinator(APP));
+    chain.send(coordinator, mailbox, MailboxContract.setCoordinator(APP));
 
     assertThat(chain.read(mailbox, MailboxContract.coordinator())).isEqualTo(APP);
     assertThat(refusals(mined(begin(XT))))

@@ -13,6 +13,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.block.ContractLog;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The registry on a real node. */
 class RegistryTest {
 
+  private static final Address ADMIN = account(0x40);
   private static final ChainId A = new ChainId(77777);
   private static final ChainId B = new ChainId(88888);
   private static final BlockRef ANCHOR = new BlockRef(new BlockNumber(0), AbiWord.of(0x6e));
@@ -61,26 +63,28 @@ class RegistryTest {
   }
 
   @Test
-  void updatesKeysMailboxAndEndpoint() {
+  void letsTheAdminChangeTheKeysAndTheOwnerTheEndpoint() {
     send(RegistryContract.register(rollup(A)));
     var changed =
         new RegisteredRollup(
             A,
+            RollupKind.OP_STACK,
+            account(0x50),
             rollup(A).anchor(),
             account(0x51),
             account(0x52),
-            account(0x53),
+            rollup(A).mailbox(),
             "http://elsewhere:8085",
             rollup(A).startingSlot(),
             true);
+    var setKeys = RegistryContract.setKeys(A, account(0x50), account(0x51), account(0x52));
+    assertThat(refusal(setKeys)).startsWith("NotAdmin");
 
-    var logs = send(RegistryContract.update(changed));
+    l1.send(l1.funded(ADMIN), registry, setKeys);
+    var logs = send(RegistryContract.setEndpoint(A, changed.endpoint()));
 
     assertThat(rollups()).containsExactly(changed);
-    assertThat(RegistryLog.of(logs.getFirst()))
-        .contains(
-            new RegistryLog.RollupUpdated(
-                A, account(0x51), account(0x52), account(0x53), "http://elsewhere:8085"));
+    assertThat(RegistryLog.of(logs.getFirst())).contains(new RegistryLog.RollupUpdated(changed));
   }
 
   @Test
@@ -100,7 +104,8 @@ class RegistryTest {
     assertThat(RegistryLog.of(logs.getFirst())).contains(new RegistryLog.RollupDeactivated(A));
     assertThat(rollups()).extracting(RegisteredRollup::active).containsExactly(false);
     assertThat(refusal(RegistryContract.deactivate(A))).isEqualTo("NotActive(chainId: 77777)");
-    assertThat(refusal(RegistryContract.update(rollup(A)))).isEqualTo("NotActive(chainId: 77777)");
+    assertThat(refusal(RegistryContract.setEndpoint(A, "x")))
+        .isEqualTo("NotActive(chainId: 77777)");
   }
 
   @Test
@@ -139,10 +144,10 @@ class RegistryTest {
   @Test
   void refusesAChainIdThatNoChainCanHave() {
     var register = RegistryContract.register(rollup(A));
-    var zero = register.slice(0, 4).concat(Hash32.ZERO.bytes()).concat(rest(register));
+    var zero = register.slice(0, 36).concat(Hash32.ZERO.bytes()).concat(rest(register));
     var huge =
         register
-            .slice(0, 4)
+            .slice(0, 36)
             .concat(Bytes.fromHex("0".repeat(48) + "8000000000000000"))
             .concat(rest(register));
 
@@ -190,8 +195,7 @@ class RegistryTest {
     for (var input :
         List.of(
             RegistryContract.register(rollup(B)),
-            RegistryContract.update(rollup(A)),
-            RegistryContract.deactivate(A),
+            RegistryContract.setEndpoint(A, "x"),
             RegistryContract.requireVerification(A, false),
             RegistryContract.addPublisherKey(key),
             RegistryContract.removePublisherKey(key))) {
@@ -217,7 +221,7 @@ class RegistryTest {
   }
 
   private static Bytes rest(Bytes register) {
-    return register.slice(36, register.size());
+    return register.slice(68, register.size());
   }
 
   private static RegisteredRollup rollup(ChainId chain) {
@@ -227,6 +231,8 @@ class RegistryTest {
   private static RegisteredRollup rollup(ChainId chain, BlockRef anchor, Slot startingSlot) {
     return new RegisteredRollup(
         chain,
+        RollupKind.OP_STACK,
+        ADMIN,
         anchor,
         account(0x41),
         account(0x42),
@@ -239,7 +245,16 @@ class RegistryTest {
   private static RegisteredRollup with(
       Address sequencer, Address coordinator, Address mailbox, String endpoint) {
     return new RegisteredRollup(
-        B, ANCHOR, sequencer, coordinator, mailbox, endpoint, new Slot(1), true);
+        B,
+        RollupKind.OP_STACK,
+        ADMIN,
+        ANCHOR,
+        sequencer,
+        coordinator,
+        mailbox,
+        endpoint,
+        new Slot(1),
+        true);
   }
 
   private static Address account(int number) {

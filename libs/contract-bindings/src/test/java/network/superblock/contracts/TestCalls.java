@@ -45,10 +45,6 @@ final class TestCalls {
         message.data());
   }
 
-  static Bytes setCoordinator(Address next) {
-    return MAILBOX.call("setCoordinator", next);
-  }
-
   static ContractCall<MailboxKey> messageKey(MailboxHeader header) {
     return MAILBOX.query(
         values -> new MailboxKey(values.word()),

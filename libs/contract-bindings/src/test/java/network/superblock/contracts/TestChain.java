@@ -78,6 +78,17 @@ final class TestChain implements AutoCloseable {
     return Address.fromHex(receipt.required("contractAddress").stringValue());
   }
 
+  /** Creates a mailbox whose owner, admin and coordinator is one account. */
+  Address deployMailbox(Address coordinator) {
+    var mailbox = deploy(coordinator, MailboxContract.creation(coordinator));
+    send(coordinator, mailbox, MailboxContract.activate(coordinator, Bytes.EMPTY));
+    return mailbox;
+  }
+
+  void run(Address owner, RollupDeployment.Step step) {
+    step.to().ifPresentOrElse(to -> send(owner, to, step.data()), () -> deploy(owner, step.data()));
+  }
+
   /** Sends a transaction that must succeed; its logs. */
   List<ContractLog> send(Address from, Address to, Bytes input) {
     return logs(receiptOf(from, to, input));

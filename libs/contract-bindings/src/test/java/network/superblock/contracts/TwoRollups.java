@@ -34,10 +34,8 @@ final class TwoRollups {
     var deployer = account(a, b);
     coordinator = account(a, b);
     contracts = RollupDeployment.by(deployer);
-    contracts.creations(coordinator, holdersOnA, amount).forEach(code -> a.deploy(deployer, code));
-    contracts
-        .creations(coordinator, List.of(), BigInteger.ZERO)
-        .forEach(code -> b.deploy(deployer, code));
+    contracts.steps(coordinator, holdersOnA, amount).forEach(step -> a.run(deployer, step));
+    contracts.steps(coordinator, List.of(), BigInteger.ZERO).forEach(step -> b.run(deployer, step));
   }
 
   /** A new account, with the same address on both chains. */

@@ -28,6 +28,7 @@ import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.testkit.RunningService;
@@ -75,7 +76,8 @@ class RegistryChangeTest {
     var changed =
         new Rollup(ROLLUP.index(), C, DevKey.named("the rollup's other key"), ROLLUP.coordinator());
     var update = entry(changed, "http://second.invalid");
-    send(RegistryContract.update(update));
+    send(RegistryContract.setEndpoint(C, update.endpoint()));
+    send(RegistryContract.setKeys(C, update.admin(), update.sequencer(), update.coordinator()));
     awaitRegistry(rollup -> isAs(rollup, update));
     theOthersGoOn();
     var back = new RollupNode(changed, joining.node(), Optional.empty(), Optional.empty());
@@ -174,6 +176,8 @@ class RegistryChangeTest {
   private RegisteredRollup entry(Rollup rollup, String endpoint) {
     return new RegisteredRollup(
         C,
+        RollupKind.OWN_CLOCK,
+        Accounts.owner().address(),
         genesisOf(joining),
         rollup.sequencer().address(),
         rollup.coordinator().address(),

@@ -33,6 +33,7 @@ import network.superblock.messages.envelope.KeyRing;
 import network.superblock.messages.envelope.SenderKeys;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
@@ -165,6 +166,8 @@ public final class TestNetwork implements AutoCloseable {
   public static RegisteredRollup rollup(ChainId chain, BlockRef anchor, Address mailbox) {
     return new RegisteredRollup(
         chain,
+        RollupKind.OWN_CLOCK,
+        TestL1.OWNER,
         anchor,
         keyOf(new Sender.Sequencer(chain)).address(),
         TestL1.OWNER,

@@ -25,6 +25,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.envelope.KeyFile;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.SuperblockHeader;
@@ -84,7 +85,16 @@ class L1CommandsTest {
       var anchor = new BlockRef(new BlockNumber(0), AbiWord.of(1));
       var rollup =
           new RegisteredRollup(
-              new ChainId(7), anchor, next, owner, owner, "http://a", new Slot(1), true);
+              new ChainId(7),
+              RollupKind.OWN_CLOCK,
+              owner,
+              anchor,
+              next,
+              owner,
+              owner,
+              "http://a",
+              new Slot(1),
+              true);
       send(l1, registry, RegistryContract.register(rollup));
       send(
           l1,

@@ -3,6 +3,7 @@ package network.superblock.devnet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.contracts.MailboxContract;
@@ -20,6 +21,16 @@ import org.junit.jupiter.api.Test;
 class ChainSetupTest {
 
   private static final Hash32 GENESIS = Hash32.fromHex("ab".repeat(32));
+
+  /** The mailbox's address changes with its code. */
+  @Test
+  void theComposeFileAndTheExampleNameTheDevnetsMailbox() {
+    for (var file : List.of("deploy/compose/services.yml", "examples/send-xt.ts")) {
+      assertThat(Path.of("../..", file))
+          .content()
+          .contains(ChainSetup.ON_ROLLUPS.mailbox().toString());
+    }
+  }
 
   @Test
   void putsTheContractsIntoTheRollupsGenesisAndTheRollupIntoTheRegistry() {

@@ -22,6 +22,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.queue.XtTraffic;
@@ -141,7 +142,7 @@ class RegistryTest {
     assertThat(endpoints.endpointOf(LATE)).as("no HTTP").isEmpty();
     assertThat(endpoints.endpointOf(UNKNOWN)).isEmpty();
 
-    l1.own(RegistryContract.update(rollup(EARLY, new Slot(1), "http://moved.example")));
+    l1.own(RegistryContract.setEndpoint(EARLY, "http://moved.example"));
     l1.mine(2);
     registry.probe();
     assertThat(endpoints.endpointOf(EARLY)).contains(URI.create("http://moved.example"));
@@ -206,6 +207,8 @@ class RegistryTest {
     hash[0] = (byte) chain.value();
     return new RegisteredRollup(
         chain,
+        RollupKind.OWN_CLOCK,
+        TestL1.OWNER,
         new BlockRef(new BlockNumber(0), Hash32.of(hash)),
         TestL1.OWNER,
         TestL1.OWNER,

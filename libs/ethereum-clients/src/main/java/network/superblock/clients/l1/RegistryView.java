@@ -73,8 +73,8 @@ public record RegistryView(
     var verified = new TreeSet<>(mustBeVerified);
     switch (change) {
       case RollupRegistered(var rollup) -> chains.put(rollup.chain(), rollup);
-      case RollupUpdated update -> chains.put(update.chain(), updated(update));
-      case RollupDeactivated(var chain) -> chains.put(chain, deactivated(known(chain)));
+      case RollupUpdated(var rollup) -> chains.put(known(rollup.chain()).chain(), rollup);
+      case RollupDeactivated(var chain) -> chains.put(chain, known(chain).deactivated());
       case VerificationRequired(var chain, var required) when required -> verified.add(chain);
       case VerificationRequired(var chain, _) -> verified.remove(chain);
       case PublisherKeyAdded(var key) -> keys.put(key.role(), keysAfter(key, Set::add));
@@ -87,31 +87,6 @@ public record RegistryView(
     var keys = new TreeSet<>(keysOf(key.role()));
     change.accept(keys, key.key());
     return Collections.unmodifiableSortedSet(keys);
-  }
-
-  private RegisteredRollup updated(RollupUpdated update) {
-    var old = known(update.chain());
-    return new RegisteredRollup(
-        old.chain(),
-        old.anchor(),
-        update.sequencer(),
-        update.coordinator(),
-        update.mailbox(),
-        update.endpoint(),
-        old.startingSlot(),
-        old.active());
-  }
-
-  private static RegisteredRollup deactivated(RegisteredRollup old) {
-    return new RegisteredRollup(
-        old.chain(),
-        old.anchor(),
-        old.sequencer(),
-        old.coordinator(),
-        old.mailbox(),
-        old.endpoint(),
-        old.startingSlot(),
-        false);
   }
 
   private RegisteredRollup known(ChainId chain) {

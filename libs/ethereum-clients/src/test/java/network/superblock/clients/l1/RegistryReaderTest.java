@@ -24,6 +24,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
@@ -114,7 +115,7 @@ class RegistryReaderTest {
   void knowsTheRegistryAtEveryFinalBlock() {
     chain.own(RegistryContract.register(rollup(5, address(1), true)));
     var registered = l1.latestBlock();
-    chain.own(RegistryContract.update(rollup(5, address(2), true)));
+    chain.own(RegistryContract.setKeys(A, L1Chain.OWNER, address(2), address(8)));
     var updated = l1.latestBlock();
     chain.own(RegistryContract.deactivate(A));
     var deactivated = l1.latestBlock();
@@ -161,7 +162,7 @@ class RegistryReaderTest {
     chain.own(RegistryContract.register(rollup(1, address(1), true)));
     chain.own(RegistryContract.addPublisherKey(key(3)));
     var before = l1.latestBlock();
-    chain.own(RegistryContract.update(rollup(1, address(2), true)));
+    chain.own(RegistryContract.setKeys(A, L1Chain.OWNER, address(2), address(8)));
     chain.own(RegistryContract.addPublisherKey(key(4)));
     chain.own(RegistryContract.removePublisherKey(key(3)));
     var after = l1.latestBlock();
@@ -253,6 +254,8 @@ class RegistryReaderTest {
   private static RegisteredRollup rollup(long startingSlot, Address sequencer, boolean active) {
     return new RegisteredRollup(
         A,
+        RollupKind.OWN_CLOCK,
+        L1Chain.OWNER,
         new BlockRef(new BlockNumber(0), Hash32.fromHex("0x" + "11".repeat(32))),
         sequencer,
         address(8),

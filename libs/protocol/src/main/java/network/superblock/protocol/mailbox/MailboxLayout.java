@@ -1,10 +1,12 @@
 package network.superblock.protocol.mailbox;
 
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
@@ -16,8 +18,13 @@ public final class MailboxLayout {
   /** The storage slot that says which block called {@code begin} last, and how often. */
   public static final Hash32 BEGINS = AbiWord.of(0);
 
+  /** The first topic of the event that the mailbox logs when it resets the roots for a peer. */
+  public static final Hash32 ROOTS_RESET =
+      Keccak256.hash(Bytes.of("RootsReset(uint256,uint256)".getBytes(StandardCharsets.US_ASCII)));
+
   private static final Hash32 INBOX_ROOTS = AbiWord.of(1);
   private static final Hash32 OUTBOX_ROOTS = AbiWord.of(2);
+  private static final Hash32 RESETS = AbiWord.of(37);
 
   private MailboxLayout() {}
 
@@ -29,6 +36,11 @@ public final class MailboxLayout {
   /** The storage slot of {@code outboxRoot[peer]}. */
   public static Hash32 outboxRoot(ChainId peer) {
     return entry(OUTBOX_ROOTS, peer);
+  }
+
+  /** The storage slot of {@code resets[peer]}, which counts the resets of the roots for a peer. */
+  public static Hash32 resets(ChainId peer) {
+    return entry(RESETS, peer);
   }
 
   /** The storage slots that a block's evidence proves when its xTs involve these other chains. */

@@ -19,13 +19,13 @@ public final class Accounts {
 
   private Accounts() {}
 
-  /** Owns the registry, creates the contracts, and is the settlement authority. */
+  /** Owns the network, creates the contracts, and is the settlement authority and each admin. */
   public static DevKey owner() {
     return DevKey.named("owner");
   }
 
   public static DevKey deployer() {
-    return DevKey.named("deployer");
+    return owner();
   }
 
   /** Pays for publishing superblocks. */
@@ -47,7 +47,7 @@ public final class Accounts {
   }
 
   static void fundOnL1(ChainClient chain) {
-    for (var key : List.of(owner(), deployer(), l1Publisher())) {
+    for (var key : List.of(owner(), l1Publisher())) {
       fund(chain, key.address());
     }
   }
@@ -57,7 +57,6 @@ public final class Accounts {
     var accounts = new ArrayList<>(users());
     accounts.add(rollup.coordinator().address());
     accounts.add(owner().address());
-    accounts.add(deployer().address());
     return accounts;
   }
 

@@ -14,6 +14,7 @@ import network.superblock.devnet.chain.ChainClient;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 
 /** Puts contracts and accounts on the chains. It skips the work of earlier starts. */
@@ -79,7 +80,8 @@ public final class ChainSetup {
       if (known == null) {
         batch.call(ON_L1.registry(), RegistryContract.register(rollup));
       } else if (known.active() && !known.endpoint().equals(rollup.endpoint())) {
-        batch.call(ON_L1.registry(), RegistryContract.update(moved(known, rollup.endpoint())));
+        batch.call(
+            ON_L1.registry(), RegistryContract.setEndpoint(rollup.chain(), rollup.endpoint()));
       }
     }
     batch.mine();
@@ -92,6 +94,8 @@ public final class ChainSetup {
   public static RegisteredRollup registration(Rollup rollup, BlockRef anchor, URI endpoint) {
     return new RegisteredRollup(
         rollup.chain(),
+        RollupKind.OWN_CLOCK,
+        Accounts.owner().address(),
         anchor,
         rollup.sequencer().address(),
         rollup.coordinator().address(),
@@ -99,17 +103,5 @@ public final class ChainSetup {
         endpoint.toString(),
         new Slot(1),
         true);
-  }
-
-  private static RegisteredRollup moved(RegisteredRollup known, String endpoint) {
-    return new RegisteredRollup(
-        known.chain(),
-        known.anchor(),
-        known.sequencer(),
-        known.coordinator(),
-        known.mailbox(),
-        endpoint,
-        known.startingSlot(),
-        known.active());
   }
 }

@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import network.superblock.contracts.Create2Deployer;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.GethOptions.Account;
@@ -47,12 +47,13 @@ public final class GenesisState {
       var deployer = Accounts.deployer();
       var contracts = ChainSetup.ON_ROLLUPS;
       var coordinator = rollup.coordinator().address();
-      for (var creation : contracts.creations(coordinator, Accounts.users(), TOKENS)) {
-        chain.transact(deployer, Optional.empty(), creation, CREATION_GAS);
+      for (var step : contracts.steps(coordinator, Accounts.users(), TOKENS)) {
+        chain.transact(deployer, step.to(), step.data(), CREATION_GAS);
       }
       var wanted = new HashSet<>(funded);
       wanted.addAll(
           List.of(
+              Create2Deployer.ADDRESS,
               contracts.mailbox(),
               contracts.pingPong(),
               contracts.bridge(),

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
+import network.superblock.contracts.Create2Deployer;
 import network.superblock.ethereum.Address;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.Keys;
@@ -48,6 +49,11 @@ public final class GethGenesis {
       }
     }
 
+    // anvil has this contract too.
+    accounts
+        .putObject(Create2Deployer.ADDRESS.toString())
+        .put("balance", "0x0")
+        .put("code", Create2Deployer.CODE.toString());
     addAccounts(accounts, options.accounts());
     return json.writeValueAsString(root);
   }

@@ -1,0 +1,39 @@
+package network.superblock.contracts;
+
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+
+/**
+ * The deterministic deployment proxy, which anvil and the OP Stack have in their genesis. It
+ * creates a contract at an address that depends on the init code alone (EIP-1014).
+ */
+public final class Create2Deployer {
+
+  public static final Address ADDRESS =
+      Address.fromHex("0x4e59b44847b379578588920ca78fbf26c0b4956c");
+
+  /** The code at {@link #ADDRESS}. */
+  public static final Bytes CODE =
+      Bytes.fromHex(
+          "0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe036016000816020"
+              + "82378035828234f58015156039578182fd5b8082525050506014600cf3");
+
+  private static final Bytes SALT = AbiWord.of(0).bytes();
+
+  private Create2Deployer() {}
+
+  static Bytes input(Bytes initCode) {
+    return SALT.concat(initCode);
+  }
+
+  static Address addressOf(Bytes initCode) {
+    var preimage =
+        Bytes.fromHex("0xff")
+            .concat(Bytes.of(ADDRESS.toArray()))
+            .concat(SALT)
+            .concat(Keccak256.hash(initCode).bytes());
+    return Address.of(Keccak256.hash(preimage).bytes().slice(12, 32).toArray());
+  }
+}
