@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import network.superblock.protocol.block.ChainEffect.PublishVerdict;
+import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
@@ -67,6 +68,9 @@ final class BlockMetrics {
       case Accepted _ -> verdict("accepted", "none");
       case CandidateAccepted _ -> verdict("candidate_accepted", "none");
       case Rejected rejected -> verdict("rejected", rejected.reason());
+      case BlockVerdict.Rewound _ -> verdict("rewound", "none");
+      case BlockVerdict.Broken _ -> verdict("broken", "none");
+      case BlockVerdict.Finalized _ -> verdict("finalized", "none");
     }
     if (!(judgement.verdict() instanceof Rejected)) {
       storedBytes.increment(judgement.block().block().size());

@@ -150,6 +150,23 @@ final class VerdictOutbox {
               block.chain(),
               block.number(),
               accepted.instance());
+      case BlockVerdict.Rewound rewound ->
+          log.warn(
+              "chain {}: rewound to block {}, {} bundles must be put back",
+              rewound.chain(),
+              rewound.head().number(),
+              rewound.lost().size());
+      case BlockVerdict.Broken broken ->
+          log.error(
+              "chain {}: xTs of {} are broken, so chains {} stop trading. They ran first in block {}: {}",
+              broken.chain(),
+              broken.instance(),
+              broken.participants(),
+              broken.hash(),
+              broken.xts());
+      case BlockVerdict.Finalized finalized ->
+          log.debug(
+              "chain {}: block {} is finalized", finalized.chain(), finalized.block().number());
       case Rejected rejected ->
           log.warn(
               "chain {}: block {} {} rejected, {}: {}",

@@ -19,6 +19,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
 
 /** Converts blocks, their evidence and their verdicts. */
@@ -67,7 +68,8 @@ final class BlockCodec {
             .setParentBlockHash(write(block.parentHash()))
             .addAllIncludedXts(Scalars.writeXts(block.includedXts()))
             .setBlock(write(block.block()))
-            .addAllRequests(write(block.requests()));
+            .addAllRequests(write(block.requests()))
+            .addAllBrokenXts(RewindCodec.writeBroken(block.broken()));
     if (!block.evidence().equals(BlockEvidence.NONE)) {
       out.setEvidence(toWire(block.evidence()));
     }
@@ -93,7 +95,8 @@ final class BlockCodec {
         Scalars.xtIds(in.getIncludedXtsList(), "included_xts"),
         bytes(in.getBlock()),
         bytes(in.getRequestsList(), MAX_REQUESTS, "requests"),
-        fromWire(in.getEvidence()));
+        fromWire(in.getEvidence()),
+        RewindCodec.broken(in.getBrokenXtsList()));
   }
 
   private static RollupV1.BlockEvidence toWire(BlockEvidence evidence) {
@@ -137,6 +140,9 @@ final class BlockCodec {
               .setHead(LedgerCodec.toWire(accepted.chain(), accepted.head()))
               .setParentHash(write(accepted.parentHash()))
               .addAllXts(accepted.xts().stream().map(Scalars::write).toList())
+              .setRewinds(accepted.rewinds())
+              .addAllResetChainIds(Scalars.writeChains(accepted.pairs().reset()))
+              .addAllDisturbedChainIds(Scalars.writeChains(accepted.pairs().disturbed()))
               .setCheckedBy(toWire(accepted.checkedBy()));
       case BlockVerdict.CandidateAccepted accepted ->
           out.getCandidateAcceptedBuilder()
@@ -145,6 +151,12 @@ final class BlockCodec {
               .setBlockHash(write(accepted.hash()))
               .addAllMailboxDigests(InstanceCodec.toWire(accepted.digests()))
               .setCheckedBy(toWire(accepted.checkedBy()));
+      case BlockVerdict.Rewound rewound -> out.setRewound(RewindCodec.toWire(rewound));
+      case BlockVerdict.Broken broken -> out.setBroken(RewindCodec.toWire(broken));
+      case BlockVerdict.Finalized(_, var block) ->
+          out.getFinalizedBuilder()
+              .setBlockNumber(block.number().value())
+              .setBlockHash(write(block.hash()));
       case BlockVerdict.Rejected rejected ->
           out.getRejectedBuilder()
               .setBlockNumber(rejected.block().number().value())
@@ -166,7 +178,11 @@ final class BlockCodec {
             LedgerCodec.fromWire(accepted.getHead()),
             hash(accepted.getParentHash(), "parent_hash"),
             accepted.getXtsList().stream().map(Scalars::instance).toList(),
-            fromWire(accepted.getCheckedBy()));
+            fromWire(accepted.getCheckedBy()),
+            accepted.getRewinds(),
+            new PairChanges(
+                Scalars.chainIds(accepted.getResetChainIdsList(), "reset_chain_ids"),
+                Scalars.chainIds(accepted.getDisturbedChainIdsList(), "disturbed_chain_ids")));
       }
       case CANDIDATE_ACCEPTED -> {
         var accepted = in.getCandidateAccepted();
@@ -188,6 +204,13 @@ final class BlockCodec {
             Scalars.text(rejected.getReasonBytes(), "reason"),
             Scalars.text(rejected.getDetailBytes(), "detail"));
       }
+      case REWOUND -> RewindCodec.fromWire(chain, in.getRewound());
+      case BROKEN -> RewindCodec.fromWire(chain, in.getBroken());
+      case FINALIZED ->
+          new BlockVerdict.Finalized(
+              chain,
+              RewindCodec.block(
+                  in.getFinalized().getBlockNumber(), in.getFinalized().getBlockHash()));
       case VERDICT_NOT_SET -> throw new IllegalArgumentException("verdict is of no known kind");
     };
   }

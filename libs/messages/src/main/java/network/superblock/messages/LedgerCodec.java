@@ -29,6 +29,7 @@ import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.Rewinds;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.RollupLedger.Membership;
 
@@ -49,7 +50,12 @@ final class LedgerCodec {
             .setSealedSlot(ledger.sealed().value())
             .setClosedSlot(ledger.closed().value())
             .setRollBacks(ledger.rollBacks());
-    ledger.rollups().forEach((chain, rollup) -> out.addRollups(toWire(chain, rollup)));
+    ledger.rollups().forEach((chain, rollup) -> out.addRollups(toWire(chain, rollup, ledger)));
+    ledger
+        .suspended()
+        .forEach((pair, reset) ->
+            out.addSuspended(
+                RewindCodec.toWire(pair).addAllResetChainIds(Scalars.writeChains(reset))));
     var outstanding = outstandingOf(ledger);
     ledger
         .unsettled()
@@ -70,9 +76,6 @@ final class LedgerCodec {
             rollup
                 .outstanding()
                 .forEach((instance, candidate) -> {
-                  if (!ledger.unsettled().containsKey(instance)) {
-                    throw new IllegalArgumentException(instance + " is outstanding and settled");
-                  }
                   byXt.computeIfAbsent(instance, _ -> new ArrayList<>())
                       .add(
                           RollupV1.CommittedXt.Outstanding.newBuilder()
@@ -111,10 +114,11 @@ final class LedgerCodec {
         new Slot(in.getClosedSlot()),
         rollups,
         xts(in.getUnsettledList(), "unsettled"),
-        in.getRollBacks());
+        in.getRollBacks(),
+        RewindCodec.suspended(in.getSuspendedList()));
   }
 
-  private static RollupV1.RollupLedger toWire(ChainId chain, RollupLedger rollup) {
+  private static RollupV1.RollupLedger toWire(ChainId chain, RollupLedger rollup, Ledger ledger) {
     var out =
         RollupV1.RollupLedger.newBuilder()
             .setAnchorNumber(rollup.anchor().number().value())
@@ -122,7 +126,18 @@ final class LedgerCodec {
             .setSettled(toWire(chain, rollup.settled()))
             .setMissedSeals(rollup.missedSeals())
             .setActive(rollup.membership() == Membership.ACTIVE)
-            .setRetired(rollup.membership() == Membership.RETIRED);
+            .setRetired(rollup.membership() == Membership.RETIRED)
+            .setRewinds(rollup.rewinds().count())
+            .setRewoundSlot(rollup.rewinds().last().value())
+            .addAllLost(RewindCodec.writeLost(rollup.rewinds().lost()));
+    rollup
+        .outstanding()
+        .forEach((instance, candidate) -> {
+          if (!ledger.unsettled().containsKey(instance)
+              && !rollup.rewinds().lost().containsKey(instance)) {
+            out.addOwedBuilder().setInstance(write(instance)).setCandidate(write(candidate));
+          }
+        });
     rollup
         .accepted()
         .forEach((slot, head) ->
@@ -133,6 +148,16 @@ final class LedgerCodec {
   private static RollupLedger fromWire(
       RollupV1.RollupLedger in, Map<ChainId, SortedMap<InstanceId, Hash32>> outstanding) {
     var chain = chainId(in.getSettled().getChainId(), "chain_id");
+    var lost = RewindCodec.lost(in.getLostList());
+    var owed =
+        Scalars.map(
+            in.getOwedList(),
+            MAX_XTS,
+            "owed",
+            each -> instance(each.getInstance()),
+            each -> hash(each.getCandidate(), "candidate"));
+    lost.forEach((instance, bundle) -> owed.put(instance, bundle.block().hash()));
+    owed.putAll(outstanding.getOrDefault(chain, Collections.emptySortedMap()));
     return new RollupLedger(
         new BlockRef(
             new BlockNumber(in.getAnchorNumber()), hash(in.getAnchorHash(), "anchor_hash")),
@@ -144,8 +169,9 @@ final class LedgerCodec {
             "accepted",
             accepted -> new Slot(accepted.getSlot()),
             accepted -> fromWire(accepted.getHead())),
-        outstanding.getOrDefault(chain, Collections.emptySortedMap()),
-        in.getMissedSeals());
+        owed,
+        in.getMissedSeals(),
+        new Rewinds(in.getRewinds(), new Slot(in.getRewoundSlot()), lost));
   }
 
   private static Membership membership(RollupV1.RollupLedger in) {

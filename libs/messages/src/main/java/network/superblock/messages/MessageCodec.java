@@ -10,10 +10,12 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -125,6 +127,8 @@ public final class MessageCodec {
       case PreconfirmationRecord.TxList m -> out.setPreconfTxlist(PreconfCodec.toWire(m));
       case VoteWithdrawn m -> out.setVoteWithdrawn(InstanceCodec.toWire(m));
       case IdleReport m -> out.setIdleReport(IdleReportCodec.toWire(m));
+      case RewindReport m -> out.setRewindReport(RewindCodec.toWire(m));
+      case FinalityReport m -> out.setFinalityReport(RewindCodec.toWire(m));
       case VoteReleased m -> out.setVoteReleased(InstanceCodec.toWire(m));
       case SequencerClaim m -> out.setSequencerClaim(SlotCodec.toWire(m));
       case AdoptCandidate m -> out.setAdoptCandidate(InstanceCodec.toWire(m));
@@ -157,6 +161,8 @@ public final class MessageCodec {
       case VOTE_RELEASED -> InstanceCodec.fromWire(in.getVoteReleased());
       case SEQUENCER_CLAIM -> SlotCodec.fromWire(in.getSequencerClaim());
       case ADOPT_CANDIDATE -> InstanceCodec.fromWire(in.getAdoptCandidate());
+      case REWIND_REPORT -> RewindCodec.fromWire(in.getRewindReport());
+      case FINALITY_REPORT -> RewindCodec.fromWire(in.getFinalityReport());
       case PAYLOAD_NOT_SET -> throw new IllegalArgumentException("payload is of no known kind");
     };
   }

@@ -9,10 +9,12 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -56,7 +58,9 @@ public enum MessageType {
   VOTE_RELEASED("vote_released"),
   SEQUENCER_CLAIM("sequencer_claim"),
   ADOPT_CANDIDATE("adopt_candidate"),
-  IDLE_REPORT("idle_report");
+  IDLE_REPORT("idle_report"),
+  REWIND_REPORT("rewind_report"),
+  FINALITY_REPORT("finality_report");
 
   private static final Map<String, MessageType> BY_NAME =
       Arrays.stream(values()).collect(toUnmodifiableMap(MessageType::wireName, type -> type));
@@ -99,6 +103,8 @@ public enum MessageType {
       case PreconfirmationRecord.TxList _ -> PRECONF_TXLIST;
       case VoteWithdrawn _ -> VOTE_WITHDRAWN;
       case IdleReport _ -> IDLE_REPORT;
+      case RewindReport _ -> REWIND_REPORT;
+      case FinalityReport _ -> FINALITY_REPORT;
       case VoteReleased _ -> VOTE_RELEASED;
       case SequencerClaim _ -> SEQUENCER_CLAIM;
       case AdoptCandidate _ -> ADOPT_CANDIDATE;

@@ -192,6 +192,7 @@ final class SlotCodec {
             .heads()
             .forEach((chain, head) -> superblock.addHeads(LedgerCodec.toWire(chain, head)));
         built.xts().forEach((id, xt) -> superblock.addXts(LedgerCodec.toWire(id, xt)));
+        built.suspended().forEach(pair -> superblock.addSuspended(RewindCodec.toWire(pair)));
       }
       case Outcome.NothingToSettle _ -> out.getNothingToSettleBuilder();
     }
@@ -211,7 +212,8 @@ final class SlotCodec {
               hash(in.getBuilt().getHash(), "hash"),
               hash(in.getBuilt().getParentHash(), "parent_hash"),
               LedgerCodec.heads(in.getBuilt().getHeadsList()),
-              LedgerCodec.xts(in.getBuilt().getXtsList(), "xts"));
+              LedgerCodec.xts(in.getBuilt().getXtsList(), "xts"),
+              new TreeSet<>(RewindCodec.suspended(in.getBuilt().getSuspendedList()).keySet()));
       case NOTHING_TO_SETTLE -> new Outcome.NothingToSettle();
       case OUTCOME_NOT_SET -> throw new IllegalArgumentException("outcome is of no known kind");
     };

@@ -50,6 +50,8 @@ final class WriteRights {
               role == SEQUENCER,
               MessageType.L2_BLOCK,
               MessageType.L2_BLOCK_REQUEST,
+              MessageType.REWIND_REPORT,
+              MessageType.FINALITY_REPORT,
               MessageType.SEQUENCER_CLAIM);
       case BLOCK_VERDICT ->
           grant(role == BLOCK_STORE_SERVICE, MessageType.BLOCK_VERDICT, MessageType.L2_BLOCK);

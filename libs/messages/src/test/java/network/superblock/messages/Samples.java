@@ -176,6 +176,7 @@ public final class Samples {
     all.put(
         "preconf_txlist", new PreconfirmationRecord.TxList(A, hash(0x71), Bytes.fromHex("789c03")));
     addVotes(all);
+    all.putAll(RewindSamples.all());
     all.putAll(PublisherSamples.all());
     return all;
   }

@@ -11,9 +11,11 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
@@ -135,7 +137,8 @@ public final class SequencerWriter implements AutoCloseable {
     return switch (message) {
       case Vote _, VoteWithdrawn _, IdleReport _ -> Topic.VOTE;
       case CircBatch _ -> Topic.MAILBOX;
-      case L2Block _, CandidateBlock _, BlockRequest _ -> Topic.BLOCK;
+      case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ ->
+          Topic.BLOCK;
       default -> throw new IllegalArgumentException("no sequencer sends a " + message.getClass());
     };
   }

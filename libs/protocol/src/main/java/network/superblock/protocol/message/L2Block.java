@@ -17,6 +17,7 @@ import network.superblock.protocol.XtId;
  * @param block the RLP of the Ethereum block
  * @param requests its execution layer requests (EIP-7685); the header holds their hash alone, and
  *     an execution client asks for all of them
+ * @param broken the committed xTs that an OP rollup gives up with this block
  */
 public record L2Block(
     Slot slot,
@@ -27,12 +28,34 @@ public record L2Block(
     List<XtId> includedXts,
     Bytes block,
     List<Bytes> requests,
-    BlockEvidence evidence)
+    BlockEvidence evidence,
+    List<BrokenXt> broken)
     implements ProtocolMessage {
 
   public L2Block {
     includedXts = List.copyOf(includedXts);
     requests = List.copyOf(requests);
+    broken = List.copyOf(broken);
+  }
+
+  /** Makes a block that gives up no xT. */
+  public L2Block(
+      Slot slot,
+      ChainId chain,
+      BlockNumber number,
+      Hash32 hash,
+      Hash32 parentHash,
+      List<XtId> includedXts,
+      Bytes block,
+      List<Bytes> requests,
+      BlockEvidence evidence) {
+    this(slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, List.of());
+  }
+
+  /** Returns this block with the xTs that the rollup gives up. */
+  public L2Block givingUp(List<BrokenXt> xts) {
+    return new L2Block(
+        slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, xts);
   }
 
   /** Counts the bytes that make up nearly all of the block's record. */

@@ -2,6 +2,7 @@ package network.superblock.protocol.message;
 
 import java.util.Collections;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -20,6 +21,8 @@ import network.superblock.protocol.SuperblockNumber;
  * @param rollups every rollup that ever took part
  * @param unsettled the xTs decided 1 that no superblock holds yet
  * @param rollBacks how many settlement rollbacks have been applied
+ * @param suspended the pairs that run no xT and whose mailbox roots are not compared, each with
+ *     those of its two rollups that have reset their roots since
  */
 public record Ledger(
     SuperblockNumber number,
@@ -29,7 +32,8 @@ public record Ledger(
     Slot closed,
     SortedMap<ChainId, RollupLedger> rollups,
     SortedMap<InstanceId, CommittedBundle> unsettled,
-    long rollBacks) {
+    long rollBacks,
+    SortedMap<ChainPair, SortedSet<ChainId>> suspended) {
 
   public Ledger {
     if (closed.isAfter(sealed)) {
@@ -40,6 +44,29 @@ public record Ledger(
     }
     rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
     unsettled = Collections.unmodifiableSortedMap(new TreeMap<>(unsettled));
+    suspended = Collections.unmodifiableSortedMap(new TreeMap<>(suspended));
+  }
+
+  /** Makes a ledger without a suspended pair. */
+  public Ledger(
+      SuperblockNumber number,
+      Hash32 hash,
+      Slot built,
+      Slot sealed,
+      Slot closed,
+      SortedMap<ChainId, RollupLedger> rollups,
+      SortedMap<InstanceId, CommittedBundle> unsettled,
+      long rollBacks) {
+    this(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        rollBacks,
+        Collections.emptySortedMap());
   }
 
   /** Before the first slot. */

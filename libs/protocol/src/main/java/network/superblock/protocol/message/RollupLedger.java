@@ -19,7 +19,7 @@ import network.superblock.protocol.Slot;
  *     only its newest block. An entry holds only the mailbox roots that changed since the previous
  *     entry, or since {@code settled} for the first
  * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet, each with the
- *     hash of the candidate block that was voted on
+ *     hash of the candidate block that was voted on, or of the dropped block that held it
  * @param missedSeals counts the seals in a row at which it still owed xTs of an earlier slot; 0
  *     once it owes none. An outage of the whole network adds one at most
  */
@@ -29,7 +29,8 @@ public record RollupLedger(
     ChainHead settled,
     SortedMap<Slot, ChainHead> accepted,
     SortedMap<InstanceId, Hash32> outstanding,
-    int missedSeals) {
+    int missedSeals,
+    Rewinds rewinds) {
 
   public enum Membership {
     /** The registry lists the rollup as active in this slot. */
@@ -43,6 +44,17 @@ public record RollupLedger(
   public RollupLedger {
     accepted = Collections.unmodifiableSortedMap(new TreeMap<>(accepted));
     outstanding = Collections.unmodifiableSortedMap(new TreeMap<>(outstanding));
+  }
+
+  /** Makes the ledger of a rollup that has never rewound. */
+  public RollupLedger(
+      BlockRef anchor,
+      Membership membership,
+      ChainHead settled,
+      SortedMap<Slot, ChainHead> accepted,
+      SortedMap<InstanceId, Hash32> outstanding,
+      int missedSeals) {
+    this(anchor, membership, settled, accepted, outstanding, missedSeals, Rewinds.NONE);
   }
 
   /** Returns the last accepted block. An unsettled one has only the roots that changed. */

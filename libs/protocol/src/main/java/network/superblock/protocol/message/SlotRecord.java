@@ -136,13 +136,15 @@ public sealed interface SlotRecord extends ProtocolMessage {
      *
      * @param heads the rollups whose settled head moved, each with all of its mailbox's roots
      * @param xts the xTs that it settles
+     * @param suspended the pairs whose mailbox roots need not agree
      */
     record Built(
         SuperblockNumber number,
         Hash32 hash,
         Hash32 parentHash,
         SortedMap<ChainId, ChainHead> heads,
-        SortedMap<InstanceId, CommittedBundle> xts)
+        SortedMap<InstanceId, CommittedBundle> xts,
+        SortedSet<ChainPair> suspended)
         implements Outcome {
 
       public Built {
@@ -151,6 +153,17 @@ public sealed interface SlotRecord extends ProtocolMessage {
         }
         heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));
         xts = Collections.unmodifiableSortedMap(new TreeMap<>(xts));
+        suspended = Collections.unmodifiableSortedSet(new TreeSet<>(suspended));
+      }
+
+      /** Makes a superblock while no pair is suspended. */
+      public Built(
+          SuperblockNumber number,
+          Hash32 hash,
+          Hash32 parentHash,
+          SortedMap<ChainId, ChainHead> heads,
+          SortedMap<InstanceId, CommittedBundle> xts) {
+        this(number, hash, parentHash, heads, xts, Collections.emptySortedSet());
       }
     }
 

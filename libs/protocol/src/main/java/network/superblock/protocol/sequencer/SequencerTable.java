@@ -17,7 +17,6 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
-import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -179,7 +178,7 @@ final class SequencerTable {
           When(_, SlotRecordRead(Decided _)),
           When(_, SlotRecordRead(AdoptCandidate _)),
           When(_, SlotRecordRead(SlotClosed _)),
-          When(_, VerdictRead(CandidateAccepted _)),
+          When(_, VerdictRead _),
           When(_, CircReceived _),
           When(_, BlockDue _),
           When(_, LeavingChanged _),

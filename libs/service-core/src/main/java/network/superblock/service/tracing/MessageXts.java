@@ -7,13 +7,16 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -61,6 +64,7 @@ final class MessageXts {
       case RequestSeal seal -> seal.includedXts();
       case L2Block block -> remembered(block.hash(), block.includedXts());
       case CandidateBlock candidate -> of(candidate.block());
+      case BlockVerdict.Broken broken -> broken.xts().stream().map(BrokenXt::xt).toList();
       case BlockVerdict verdict -> recall(verdict.hash());
       case SlotClosed(_, Outcome.Built built, _) ->
           remembered(built.hash(), CommittedBundle.idsOf(built.xts()));
@@ -75,6 +79,8 @@ final class MessageXts {
           LeaderClaim _,
           SequencerClaim _,
           BlockRequest _,
+          RewindReport _,
+          FinalityReport _,
           SettlementEvent _,
           PreconfirmationRecord _ ->
           List.of();

@@ -9,15 +9,18 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
+import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.ReasonText;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -89,6 +92,10 @@ public final class MessageText {
                   m.instance());
       case BlockRequest m ->
           "a sequencer requests block %s #%s".formatted(m.chain(), m.block().number());
+      case RewindReport m ->
+          "%s reports a rewind to block #%s".formatted(m.chain(), m.common().number());
+      case FinalityReport m ->
+          "%s reports block #%s as finalized".formatted(m.chain(), m.block().number());
       case XtOffer m ->
           "slot %s   xT %s offered on %s".formatted(m.slot(), brief(m.id()), list(m.xt().chains()));
       case XtWithdrawal m -> "slot %s   xT %s withdrawn".formatted(m.slot(), brief(m.xt()));
@@ -166,6 +173,18 @@ public final class MessageText {
       case BlockVerdict.CandidateAccepted a ->
           "slot %s   candidate block %s %s accepted"
               .formatted(a.instance().slot(), a.chain(), brief(a.hash()));
+      case BlockVerdict.Rewound r ->
+          "chain %s REWOUND to block #%s, %s lost"
+              .formatted(
+                  r.chain(),
+                  r.head().number(),
+                  r.lost().isEmpty() ? "no xT" : "instance " + list(r.lost().keySet()));
+      case BlockVerdict.Broken b ->
+          "instance %s is BROKEN on %s: %s"
+              .formatted(b.instance(), b.chain(), xts(b.xts().stream().map(BrokenXt::xt).toList()));
+      case BlockVerdict.Finalized f ->
+          "block %s #%s %s finalized by its rollup"
+              .formatted(f.chain(), f.block().number(), brief(f.hash()));
       case BlockVerdict.Rejected r ->
           "block %s #%s %s REJECTED: %s %s"
               .formatted(r.chain(), r.block().number(), brief(r.hash()), r.reason(), r.detail());

@@ -1,0 +1,10 @@
+package network.superblock.protocol.message;
+
+import network.superblock.protocol.XtId;
+
+/**
+ * A committed xT that an OP rollup cannot put back.
+ *
+ * @param detail says for people how the new run differed; at most 256 bytes are sent
+ */
+public record BrokenXt(XtId xt, String detail) {}

@@ -1,0 +1,16 @@
+package network.superblock.protocol.message;
+
+import java.util.List;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.XtId;
+
+/**
+ * The xTs of an instance that a rewind took out of a rollup's chain.
+ *
+ * @param block the dropped block that held them; the block store returns it on request
+ */
+public record LostBundle(BlockRef block, List<XtId> xts) {
+  public LostBundle {
+    xts = List.copyOf(xts);
+  }
+}

@@ -1,0 +1,25 @@
+package network.superblock.protocol.message;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
+
+/**
+ * The ledger's record of an OP rollup's rewinds.
+ *
+ * @param count how many the block store has applied
+ * @param last the slot of the log in which the leader read the last one; 0 before the first
+ * @param lost the outstanding xTs that were in a dropped block
+ */
+public record Rewinds(long count, Slot last, SortedMap<InstanceId, LostBundle> lost) {
+  public static final Rewinds NONE = new Rewinds(0, new Slot(0), Collections.emptySortedMap());
+
+  public Rewinds {
+    if (count < 0) {
+      throw new IllegalArgumentException("rewinds must not be negative");
+    }
+    lost = Collections.unmodifiableSortedMap(new TreeMap<>(lost));
+  }
+}
