@@ -62,23 +62,11 @@ final class DoctorCommand implements Callable<Integer> {
       findings.add(Doctor.postgres(postgres));
     }
     keys.forEach(each -> findings.add(Doctor.key(each)));
-    findings.forEach(this::print);
+    findings.forEach(output::finding);
     return findings.stream().allMatch(Finding::good) ? Exit.OK : Exit.NO;
   }
 
   private static Finding node(String name, URI at, Optional<Duration> oldest) {
     return Doctor.node(name, at, ThisMachine.now(), oldest);
-  }
-
-  private void print(Finding finding) {
-    var verdict = finding.good() ? "ok   " : "BAD  ";
-    if (output.isJson()) {
-      output.println(JsonMapper.shared().writeValueAsString(finding));
-    } else {
-      output.println(verdict + finding.place() + " " + finding.what());
-    }
-    if (!output.isJson() && !finding.good()) {
-      output.println("     " + finding.remedy());
-    }
   }
 }

@@ -172,8 +172,8 @@ final class NetworkCommand {
       throws IOException {
     var contract = L1Option.address(registry);
     var key = KeyFiles.read(keyFile);
-    if (l1.read(contract, RegistryContract.xtsHalted()) == lift) {
-      l1.send(key, contract, RegistryContract.haltXts(!lift));
+    if (l1.node().read(contract, RegistryContract.xtsHalted()) == lift) {
+      l1.node().send(key, contract, RegistryContract.haltXts(!lift));
     }
     if (output.isJson()) {
       output.print(JsonMapper.shared().createObjectNode().put("halted", !lift));

@@ -12,38 +12,14 @@ import picocli.CommandLine.Option;
 /** Reaches the services behind a network's address. */
 final class NetworkOption {
 
-  private static final String VARIABLE = "SUPERBLOCK_API_KEY";
-
   @Mixin private UrlOption network = new UrlOption();
-
-  // The key itself is never an argument, because the list of processes shows those.
-  @Option(
-      names = "--api-key-file",
-      paramLabel = "<file>",
-      description = "a file that holds the API key; or set " + VARIABLE)
-  private @Nullable Path file;
+  @Mixin private ApiKeyOption key = new ApiKeyOption();
 
   ServiceClient service(String name) {
-    return new ServiceClient(name, network.url(), apiKey());
+    return new ServiceClient(name, network.url(), key.read());
   }
 
   ServiceClient queue() {
     return service("xt-queue-service");
-  }
-
-  private Optional<String> apiKey() {
-    try {
-      var key = file == null ? System.getenv().getOrDefault(VARIABLE, "") : Files.readString(file);
-      if (file == null && key.isBlank()) {
-        return Optional.empty();
-      }
-      if (key.strip().matches("\\p{Graph}+")) {
-        return Optional.of(key.strip());
-      }
-      var source = file == null ? VARIABLE : file;
-      throw new RefusedException(source + " holds no API key: an API key is one word");
-    } catch (IOException _) {
-      throw new RefusedException("the API key cannot be read from " + file);
-    }
   }
 }

@@ -1,5 +1,7 @@
 package network.superblock.cli;
 
+import tools.jackson.databind.json.JsonMapper;
+import network.superblock.cli.service.Finding;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,6 +40,18 @@ final class Output {
       answer.get("items").forEach(this::item);
     } else {
       facts("", answer).forEach(this::fact);
+    }
+  }
+
+  void finding(Finding finding) {
+    var verdict = finding.good() ? "ok   " : "BAD  ";
+    if (json) {
+      println(JsonMapper.shared().writeValueAsString(finding));
+    } else {
+      println(verdict + finding.place() + " " + finding.what());
+    }
+    if (!json && !finding.good()) {
+      println("     " + finding.remedy());
     }
   }
 

@@ -50,24 +50,24 @@ final class RollbackCommand implements Callable<Integer> {
   }
 
   private void rollBack(Address contract) throws IOException {
-    var head = l1.read(contract, SettlementContract.head()).number().value();
+    var head = l1.node().read(contract, SettlementContract.head()).number().value();
     if (lastValid < 0 || lastValid >= head) {
       throw new RefusedException("the last superblock on L1 is " + head + ". Name an earlier one");
     }
-    var authority = l1.read(contract, SettlementContract.settlementAuthority());
+    var authority = l1.node().read(contract, SettlementContract.settlementAuthority());
     var key = keyFile == null ? null : KeyFiles.read(keyFile);
     if (key == null ? !dryRun : !key.address().equals(authority)) {
       throw new RefusedException("--key-file must hold the key of the authority " + authority);
     }
 
     var data = SettlementContract.rollBack(new SuperblockNumber(lastValid));
-    var gas = l1.estimate(authority, contract, data);
+    var gas = l1.node().estimate(authority, contract, data);
     var facts = JsonMapper.shared().createObjectNode().put("dryRun", dryRun);
     facts.put("firstVoid", lastValid + 1).put("lastVoid", head);
     facts.put("from", authority.toString()).put("to", contract.toString());
     facts.put("data", data.toString()).put("gas", gas);
     if (key != null && !dryRun) {
-      facts.put("transaction", l1.send(key, contract, data));
+      facts.put("transaction", l1.node().send(key, contract, data));
     }
     output.print(facts);
   }

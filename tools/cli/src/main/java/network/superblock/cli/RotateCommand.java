@@ -28,8 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
     name = "rotate",
     description = {
       "Replaces the signing key in a file.",
-      "The first run creates <file>.next and prints the call that the registry's owner must make.",
-      "Run it again when that call is final on L1. It then moves the new key to <file>",
+      "The first run creates <file>.next and prints what must change in the registry.",
+      "Run it again when that change is final on L1. It then moves the new key to <file>",
       "and the old key to <file>.old. A running service picks up the new key."
     })
 final class RotateCommand implements Callable<Integer> {
@@ -74,7 +74,7 @@ final class RotateCommand implements Callable<Integer> {
     var advice =
         rotated
             ? "once no service signs with the old key, " + removal(old)
-            : MUST_CALL + registration(key, old) + "; then run this again when the call is final";
+            : registration(key) + "; then run this again when the call is final";
     var facts = JsonMapper.shared().createObjectNode().put("rotated", rotated);
     output.print(facts.put("address", key.toString()).put("next", advice));
     return rotated ? Exit.OK : Exit.NO;
@@ -85,19 +85,18 @@ final class RotateCommand implements Callable<Integer> {
     var chain = owner.chain;
 
     if (chain != null) {
-      return l1.read(contract, RegistryContract.rollups(), FINALIZED).stream()
+      return l1.node().read(contract, RegistryContract.rollups(), FINALIZED).stream()
           .anyMatch(rollup -> rollup.chain().value() == chain && rollup.sequencer().equals(key));
     }
     var wanted = new PublisherKey(role(), key);
-    return l1.read(contract, RegistryContract.publisherKeys(), FINALIZED).contains(wanted);
+    return l1.node().read(contract, RegistryContract.publisherKeys(), FINALIZED).contains(wanted);
   }
 
-  private String registration(Address key, Address old) {
+  private String registration(Address key) {
     if (owner.chain == null) {
-      return "addPublisherKey(%d, %s)".formatted(role().number(), key);
+      return MUST_CALL + "addPublisherKey(%d, %s)".formatted(role().number(), key);
     }
-    return "update(uint256,address,address,address,string) with sequencer %s instead of %s"
-        .formatted(key, old);
+    return "the rollup's admin must run 'rollup join' with --sequencer-address " + key;
   }
 
   private String removal(Address old) {

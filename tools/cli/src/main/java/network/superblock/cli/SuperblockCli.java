@@ -1,5 +1,9 @@
 package network.superblock.cli;
 
+import network.superblock.ethereum.signature.Signature;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Address;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
@@ -44,6 +48,7 @@ public final class SuperblockCli {
     program.addSubcommand(XtCommand.class);
     CommandLine.getCommandMethods(NetworkCommand.class, null).forEach(program::addSubcommand);
     program
+        .addSubcommand(RollupCommand.class)
         .addSubcommand(RollbackCommand.class)
         .addSubcommand(KeysCommand.class)
         .addSubcommand(DoctorCommand.class)
@@ -60,6 +65,9 @@ public final class SuperblockCli {
         .setUsageHelpWidth(100)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(URI.class, SuperblockCli::address)
+        .registerConverter(Address.class, Address::fromHex)
+        .registerConverter(ChainId.class, text -> new ChainId(Long.parseLong(text)))
+        .registerConverter(Signature.class, text -> new Signature(Bytes.fromHex(text)))
         .setParameterExceptionHandler(SuperblockCli::explain)
         .setExecutionExceptionHandler((e, line, _) -> {
           line.getErr().println("superblock: " + words(e));

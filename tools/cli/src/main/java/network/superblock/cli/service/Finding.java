@@ -7,6 +7,11 @@ package network.superblock.cli.service;
  */
 public record Finding(String place, boolean good, String what, String remedy) {
 
+  /** Keeps the remedy only if the check has failed. */
+  public static Finding of(boolean good, String place, String what, String remedy) {
+    return good ? good(place, what) : bad(place, what, remedy);
+  }
+
   public static Finding good(String place, String what) {
     return new Finding(place, true, what, "");
   }
