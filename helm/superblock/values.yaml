@@ -26,7 +26,8 @@ l1:
 #   "901": { mailbox: "0x...", engine: "http://geth:8551", verifier: "http://second-geth:8551" }
 # A second geth takes users' calls off the first: secondClient: { node: "http://rpc:8545", engine: "http://rpc:8551" }
 #   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://third-geth:8551" }
-rollups: {} # -- By chain id: `mailbox`, `engine` and `secondClient`, or `sequencerUrl`; and `verifier`
+# `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
+rollups: {} # -- By chain id: `mailbox`, `engine`, `secondClient`, `opStack`, or `sequencerUrl`; and `verifier`
 
 # Each pod gets only the entries that it needs. The release's notes list them.
 keys:
@@ -56,7 +57,7 @@ postgres:
 
 defaults:
   enabled: true # -- Set to false to install only the services that you enable by name
-  replicas: 2 # -- superblock-service and each sequencer always have one
+  replicas: 2 # -- superblock-service and sequencers ignore it
   image:
     registry: "" # -- The prefix of the repository: registry.example.org/team
     repository: "" # -- Empty: `superblock-<module>`
@@ -104,6 +105,7 @@ networkPolicy:
   enabled: true # -- Refuses all traffic that the services do not need
   clients: [] # -- Peers that may use HTTP. Empty: the release's namespace
   monitoring: [] # -- Peers that read metrics, on the same port. Empty: the whole cluster
+  opNodes: [] # -- Peers that may use a sequencer's Engine API. Empty: the release's namespace
   egressPorts: [443, 8545, 8551, 9000] # -- Of L1, execution clients, signers, trace collectors
 serviceAccount:
   annotations: {} # -- Annotations of the pods' ServiceAccount

@@ -33,6 +33,10 @@ superblock:
     engine: {{ quote . }}
     jwt-secret-file: /etc/superblock/keys/{{ $name }}.jwt
     {{- end }}
+    {{- if .opStack }}
+    block-time: 2s
+    op-stack: { port: 8551, mode-file: /var/lib/superblock/mode }
+    {{- end }}
     {{- with .secondClient }}
     second-client: {{ toJson . }}
     {{- end }}

@@ -27,6 +27,12 @@ The services of this release by name, in JSON. Each has its values merged over `
     {{- if not $rollup.sequencerUrl }}
       {{- $name := print "sequencer-" $chain }}
       {{- $fixed := dict "single" true "module" "sequencer-service" "chain" $chain }}
+      {{- with $rollup.opStack }}
+        {{- $_ := set $fixed "opStack" . }}
+        {{- if gt (int .members) 1 | and (not (contains "${POD_INDEX}" $rollup.engine)) }}
+          {{- fail (printf "rollups.%s.engine needs ${POD_INDEX}: each member has its own client." $chain) }}
+        {{- end }}
+      {{- end }}
       {{- $_ := set $layers $name (list $values.services.sequencer (get $values.services $name) $fixed) }}
     {{- end }}
   {{- end }}
@@ -41,7 +47,7 @@ The services of this release by name, in JSON. Each has its values merged over `
     {{- end }}
     {{- $service = mergeOverwrite $service $layer }}
   {{- end }}
-  {{- if $service.single }}{{ $_ := set $service "replicas" 1 }}{{ end }}
+  {{- if $service.single }}{{ $_ := set $service "replicas" (dig "opStack" "members" 1 $service) }}{{ end }}
   {{- if $service.enabled }}{{ $_ := set $services $name $service }}{{ end }}
 {{- end }}
 

@@ -13,6 +13,12 @@ spec:
         - podSelector: {{ $release }}
         {{- $policy.clients | default (list (dict "podSelector" dict)) | toYaml | nindent 8 }}
         {{- $policy.monitoring | default (list (dict "namespaceSelector" dict)) | toYaml | nindent 8 }}
+    {{- $opStack := false }}
+    {{- range .Values.rollups }}{{ if .opStack }}{{ $opStack = true }}{{ end }}{{ end }}
+    {{- if $opStack }}
+    - ports: [{ port: engine, protocol: TCP }]
+      from: {{ $policy.opNodes | default (list (dict "podSelector" dict)) | toJson }}
+    {{- end }}
   egress:
     - to: [{ podSelector: {{ $release }} }]
       ports: [{ port: 8080, protocol: TCP }]

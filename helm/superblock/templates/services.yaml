@@ -67,7 +67,7 @@ spec:
         - name: {{ .module }} {{- include "superblock.container" (list $image .) | nindent 10 }}
           env:
             - { name: JAVA_TOOL_OPTIONS, value: {{ quote .jvmOptions }} }
-            {{- if $gateway }}
+            {{- if or $gateway .opStack }}
             - name: POD_INDEX
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
             {{- end }}
@@ -79,6 +79,8 @@ spec:
             - { name: http, containerPort: 8080, protocol: TCP }
             {{- if $gateway }}
             - { name: p2p, containerPort: 9000, protocol: TCP }
+            {{- else if .opStack }}
+            - { name: engine, containerPort: 8551, protocol: TCP }
             {{- end }}
           {{- $started := $devnet | ternary "/api/v1/network/readiness" "/actuator/health/liveness" }}
           startupProbe:
@@ -94,7 +96,7 @@ spec:
             {{- if .files }}
             - { name: keys, mountPath: /etc/superblock/keys, readOnly: true }
             {{- end }}
-            {{- if or $gateway $devnet }}
+            {{- if or $gateway $devnet .opStack }}
             - { name: data, mountPath: /var/lib/superblock }
             {{- end }}
             {{- with .extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
@@ -120,15 +122,31 @@ spec:
         - { name: identities, secret: { secretName: {{ $.Values.p2p.identitiesSecret }}, defaultMode: 0440 } }
         {{- end }}
         {{- with .extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
-{{- if $gateway }}
+{{- if or $gateway .opStack }}
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 1Gi } }
-        {{- with $.Values.p2p.storageClass }}
+        {{- with $gateway | ternary $.Values.p2p.storageClass (dig "opStack" "storageClass" "" .) }}
         storageClassName: {{ . }}
         {{- end }}
+{{- end }}
+{{- range $member := until (dig "opStack" "members" 0 . | int) }}
+---
+# Each op-node has its own sequencer. This address outlives the pod, so op-node waits for no DNS cache.
+apiVersion: v1
+kind: Service
+{{ include "superblock.metadata" (list $ (printf "%s-%d" $name $member)) }}
+spec:
+  # The pod forwards op-node's calls before it is ready, and the rollup makes no block without them.
+  publishNotReadyAddresses: true
+  selector: {{ merge (dict "apps.kubernetes.io/pod-index" (toString $member)) $selector | toJson }}
+  ports:
+    - { name: engine, port: 8551, targetPort: engine, protocol: TCP }
+    - { name: http, port: 8080, targetPort: http, protocol: TCP }
+{{- end }}
+{{- if $gateway }}
 ---
 apiVersion: v1
 kind: Service

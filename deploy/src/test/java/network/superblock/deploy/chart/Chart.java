@@ -18,6 +18,7 @@ final class Chart {
   static final Path DIRECTORY = Path.of("../helm/superblock").toAbsolutePath().normalize();
   static final Path DEFAULTS = DIRECTORY.resolve("values.yaml");
   static final Path SEQUENCER = DIRECTORY.resolve("examples/sequencer.yaml");
+  static final Path OP_STACK = DIRECTORY.resolve("examples/op-stack.yaml");
   static final Path PRODUCTION = DIRECTORY.resolve("examples/production.yaml");
 
   static final String RELEASE = "one";
@@ -58,6 +59,7 @@ final class Chart {
       List.of(
           Named.of("defaults", render(DEFAULTS)),
           Named.of("one sequencer", render(SEQUENCER)),
+          Named.of("op-conductor", render(OP_STACK)),
           Named.of("everything", EVERYTHING),
           Named.of("150 rollups", render(SEQUENCER, rollups(150))));
 

@@ -57,6 +57,15 @@ class ChartSettingsTest {
   }
 
   @Test
+  void aMemberUnderOpConductorDrivesTheClientWithItsNumber() {
+    var member = environment(Chart.render(Chart.OP_STACK), "sequencer-902");
+    assertThat(member.get("superblock.sequencer.engine"))
+        .isEqualTo("http://op-geth-0.op-geth:8551");
+    assertThat(member.get("superblock.sequencer.op-stack.mode-file"))
+        .isEqualTo("/var/lib/superblock/mode");
+  }
+
+  @Test
   void kafkaClientsLogInWithCertificateAndPassword() {
     var slot = environment(Chart.production(), "slot-service");
     assertThat(slot.bind("spring.kafka", KafkaProperties.class).buildProducerProperties())

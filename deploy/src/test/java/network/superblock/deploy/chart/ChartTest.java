@@ -29,12 +29,20 @@ class ChartTest {
 
   private static final String[] WORKLOADS = {"Deployment", "StatefulSet", "Job"};
 
+  private static final String POD_INDEX = "apps.kubernetes.io/pod-index";
+
   static List<Named<Chart.Rendered>> all() {
     return Chart.all();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"values.yaml", "examples/sequencer.yaml", "examples/production.yaml"})
+  @ValueSource(
+      strings = {
+        "values.yaml",
+        "examples/sequencer.yaml",
+        "examples/op-stack.yaml",
+        "examples/production.yaml"
+      })
   void helmHasNothingToComplainAbout(String example, @TempDir Path directory) throws IOException {
     // This binding of Helm lints a chart only with its own values.yaml.
     var chart = directory.resolve("superblock");
@@ -73,6 +81,21 @@ class ChartTest {
     assertThat(alone.of("Job")).isEmpty();
     assertThat(alone.toString()).doesNotContainIgnoringCase("postgres");
     assertThat(alone.of("Ingress").toString()).contains("one-superblock-sequencer-902");
+  }
+
+  @Test
+  void eachOpNodeReachesItsOwnSequencerBeforeThatIsReady() {
+    var cluster = Chart.render(Chart.OP_STACK);
+    assertThat(replicas(cluster)).isEqualTo(Map.of("StatefulSet sequencer-902", 3));
+    assertThat(cluster.of("PodDisruptionBudget")).hasSize(1);
+    for (var member = 0; member < 3; member++) {
+      var service = cluster.named("Service", "one-superblock-sequencer-902-" + member).path("spec");
+      assertThat(service.path("selector").path(POD_INDEX).asString()).isEqualTo("" + member);
+      assertThat(service.path("publishNotReadyAddresses").asBoolean()).isTrue();
+    }
+    assertThat(cluster.of("StatefulSet").getFirst().at("/spec/volumeClaimTemplates")).hasSize(1);
+    assertThat(cluster.of("NetworkPolicy").getFirst().at("/spec/ingress/1").toString())
+        .contains("engine", "op-node");
   }
 
   @Test
@@ -158,7 +181,10 @@ class ChartTest {
       if (!workload.path("kind").asString().equals("Job")) {
         assertThat(selects(workload.at("/spec/selector/matchLabels"), labels)).isTrue();
       }
-      pods.add(labels.toString());
+      // Kubernetes numbers the pods of a StatefulSet.
+      for (var i = 0; i < workload.at("/spec/replicas").asInt(1); i++) {
+        pods.add(((ObjectNode) labels.deepCopy()).put(POD_INDEX, String.valueOf(i)).toString());
+      }
     }
     for (var each : rendered.of("Service", "PodDisruptionBudget")) {
       var selector = each.at("/spec/selector");

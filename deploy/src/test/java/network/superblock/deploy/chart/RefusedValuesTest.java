@@ -30,6 +30,8 @@ class RefusedValuesTest {
     "services.console.enabled=false, this release has no console",
     "rollups.901.mailbox=mailbox, /rollups/901/mailbox",
     "rollups.903.engine=http://geth:8551, mailbox",
+    "rollups.901.opStack.members=3, each member has its own client",
+    "rollups.902.opStack.members=1, /rollups/902",
     "kafka.bootstrapServers=kafka, /kafka/bootstrapServers",
     "kafka.protocol=TLS, /kafka/protocol",
     "kafka.topics.partitions.sbcp\\.slot=4, sbcp.slot",

@@ -41,19 +41,31 @@ final class AdmitCommand implements Callable<Integer> {
 
   @Mixin private RollupKeys keys = new RollupKeys();
 
-  @Option(names = "--endpoint", required = true, description = "where the queue reaches the sequencer")
+  @Option(
+      names = "--endpoint",
+      required = true,
+      description = "where the queue reaches the sequencer")
   private URI endpoint = URI.create("");
 
-  @Option(names = "--node", required = true, description = "the JSON-RPC of a node of the rollup that you trust")
+  @Option(
+      names = "--node",
+      required = true,
+      description = "the JSON-RPC of a node of the rollup that you trust")
   private URI url = URI.create("");
 
-  @Option(names = "--anchor", description = "a block's number; by default the node's finalized block, or its latest for own_clock")
+  @Option(
+      names = "--anchor",
+      description =
+          "a block's number; by default the node's finalized block, or its latest for own_clock")
   private @Nullable Long anchor;
 
   @Option(names = "--unverified", description = "accept blocks without a verifying client")
   private boolean unverified;
 
-  @Option(names = "--key-file", required = true, description = "the owner's key, which the mailbox names")
+  @Option(
+      names = "--key-file",
+      required = true,
+      description = "the owner's key, which the mailbox names")
   private Path keyFile = Path.of("");
 
   @Mixin private RegistryOption registry = new RegistryOption();
@@ -66,23 +78,28 @@ final class AdmitCommand implements Callable<Integer> {
     var rollups = registry.rollups();
     if (!rollups.isEmpty() && rollups.stream().noneMatch(it -> it.mailbox().equals(mailbox))) {
       throw new RefusedException(
-          "this key gives the mailbox %s, but the network uses %s".formatted(mailbox, rollups.getFirst().mailbox()));
+          "this key gives the mailbox %s, but the network uses %s"
+              .formatted(mailbox, rollups.getFirst().mailbox()));
     }
     var known = registry.active(chain);
     var entry = known.orElseGet(() -> entry(key.address()));
     if (!entry.admin().equals(admin) || entry.kind() != kind) {
       throw new RefusedException(
-          "the rollup is active as %s with the admin %s. Take it out first with 'rollup leave'".formatted(entry.kind(), entry.admin()));
+          "the rollup is active as %s with the admin %s. Take it out first with 'rollup leave'"
+              .formatted(entry.kind(), entry.admin()));
     }
     var facts = JsonMapper.shared().createObjectNode();
     var calls =
         known.isPresent()
             ? List.<Bytes>of()
-            : List.of(RegistryContract.requireVerification(chain, !unverified), RegistryContract.register(entry));
+            : List.of(
+                RegistryContract.requireVerification(chain, !unverified),
+                RegistryContract.register(entry));
     var owner = registry.l1().read(registry.address(), RegistryContract.owner());
     if (!calls.isEmpty() && !owner.equals(key.address())) {
       // The registry may belong to a multisig by now, but the mailbox names the first key for ever.
-      facts.put("next", "the registry's owner " + owner + " sends it these inputs; then run this again");
+      facts.put(
+          "next", "the registry's owner " + owner + " sends it these inputs; then run this again");
       var inputs = facts.putArray("inputs");
       calls.forEach(input -> inputs.add(input.toString()));
       output.print(facts);
@@ -104,23 +121,37 @@ final class AdmitCommand implements Callable<Integer> {
     var mailbox = MailboxContract.address(owner);
     var code = node.codeAt(mailbox);
     var creation = Map.of("data", MailboxContract.creation(owner).toString());
-    if (!code.isEmpty() && !code.equals(Bytes.fromHex(node.call("eth_call", creation, "latest").asString()))) {
+    if (!code.isEmpty()
+        && !code.equals(Bytes.fromHex(node.call("eth_call", creation, "latest").asString()))) {
       throw new RefusedException("the contract at " + mailbox + " is not the network's mailbox");
     }
     return new RegisteredRollup(
-        chain, kind, admin, anchorAt(node), keys.sequencer(), keys.coordinator(), mailbox, endpoint.toString(), new Slot(1), true);
+        chain,
+        kind,
+        admin,
+        anchorAt(node),
+        keys.sequencer(),
+        keys.coordinator(),
+        mailbox,
+        endpoint.toString(),
+        new Slot(1),
+        true);
   }
 
   /** The network cannot follow a rewind below the anchor, so op-node must have finalized it. */
   private BlockRef anchorAt(NodeClient node) {
     var tag = kind == RollupKind.OP_STACK ? "finalized" : "latest";
-    var last = node.block(tag).orElseThrow(() -> new RefusedException("--node has no " + tag + " block"));
+    var last =
+        node.block(tag).orElseThrow(() -> new RefusedException("--node has no " + tag + " block"));
     if (anchor == null) {
       return last;
     }
     if (anchor < 0 || anchor > last.number().value()) {
-      throw new RefusedException("the anchor must lie between 0 and the %s block %d".formatted(tag, last.number().value()));
+      throw new RefusedException(
+          "the anchor must lie between 0 and the %s block %d"
+              .formatted(tag, last.number().value()));
     }
-    return node.block("0x" + Long.toHexString(anchor)).orElseThrow(() -> new RefusedException("--node lacks the block " + anchor));
+    return node.block("0x" + Long.toHexString(anchor))
+        .orElseThrow(() -> new RefusedException("--node lacks the block " + anchor));
   }
 }

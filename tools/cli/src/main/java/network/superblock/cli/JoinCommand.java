@@ -37,7 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
     })
 final class JoinCommand implements Callable<Integer> {
 
-  // These are upper bounds, since a node cannot estimate a call of a contract that is still missing.
+  // These are upper bounds, since a node cannot estimate a call of a contract that is still
+  // missing.
   private static final long DEPLOYMENT_GAS = 3_500_000;
   private static final long CALL_GAS = 150_000;
 
@@ -90,8 +91,12 @@ final class JoinCommand implements Callable<Integer> {
     }
     checkFunds("coordinator", keys.coordinator(), client, COORDINATOR_GAS);
     // The sequencer keeps the coordinator's transactions out of the pool part.
-    findings.add(Finding.of(
-        !admin.equals(keys.coordinator()), "admin", "needs a key that is not the coordinator's", "Make one with 'keys generate'."));
+    findings.add(
+        Finding.of(
+            !admin.equals(keys.coordinator()),
+            "admin",
+            "needs a key that is not the coordinator's",
+            "Make one with 'keys generate'."));
     var entry = registry.active(chain);
     if (entry.isPresent()) {
       planRegistry(entry.get(), kind, admin, client);
@@ -131,24 +136,43 @@ final class JoinCommand implements Callable<Integer> {
     if (opNode == null || sequencer == null) {
       throw new RefusedException("this is an OP Stack chain, so give --op-node and --sequencer");
     }
-    var mode = new ServiceClient("the sequencer", sequencer, apiKey.read()).get("/api/v1/sequencer/mode");
+    var mode =
+        new ServiceClient("the sequencer", sequencer, apiKey.read()).get("/api/v1/sequencer/mode");
     var node = new NodeClient("op-node", "--op-node", opNode);
     findings.addAll(RollupChecks.opStack(chain, node, mode, Optional.ofNullable(unsafeInterval)));
   }
 
-  private void planRegistry(RegisteredRollup entry, RollupKind kind, Address admin, NodeClient client) {
+  private void planRegistry(
+      RegisteredRollup entry, RollupKind kind, Address admin, NodeClient client) {
     var again = "The network's owner must take the rollup out and admit it again.";
     var anchor = entry.anchor();
-    findings.add(Finding.of(entry.admin().equals(admin), "registry", "names the admin " + entry.admin(), "Use that admin's key."));
-    findings.add(Finding.of(entry.kind() == kind, "registry", "names the kind " + entry.kind(), again));
-    findings.add(Finding.of(
-        client.block("0x" + Long.toHexString(anchor.number().value())).filter(anchor::equals).isPresent(),
-        "registry", "names the anchor %d, %s".formatted(anchor.number().value(), anchor.hash()), "Your client has no such block. " + again));
-    if (!entry.sequencer().equals(keys.sequencer()) || !entry.coordinator().equals(keys.coordinator())) {
-      steps.add(new Step(
-          "register the sequencer %s and the coordinator %s on L1".formatted(keys.sequencer(), keys.coordinator()),
-          registry.l1(), registry.address(),
-          RegistryContract.setKeys(entry.chain(), admin, keys.sequencer(), keys.coordinator()), CALL_GAS));
+    findings.add(
+        Finding.of(
+            entry.admin().equals(admin),
+            "registry",
+            "names the admin " + entry.admin(),
+            "Use that admin's key."));
+    findings.add(
+        Finding.of(entry.kind() == kind, "registry", "names the kind " + entry.kind(), again));
+    findings.add(
+        Finding.of(
+            client
+                .block("0x" + Long.toHexString(anchor.number().value()))
+                .filter(anchor::equals)
+                .isPresent(),
+            "registry",
+            "names the anchor %d, %s".formatted(anchor.number().value(), anchor.hash()),
+            "Your client has no such block. " + again));
+    if (!entry.sequencer().equals(keys.sequencer())
+        || !entry.coordinator().equals(keys.coordinator())) {
+      steps.add(
+          new Step(
+              "register the sequencer %s and the coordinator %s on L1"
+                  .formatted(keys.sequencer(), keys.coordinator()),
+              registry.l1(),
+              registry.address(),
+              RegistryContract.setKeys(entry.chain(), admin, keys.sequencer(), keys.coordinator()),
+              CALL_GAS));
     }
   }
 
@@ -157,9 +181,20 @@ final class JoinCommand implements Callable<Integer> {
     var exists = !client.codeAt(mailbox).isEmpty();
     var itsAdmin = exists ? client.read(mailbox, MailboxContract.admin()) : RollupKeys.UNSET;
     if (!itsAdmin.equals(RollupKeys.UNSET)) {
-      findings.add(Finding.of(itsAdmin.equals(admin), "mailbox", "has the admin " + itsAdmin, "That admin must call its setAdmin(address)."));
+      findings.add(
+          Finding.of(
+              itsAdmin.equals(admin),
+              "mailbox",
+              "has the admin " + itsAdmin,
+              "That admin must call its setAdmin(address)."));
       if (!client.read(mailbox, MailboxContract.coordinator()).equals(keys.coordinator())) {
-        steps.add(new Step("give the mailbox the coordinator " + keys.coordinator(), client, mailbox, MailboxContract.setCoordinator(keys.coordinator()), CALL_GAS));
+        steps.add(
+            new Step(
+                "give the mailbox the coordinator " + keys.coordinator(),
+                client,
+                mailbox,
+                MailboxContract.setCoordinator(keys.coordinator()),
+                CALL_GAS));
       }
       return;
     }
@@ -170,34 +205,57 @@ final class JoinCommand implements Callable<Integer> {
             .flatMap(it -> it.signerOf(MailboxContract.permitHash(entry.chain(), admin)))
             .filter(it -> MailboxContract.address(it).equals(mailbox));
     if (signature == null || owner.isEmpty()) {
-      findings.add(Finding.bad(
-          "mailbox", "needs the owner's permit for this chain and this admin",
-          "Give the --permit that 'rollup admit' printed, and use the same version as the owner."));
+      findings.add(
+          Finding.bad(
+              "mailbox",
+              "needs the owner's permit for this chain and this admin",
+              "Give the --permit that 'rollup admit' printed, and use the same version as the owner."));
       return;
     }
     if (!exists) {
       checkDeployer(client);
-      steps.add(new Step("deploy the mailbox at " + mailbox, client, Create2Deployer.ADDRESS, MailboxContract.deployment(owner.get()), DEPLOYMENT_GAS));
+      steps.add(
+          new Step(
+              "deploy the mailbox at " + mailbox,
+              client,
+              Create2Deployer.ADDRESS,
+              MailboxContract.deployment(owner.get()),
+              DEPLOYMENT_GAS));
     }
-    steps.add(new Step("activate the mailbox with the coordinator " + keys.coordinator(), client, mailbox, MailboxContract.activate(keys.coordinator(), signature.bytes()), CALL_GAS));
+    steps.add(
+        new Step(
+            "activate the mailbox with the coordinator " + keys.coordinator(),
+            client,
+            mailbox,
+            MailboxContract.activate(keys.coordinator(), signature.bytes()),
+            CALL_GAS));
   }
 
   private void checkDeployer(NodeClient client) {
-    findings.add(Finding.of(
-        client.codeAt(Create2Deployer.ADDRESS).equals(Create2Deployer.CODE),
-        "chain", "needs the CREATE2 deployer at " + Create2Deployer.ADDRESS, "Deploy the deterministic deployment proxy first."));
+    findings.add(
+        Finding.of(
+            client.codeAt(Create2Deployer.ADDRESS).equals(Create2Deployer.CODE),
+            "chain",
+            "needs the CREATE2 deployer at " + Create2Deployer.ADDRESS,
+            "Deploy the deterministic deployment proxy first."));
   }
 
   private void checkFunds(String who, Address account, NodeClient node, long gas) {
     var missing = node.shortfall(account, gas);
-    findings.add(Finding.of(missing.signum() == 0, who, "needs funds on " + node.name(), "Send at least %d wei to %s.".formatted(missing, account)));
+    findings.add(
+        Finding.of(
+            missing.signum() == 0,
+            who,
+            "needs funds on " + node.name(),
+            "Send at least %d wei to %s.".formatted(missing, account)));
   }
 
   private String admission(ChainId chain, RollupKind kind, Address admin) {
     return ("ask the network's owner to run: ./superblock rollup admit --chain %d --kind %s --admin %s"
             + " --sequencer-address %s --coordinator-address %s --registry %s"
             + " --endpoint <your sequencer's URL> --node <the owner's node> --key-file <owner.key>")
-        .formatted(chain.value(), kind, admin, keys.sequencer(), keys.coordinator(), registry.address());
+        .formatted(
+            chain.value(), kind, admin, keys.sequencer(), keys.coordinator(), registry.address());
   }
 
   private int end(int code, String next) {

@@ -1,13 +1,7 @@
 package network.superblock.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
 import network.superblock.cli.service.ServiceClient;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Reaches the services behind a network's address. */
 final class NetworkOption {

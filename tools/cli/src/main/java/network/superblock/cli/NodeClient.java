@@ -6,15 +6,20 @@ import static org.web3j.protocol.core.methods.request.Transaction.createEthCallT
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.ContractCall;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.signature.SigningKey;
@@ -27,13 +32,8 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
-import tools.jackson.databind.JsonNode;
-import java.math.BigInteger;
-import java.util.function.Supplier;
-import network.superblock.ethereum.BlockNumber;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.block.BlockRef;
 import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads and calls contracts at a node's JSON-RPC. Each method throws {@link RefusedException} if
@@ -78,7 +78,9 @@ record NodeClient(String name, String option, URI url) {
     return ask(web3 -> web3.ethEstimateGas(call)).getAmountUsed().longValueExact();
   }
 
-  /** Offers twice the gas and the price that the node asks now, and waits five minutes for a block. */
+  /**
+   * Offers twice the gas and the price that the node asks now, and waits five minutes for a block.
+   */
   String send(SigningKey key, Address contract, Bytes data) {
     var gas = 2 * estimate(key.address(), contract, data);
     // The pending nonce would let a second command queue a second rollback behind the first.
@@ -136,7 +138,8 @@ record NodeClient(String name, String option, URI url) {
     } catch (JsonRpcException e) {
       throw new RefusedException(name + " refuses: " + e.nodeMessage());
     } catch (UncheckedIOException | MalformedResponseException e) {
-      throw new UnreachableException(name + " does not answer (" + e.getMessage() + "). Check " + option);
+      throw new UnreachableException(
+          name + " does not answer (" + e.getMessage() + "). Check " + option);
     }
   }
 }

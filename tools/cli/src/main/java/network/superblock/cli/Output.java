@@ -1,13 +1,13 @@
 package network.superblock.cli;
 
-import tools.jackson.databind.json.JsonMapper;
-import network.superblock.cli.service.Finding;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.superblock.cli.service.Finding;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Prints results as JSON for tools, or as one line for each fact or item. */
 final class Output {

@@ -17,7 +17,8 @@ import tools.jackson.databind.JsonNode;
 final class RollupChecks {
 
   /** Every OP Stack chain has its L1Block contract here. */
-  private static final Address L1_BLOCK = Address.fromHex("0x4200000000000000000000000000000000000015");
+  private static final Address L1_BLOCK =
+      Address.fromHex("0x4200000000000000000000000000000000000015");
 
   /** This is the default of the sequencer's max-safe-lag. */
   private static final Duration LONGEST_SAFE_LAG = Duration.ofMinutes(30);
@@ -38,9 +39,21 @@ final class RollupChecks {
             "client",
             "has a gas limit of " + gasLimit,
             "Lower it to " + BlockLimits.MAX_GAS_LIMIT + ", or the rollup gets no xTs."),
-        answers(client, "Add debug to --http.api.", "debug_traceCall", Map.of("to", account), "latest", Map.of("tracer", "prestateTracer")),
+        answers(
+            client,
+            "Add debug to --http.api.",
+            "debug_traceCall",
+            Map.of("to", account),
+            "latest",
+            Map.of("tracer", "prestateTracer")),
         answers(client, "Add txpool to --http.api.", "txpool_status"),
-        answers(client, "Use a client that gives proofs (EIP-1186).", "eth_getProof", account, List.of(), "latest"));
+        answers(
+            client,
+            "Use a client that gives proofs (EIP-1186).",
+            "eth_getProof",
+            account,
+            List.of(),
+            "latest"));
   }
 
   /**
@@ -49,29 +62,46 @@ final class RollupChecks {
    * @param mode the sequencer's report on its mode
    * @param unsafeInterval op-conductor's setting in seconds, which no API tells
    */
-  static List<Finding> opStack(ChainId chain, NodeClient opNode, JsonNode mode, Optional<Integer> unsafeInterval) {
+  static List<Finding> opStack(
+      ChainId chain, NodeClient opNode, JsonNode mode, Optional<Integer> unsafeInterval) {
     var config = opNode.call("optimism_rollupConfig");
     var status = opNode.call("optimism_syncStatus");
     var now = status.at("/unsafe_l2/timestamp").asLong(0);
     var safeLag = now - status.at("/safe_l2/timestamp").asLong(0);
     var blockTime = config.path("block_time").asLong(0);
-    var calls = mode.path("addedTime").valueStream().mapToLong(it -> it.path("count").asLong(0)).sum();
+    var calls =
+        mode.path("addedTime").valueStream().mapToLong(it -> it.path("count").asLong(0)).sum();
     var findings = new ArrayList<Finding>();
-    findings.add(Finding.of(
-        config.path("l2_chain_id").asLong(0) == chain.value(),
-        "op-node", "runs the chain " + config.path("l2_chain_id"), "--op-node and --node must belong to one rollup."));
-    findings.add(Finding.of(
-        config.path("isthmus_time").asLong(Long.MAX_VALUE) <= now,
-        "op-node", "must have activated Isthmus", "Upgrade the chain first."));
-    findings.add(Finding.of(
-        safeLag <= LONGEST_SAFE_LAG.toSeconds(),
-        "op-node", "has a safe head that lags by " + safeLag + " s", "Check op-batcher. With this lag the sequencer votes on no xT."));
-    findings.add(Finding.of(
-        calls > 0,
-        "sequencer", "has passed on " + calls + " calls of op-node", "Restart op-node with --l2 at the sequencer's op-stack.port."));
-    findings.add(Finding.of(
-        mode.path("blockTime").asLong(0) == blockTime,
-        "sequencer", "expects a block each " + mode.path("blockTime") + " s", "Set its block-time to " + blockTime + "s, as op-node has it."));
+    findings.add(
+        Finding.of(
+            config.path("l2_chain_id").asLong(0) == chain.value(),
+            "op-node",
+            "runs the chain " + config.path("l2_chain_id"),
+            "--op-node and --node must belong to one rollup."));
+    findings.add(
+        Finding.of(
+            config.path("isthmus_time").asLong(Long.MAX_VALUE) <= now,
+            "op-node",
+            "must have activated Isthmus",
+            "Upgrade the chain first."));
+    findings.add(
+        Finding.of(
+            safeLag <= LONGEST_SAFE_LAG.toSeconds(),
+            "op-node",
+            "has a safe head that lags by " + safeLag + " s",
+            "Check op-batcher. With this lag the sequencer votes on no xT."));
+    findings.add(
+        Finding.of(
+            calls > 0,
+            "sequencer",
+            "has passed on " + calls + " calls of op-node",
+            "Restart op-node with --l2 at the sequencer's op-stack.port."));
+    findings.add(
+        Finding.of(
+            mode.path("blockTime").asLong(0) == blockTime,
+            "sequencer",
+            "expects a block each " + mode.path("blockTime") + " s",
+            "Set its block-time to " + blockTime + "s, as op-node has it."));
     if (unsafeInterval.isPresent() || hasConductor(opNode)) {
       findings.add(conductor(blockTime, mode.path("maxBlockDelay").asString(""), unsafeInterval));
     }
@@ -81,12 +111,16 @@ final class RollupChecks {
   /** While a block is held, the newest block gets as old as the block time and the delay. */
   private static Finding conductor(long blockTime, String delay, Optional<Integer> unsafeInterval) {
     if (unsafeInterval.isEmpty()) {
-      return Finding.bad("op-conductor", "is enabled", "Give its --healthcheck.unsafe-interval as --unsafe-interval.");
+      return Finding.bad(
+          "op-conductor",
+          "is enabled",
+          "Give its --healthcheck.unsafe-interval as --unsafe-interval.");
     }
     var room = unsafeInterval.get() - blockTime;
     return Finding.of(
         parse(delay).filter(it -> it.compareTo(Duration.ofSeconds(room)) < 0).isPresent(),
-        "op-conductor", "lets a block be " + room + " s late, and max-block-delay is " + delay,
+        "op-conductor",
+        "lets a block be " + room + " s late, and max-block-delay is " + delay,
         "Raise its unsafe-interval or lower max-block-delay, or a held block costs the lead.");
   }
 
@@ -95,7 +129,9 @@ final class RollupChecks {
     if (delay.matches("\\d{1,9}ms")) {
       return Optional.of(Duration.ofMillis(Long.parseLong(delay.replace("ms", ""))));
     }
-    return delay.matches("\\d{1,9}[smh]") ? Optional.of(Duration.parse("PT" + delay)) : Optional.empty();
+    return delay.matches("\\d{1,9}[smh]")
+        ? Optional.of(Duration.parse("PT" + delay))
+        : Optional.empty();
   }
 
   /** op-conductor needs op-node's admin API, so a node without that API has none. */
@@ -107,7 +143,8 @@ final class RollupChecks {
     }
   }
 
-  private static Finding answers(NodeClient client, String remedy, String method, Object... parameters) {
+  private static Finding answers(
+      NodeClient client, String remedy, String method, Object... parameters) {
     try {
       var _ = client.call(method, parameters);
       return Finding.good("client", "answers " + method);

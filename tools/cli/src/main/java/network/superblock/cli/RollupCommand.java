@@ -28,8 +28,10 @@ final class RollupCommand {
         "Run it again until it ends with 0: only then has the network let the rollup go."
       })
   int leave(
-      @Option(names = "--chain", required = true, description = "the rollup's chain id") ChainId chain,
-      @Option(names = "--key-file", required = true, description = "the admin's or the owner's key") Path keyFile,
+      @Option(names = "--chain", required = true, description = "the rollup's chain id")
+          ChainId chain,
+      @Option(names = "--key-file", required = true, description = "the admin's or the owner's key")
+          Path keyFile,
       @Mixin RegistryOption registry,
       @Mixin NetworkOption network,
       @Mixin Output output)
@@ -45,7 +47,8 @@ final class RollupCommand {
       var owner = l1.read(registry.address(), RegistryContract.owner());
       if (!List.of(entry.admin(), owner).contains(key.address())) {
         throw new RefusedException(
-            "only the admin %s or the owner %s takes this rollup out".formatted(entry.admin(), owner));
+            "only the admin %s or the owner %s takes this rollup out"
+                .formatted(entry.admin(), owner));
       }
       var sent = l1.send(key, registry.address(), RegistryContract.deactivate(chain));
       output.note("Deactivated the rollup in the L1 transaction " + sent);
@@ -69,9 +72,11 @@ final class RollupCommand {
         "The pair runs xTs again when the resets of both admins have settled."
       })
   void resume(
-      @Option(names = "--partner", required = true, description = "the other rollup's chain id") ChainId partner,
+      @Option(names = "--partner", required = true, description = "the other rollup's chain id")
+          ChainId partner,
       @Option(names = "--node", required = true, description = "your rollup's JSON-RPC") URI url,
-      @Option(names = "--key-file", required = true, description = "your rollup's admin key") Path keyFile,
+      @Option(names = "--key-file", required = true, description = "your rollup's admin key")
+          Path keyFile,
       @Mixin NetworkOption network,
       @Mixin Output output)
       throws IOException {
@@ -87,13 +92,16 @@ final class RollupCommand {
             .filter(it -> lists(it.path("chainIds"), chain) && lists(it.path("chainIds"), partner))
             .filter(_ -> !partner.equals(chain))
             .findFirst()
-            .orElseThrow(() -> new RefusedException(
-                "the pair of %d and %d is not suspended".formatted(chain.value(), partner.value())));
+            .orElseThrow(() ->
+                new RefusedException(
+                    "the pair of %d and %d is not suspended"
+                        .formatted(chain.value(), partner.value())));
     var facts = JsonMapper.shared().createObjectNode();
     if (!lists(pair.path("resetBy"), chain)) {
       var entry =
           asTheNetworkSees(chain, network)
-              .orElseThrow(() -> new RefusedException("the network has no rollup " + chain.value()));
+              .orElseThrow(
+                  () -> new RefusedException("the network has no rollup " + chain.value()));
       var mailbox = L1Option.address(entry.path("mailbox").asString(""));
       var admin = node.read(mailbox, MailboxContract.admin());
       if (!admin.equals(key.address())) {
@@ -104,7 +112,8 @@ final class RollupCommand {
     var next =
         lists(pair.path("resetBy"), partner)
             ? "the pair resumes when both resets have settled"
-            : "the admin of %d runs 'rollup resume --partner %d'".formatted(partner.value(), chain.value());
+            : "the admin of %d runs 'rollup resume --partner %d'"
+                .formatted(partner.value(), chain.value());
     output.print(facts.put("next", next));
   }
 

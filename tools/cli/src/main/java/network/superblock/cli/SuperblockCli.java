@@ -1,13 +1,13 @@
 package network.superblock.cli;
 
-import network.superblock.ethereum.signature.Signature;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Address;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.signature.Signature;
 import org.apache.kafka.common.KafkaException;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;

@@ -69,7 +69,10 @@ class L1CommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--service=block-store-service, 'addPublisherKey(2, 0x'", "--chain=7, --sequencer-address 0x"})
+  @CsvSource({
+    "--service=block-store-service, 'addPublisherKey(2, 0x'",
+    "--chain=7, --sequencer-address 0x"
+  })
   void aSigningKeyIsReplacedOnceItIsFinal(String whose, String advice, @TempDir Path directory)
       throws Exception {
     try (var l1 = EthereumNode.start(NodeOptions.l2(1).mining(new Mining.EveryTransaction()))) {

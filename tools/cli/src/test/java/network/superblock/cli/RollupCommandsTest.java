@@ -3,32 +3,32 @@ package network.superblock.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.ConcurrentHashMap;
-import network.superblock.contracts.L1Deployment;
-import network.superblock.embedded.ethereum.EthereumNode;
-import network.superblock.embedded.ethereum.NodeOptions;
-import network.superblock.embedded.ethereum.Mining;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.contracts.Create2Deployer;
+import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.embedded.ethereum.Mining;
+import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the commands on two anvils. Only the services' and op-node's answers are canned. */
@@ -63,7 +63,9 @@ class RollupCommandsTest {
     fund(l2, COORDINATOR);
     var _ = l1.call("anvil_impersonateAccount", OWNER.address().toString());
     var creation = RegistryContract.creation(OWNER.address()).toString();
-    var _ = l1.call("eth_sendTransaction", Map.of("from", OWNER.address().toString(), "data", creation));
+    var _ =
+        l1.call(
+            "eth_sendTransaction", Map.of("from", OWNER.address().toString(), "data", creation));
     registry = L1Deployment.by(OWNER.address()).registry();
     await().until(() -> !l1.codeAt(registry).isEmpty());
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -78,13 +80,17 @@ class RollupCommandsTest {
 
   @Test
   void aRollupJoinsResumesAPairAndLeaves() throws IOException {
-    assertThat(join(ADMIN, "").out()).contains("rollup admit --chain 7 --kind OWN_CLOCK --admin " + ADMIN.address());
+    assertThat(join(ADMIN, "").out())
+        .contains("rollup admit --chain 7 --kind OWN_CLOCK --admin " + ADMIN.address());
     var permit = permit("own_clock");
     assertThat(permit("own_clock")).isEqualTo(permit);
-    assertThat(l1.read(registry, RegistryContract.rollups())).singleElement().returns(MAILBOX, RegisteredRollup::mailbox);
+    assertThat(l1.read(registry, RegistryContract.rollups()))
+        .singleElement()
+        .returns(MAILBOX, RegisteredRollup::mailbox);
 
     assertThat(join(ADMIN, "").out()).contains("BAD  mailbox needs the owner's permit");
-    assertThat(join(STRANGER, permit).out()).contains("BAD  registry names the admin", "BAD  mailbox");
+    assertThat(join(STRANGER, permit).out())
+        .contains("BAD  registry names the admin", "BAD  mailbox");
     assertThat(join(ADMIN, permit + " --dry-run").out()).contains("will deploy", "will activate");
     var _ = l2.call("anvil_setBalance", ADMIN.address().toString(), "0x1");
     assertThat(join(ADMIN, permit).out()).contains("BAD  admin needs funds");
@@ -94,7 +100,11 @@ class RollupCommandsTest {
     assertThat(join(ADMIN, permit).code()).isZero();
     assertThat(l2.read(MAILBOX, MailboxContract.admin())).isEqualTo(ADMIN.address());
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
-    assertThat(join(ADMIN, "")).returns(0, Terminal.Said::code).extracting(Terminal.Said::out).asString().doesNotContain("will");
+    assertThat(join(ADMIN, ""))
+        .returns(0, Terminal.Said::code)
+        .extracting(Terminal.Said::out)
+        .asString()
+        .doesNotContain("will");
 
     resumes();
     leaves();
@@ -106,20 +116,24 @@ class RollupCommandsTest {
     fund(l2, STRANGER.address());
     l2.send(STRANGER, Create2Deployer.ADDRESS, MailboxContract.deployment(OWNER.address()));
 
-    assertThat(join(ADMIN, permit("own_clock")).out()).contains("to activate").doesNotContain("deploy");
+    assertThat(join(ADMIN, permit("own_clock")).out())
+        .contains("to activate")
+        .doesNotContain("deploy");
 
     var next = Address.fromHex("c1".repeat(20));
     fund(l2, next);
     var keys = KEYS.replace(COORDINATOR.toString(), next.toString());
     assertThat(run("join --node " + l2.url() + keys + onL1(), ADMIN).code()).isZero();
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(next);
-    assertThat(l1.read(registry, RegistryContract.rollups()).getFirst().coordinator()).isEqualTo(next);
+    assertThat(l1.read(registry, RegistryContract.rollups()).getFirst().coordinator())
+        .isEqualTo(next);
   }
 
   @Test
   void theOwnerAdmitsNoForgedMailboxAndNoUnfinalizedAnchor() throws IOException {
     assertThat(admit("op_stack --anchor 5", OWNER).err()).contains("the finalized block 0");
-    assertThat(admit("own_clock", STRANGER).out()).contains("the registry's owner " + OWNER.address());
+    assertThat(admit("own_clock", STRANGER).out())
+        .contains("the registry's owner " + OWNER.address());
     var _ = l2.call("anvil_setCode", MAILBOX.toString(), "0x00");
     assertThat(admit("own_clock", OWNER).err()).contains("is not the network's mailbox");
     assertThat(l1.read(registry, RegistryContract.rollups())).isEmpty();
@@ -132,16 +146,21 @@ class RollupCommandsTest {
     var programs = " --op-node " + url() + " --sequencer " + url();
     canned.put("admin_conductorEnabled", "true");
     canned.put("optimism_rollupConfig", "{'l2_chain_id':8,'block_time':2}");
-    canned.put("optimism_syncStatus", "{'unsafe_l2':{'timestamp':9000},'safe_l2':{'timestamp':10}}");
-    canned.put("/api/v1/sequencer/mode", "{'blockTime':1,'maxBlockDelay':'unlimited','addedTime':[]}");
+    canned.put(
+        "optimism_syncStatus", "{'unsafe_l2':{'timestamp':9000},'safe_l2':{'timestamp':10}}");
+    canned.put(
+        "/api/v1/sequencer/mode", "{'blockTime':1,'maxBlockDelay':'unlimited','addedTime':[]}");
     assertThat(join(ADMIN, programs).lines()).filteredOn(line -> line.startsWith("BAD")).hasSize(6);
     assertThat(join(ADMIN, programs + " --unsafe-interval 60").out()).contains("BAD  op-conductor");
 
     canned.put("optimism_rollupConfig", "{'l2_chain_id':7,'block_time':2,'isthmus_time':0}");
     canned.put("optimism_syncStatus", "{'unsafe_l2':{'timestamp':90},'safe_l2':{'timestamp':10}}");
-    canned.put("/api/v1/sequencer/mode", "{'blockTime':2,'maxBlockDelay':'3s','addedTime':[{'count':4}]}");
+    canned.put(
+        "/api/v1/sequencer/mode", "{'blockTime':2,'maxBlockDelay':'3s','addedTime':[{'count':4}]}");
     assertThat(join(ADMIN, programs + " --unsafe-interval 5").out()).contains("BAD  op-conductor");
-    assertThat(join(ADMIN, programs + " --unsafe-interval 6").out()).doesNotContain("BAD").contains("--kind OP_STACK");
+    assertThat(join(ADMIN, programs + " --unsafe-interval 6").out())
+        .doesNotContain("BAD")
+        .contains("--kind OP_STACK");
   }
 
   private void resumes() throws IOException {
@@ -169,7 +188,8 @@ class RollupCommandsTest {
   private void theNetworkSees(boolean inSlot) {
     canned.put(
         "/api/v1/rollups",
-        "{'rollups':[{'chainId':7,'active':false,'inCurrentSlot':%s,'mailbox':'%s'}]}".formatted(inSlot, MAILBOX));
+        "{'rollups':[{'chainId':7,'active':false,'inCurrentSlot':%s,'mailbox':'%s'}]}"
+            .formatted(inSlot, MAILBOX));
   }
 
   private Terminal.Said join(SigningKey key, String more) throws IOException {
@@ -177,7 +197,8 @@ class RollupCommandsTest {
   }
 
   private Terminal.Said admit(String kind, SigningKey key) throws IOException {
-    var rollup = " --chain 7 --endpoint http://a --admin " + ADMIN.address() + " --node " + l2.url();
+    var rollup =
+        " --chain 7 --endpoint http://a --admin " + ADMIN.address() + " --node " + l2.url();
     return run("admit --json --kind " + kind + rollup + KEYS + onL1(), key);
   }
 
@@ -204,7 +225,9 @@ class RollupCommandsTest {
     var body = canned.get(exchange.getRequestURI().getPath());
     if (body == null) {
       var call = JsonMapper.shared().readTree(exchange.getRequestBody());
-      body = "{'jsonrpc':'2.0','id':%s,'result':%s}".formatted(call.get("id"), canned.get(call.get("method").asString()));
+      body =
+          "{'jsonrpc':'2.0','id':%s,'result':%s}"
+              .formatted(call.get("id"), canned.get(call.get("method").asString()));
     }
     exchange.sendResponseHeaders(200, 0);
     try (var out = exchange.getResponseBody()) {

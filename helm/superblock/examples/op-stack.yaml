@@ -1,0 +1,28 @@
+# The sequencers of an OP Stack rollup with three members under op-conductor: see docs/rollups/op-stack.md.
+network:
+  id: example-mainnet
+  genesis: "2026-06-01T00:00:11Z"
+  genesisHash: "0x3333333333333333333333333333333333333333333333333333333333333333"
+l1:
+  chainId: 1
+  registry: "0x1000000000000000000000000000000000000001"
+  settlement: "0x1000000000000000000000000000000000000002"
+  deployedAt: 23456789
+kafka: { bootstrapServers: "kafka.example.org:9093", protocol: SASL_SSL }
+rollups:
+  "902":
+    mailbox: "0x2000000000000000000000000000000000000001"
+    # Each pod puts its number in place of ${POD_INDEX}, also in the Secret's sequencer-902.node-url.
+    engine: http://op-geth-${POD_INDEX}.op-geth:8551
+    # op-node number 0 gets --l2=http://<fullname>-sequencer-902-0:8551. Without op-conductor there is one member.
+    opStack: { members: 3 }
+defaults: { enabled: false }
+services:
+  sequencer:
+    enabled: true
+    config:
+      superblock:
+        sequencer: { publisher: "https://superblock.example.org", block-time: 2s, op-stack: { max-block-delay: 3s } }
+networkPolicy:
+  opNodes: [{ podSelector: { matchLabels: { app.kubernetes.io/name: op-node } } }]
+ingress: { enabled: true, hosts: [{ host: rpc.other-team.example, service: sequencer-902 }] }
