@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongFunction;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.VoteRefusal;
@@ -65,7 +66,9 @@ class PreparationTest {
     var first = body.at("/legs/0/transactions/0");
     assertThat(first.path("gas").asLong(0)).as("%s", body).isEqualTo(USED * 3 / 2 + 6_200);
     var tip = first.get("maxPriorityFeePerGas").asLong();
-    assertThat(CoordinatorCost.checkTips(List.of(), Wei.of(tip * USED), USED, Wei.of(1_500)))
+    assertThat(
+            CoordinatorCost.checkTips(
+                List.of(), Wei.of(tip * USED), USED, Wei.of(1_500), L1Fees.NONE))
         .isEmpty();
     assertThat(first.get("maxFeePerGas").asLong()).isEqualTo(2 * BASE_FEE + tip);
     assertThat(first.at("/accessList/0/storageKeys/0")).isEqualTo(body.at("/binding/hash"));

@@ -1,15 +1,16 @@
 package network.superblock.sequencer.building;
 
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
@@ -32,6 +33,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.BuiltBlock;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
@@ -65,7 +67,7 @@ public final class BlockBuilder {
   private volatile @Nullable Parent lastParent;
 
   /** What the coordinator's transactions need to know of the block before theirs. */
-  private record Parent(BlockRef block, long nonce, BigInteger nextBaseFee) {}
+  private record Parent(BlockRef block, BlockHeader header, long nonce) {}
 
   public BlockBuilder(ExecutionClient client, CoordinatorAccount coordinator) {
     this.client = client;
@@ -130,23 +132,18 @@ public final class BlockBuilder {
   /** Builds the block, and passes it to {@code next} unless the client refuses. */
   ClientAnswer build(ClientOrder.Build order, Function<Payload, ClientAnswer> next) {
     var attributes = order.attributes();
-    var top = List.<Bytes>of();
-    if (!order.top().isEmpty()) {
-      var parent = parent(attributes.parent());
-      top = coordinator.top(attributes, order.top(), parent.nonce(), parent.nextBaseFee());
-    }
+    var top = signedTop(attributes, order.top());
     var built =
         switch (order.pool()) {
           case Pool.Empty _ -> client.build(attributes, top);
-          case Pool.Listed(var listed) ->
-              client.build(attributes, top, each -> listed.contains(each.raw()));
+          case Pool.Listed(var listed) -> ((OpClient) client).build(attributes, top, listed);
           case Pool.Mempool(var withheld) ->
               client.build(
                   attributes,
                   top,
                   each ->
                       !withheld.contains(each.raw())
-                          && !isBound(each.raw())
+                          && (attributes.op().isPresent() || !isBound(each.raw()))
                           && !coordinator.hasSigned(each));
         };
     return switch (built) {
@@ -162,7 +159,22 @@ public final class BlockBuilder {
     };
   }
 
-  /** A leg may reach the mempool past our JSON-RPC, or return there from a replaced block. */
+  /** Returns a top's transactions, with the coordinator's calls signed for this block. */
+  List<Bytes> signedTop(BlockAttributes attributes, List<TopXt> top) {
+    return top.isEmpty()
+        ? List.of()
+        : coordinator.top(
+            attributes, top, parent(attributes.parent()).nonce(), start(attributes).baseFee());
+  }
+
+  BlockStart start(BlockAttributes attributes) {
+    return client.blockStart(parent(attributes.parent()).header(), attributes);
+  }
+
+  /**
+   * A leg may reach the mempool past our JSON-RPC, or return there from a replaced block. An OP
+   * rollup mines it like any other transaction, or anybody could empty its blocks for free.
+   */
   private boolean isBound(Bytes transaction) {
     return TransactionDecoder.accessListOf(transaction)
         .filter(entries -> XtBinding.isIn(entries, coordinator.mailbox()))
@@ -176,6 +188,7 @@ public final class BlockBuilder {
     }
     var receipts = client.receipts(payload);
     return receipts.stream()
+            .skip(order.attributes().depositCount())
             .limit(sizeOf(order.top()))
             .map(BlockBuilder::receipt)
             .allMatch(Receipt::succeeded)
@@ -205,7 +218,8 @@ public final class BlockBuilder {
       peers.addAll(xt.leg().peers());
     }
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
-    var block = block(payload, evidence.withTop(payload, receipts, sizeOf(order.top()), slots));
+    var topEnd = order.attributes().depositCount() + sizeOf(order.top());
+    var block = block(payload, evidence.withTop(payload, receipts, topEnd, slots));
     var size = block.evidence().sizeWith(block.rlp(), block.requests());
     if (size > BlockLimits.MAX_BYTES) {
       var why = "the block and the receipts of its xTs have %d bytes".formatted(size);
@@ -345,7 +359,7 @@ public final class BlockBuilder {
     if (known != null
         && known.block().hash().equals(header.parentHash())
         && adopted.block().transactions().isEmpty()) {
-      lastParent = new Parent(header.ref(), known.nonce(), header.nextBaseFee());
+      lastParent = new Parent(header.ref(), header, known.nonce());
     }
     var _ = parent(header.ref());
   }
@@ -362,7 +376,7 @@ public final class BlockBuilder {
             "eth_getTransactionCount",
             coordinator.address().toString(),
             Map.of("blockHash", header.hash().toString()));
-    var parent = new Parent(header.ref(), Hex.quantity(nonce), header.nextBaseFee());
+    var parent = new Parent(header.ref(), header, Hex.quantity(nonce));
     lastParent = parent;
     return parent;
   }

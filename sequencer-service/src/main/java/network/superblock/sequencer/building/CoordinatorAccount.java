@@ -1,18 +1,20 @@
 package network.superblock.sequencer.building;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.signature.Signer;
+import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -75,16 +77,20 @@ public final class CoordinatorAccount {
    * @param gasUsed the gas that each transaction of the leg used
    */
   public Optional<VoteRefusal> checkTips(
-      List<MailboxMessage> inbox, List<Bytes> leg, List<Long> gasUsed, BigInteger baseFee) {
+      List<MailboxMessage> inbox, List<Bytes> leg, List<Long> gasUsed, BlockStart prices) {
     return requiresTips
-        ? CoordinatorCost.checkTips(inbox, leg, gasUsed, new Wei(baseFee))
+        ? CoordinatorCost.checkTips(inbox, leg, gasUsed, prices.baseFee(), prices.l1Fees())
         : Optional.empty();
   }
 
-  /** Signs the transactions of a block's top. */
-  List<Bytes> top(BlockAttributes block, List<TopXt> xts, long nonce, BigInteger baseFee) {
+  /**
+   * Signs the transactions of a block's top.
+   *
+   * @param nonce this account's nonce in the block's parent
+   */
+  List<Bytes> top(BlockAttributes block, List<TopXt> xts, long nonce, Wei baseFee) {
     var transactions = new ArrayList<Bytes>();
-    var next = nonce;
+    var next = nonce + ownDeposits(block);
     for (var xt : xts) {
       var begin = MailboxContract.begin(block.number(), xt.leg().xt(), xt.inbox());
       transactions.add(
@@ -98,8 +104,21 @@ public final class CoordinatorAccount {
     return transactions;
   }
 
-  private Bytes sign(long nonce, long gas, BigInteger baseFee, Bytes input) {
-    var call = Transaction.call(nonce, gas, new Wei(baseFee), Wei.ZERO, mailbox, input);
+  /** An operator may fund this account from L1 with the same key, and that uses up a nonce. */
+  private long ownDeposits(BlockAttributes block) {
+    return block.op().stream().flatMap(op -> op.deposits().stream()).filter(this::sent).count();
+  }
+
+  private boolean sent(Bytes deposit) {
+    try {
+      return Deposit.decode(deposit).sender().equals(address());
+    } catch (MalformedRlpException _) {
+      return false;
+    }
+  }
+
+  private Bytes sign(long nonce, long gas, Wei baseFee, Bytes input) {
+    var call = Transaction.call(nonce, gas, baseFee, Wei.ZERO, mailbox, input);
     Function<Transaction, Bytes> sign = it -> SignedTransaction.sign(it, key, chain).raw();
     return input.size() > LARGEST_KEPT ? sign.apply(call) : signed.computeIfAbsent(call, sign);
   }

@@ -38,19 +38,19 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
    * Shows what a block's top has done, and that nothing behind it has opened the mailbox.
    *
    * @param receipts all of the block's
+   * @param topEnd counts the transactions of the deposits and the top
    * @param roots the storage slots of the mailbox's roots towards the xTs' other rollups
    */
-  BlockEvidence withTop(
-      Payload block, List<Bytes> receipts, int topSize, Collection<Hash32> roots) {
-    var hasPool = receipts.size() > topSize;
+  BlockEvidence withTop(Payload block, List<Bytes> receipts, int topEnd, Collection<Hash32> roots) {
+    var hasPool = receipts.size() > topEnd;
     var slots = new TreeSet<>(roots);
     if (hasPool) {
       slots.add(MailboxLayout.BEGINS);
     }
     var proof = client.prove(block, mailbox, List.copyOf(slots));
     return new BlockEvidence(
-        receipts.subList(0, topSize),
-        hasPool ? OrderedRoot.proveFirst(receipts, topSize) : List.of(),
+        receipts.subList(0, topEnd),
+        hasPool ? OrderedRoot.proveFirst(receipts, topEnd) : List.of(),
         proof.account(),
         proof.slots());
   }

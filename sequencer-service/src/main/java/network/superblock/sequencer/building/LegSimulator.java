@@ -58,8 +58,8 @@ public final class LegSimulator {
     this.coordinator = coordinator;
     this.leg = leg;
     this.attributes = attributes;
-    this.baseFee = new Wei(head.nextBaseFee());
     this.block = client.simulation(head, attributes);
+    this.baseFee = block.start().baseFee();
   }
 
   /** Returns the most gas that one execution of this leg can use in a simulation. */
@@ -82,11 +82,11 @@ public final class LegSimulator {
     var mailbox = new MailboxView(coordinator.chain(), coordinator.mailbox());
     var read = new LegResultReader(mailbox, leg.inbox().size(), this::naming).read(executed);
     if (!(read.result() instanceof SimulationResult.Succeeded) || leg.transactions().isEmpty()) {
-      return read;
+      return read.with(block.start().l1Fees());
     }
     var gasUsed = read.transactions().stream().map(Usage::gasUsed).toList();
     return coordinator
-        .checkTips(leg.inbox(), leg.transactions(), gasUsed, baseFee.amount())
+        .checkTips(leg.inbox(), leg.transactions(), gasUsed, block.start())
         .map(LegSimulator::failed)
         .orElse(read);
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
@@ -69,7 +70,7 @@ public final class TrialRunner {
    *     is due
    */
   public Optional<ClientAnswer> run(Build trial, BooleanSupplier isWanted) {
-    var bundle = bundleOf(trial.top());
+    var bundle = bundleOf(trial.top(), trial.attributes().depositCount());
     var known = overBudget;
     if (known != null && known.instance().equals(bundle.getFirst().xt().leg().instance())) {
       return Optional.of(known);
@@ -100,23 +101,26 @@ public final class TrialRunner {
           var due = trial.attributes().timestamp();
           BooleanSupplier hasTime =
               () -> isWanted.getAsBoolean() && !clock.instant().plus(took).isAfter(due);
-          return refuseForGas(trial.top(), bundle, payload)
+          return refuseForGas(trial, bundle, payload)
               .orElseGet(() -> examine(trial, bundle, payload, hasTime));
         });
   }
 
   /** The header alone may show that the block has used too much gas. */
-  private Optional<ClientAnswer> refuseForGas(List<TopXt> top, List<Placed> bundle, Payload block) {
+  private Optional<ClientAnswer> refuseForGas(Build trial, List<Placed> bundle, Payload block) {
     var header = block.header();
-    if (top.size() > 1) {
-      // xTs get half of the gas, so they leave room for other users and never raise the base fee.
-      return header.gasUsed() > header.gasLimit() / 2
-          ? Optional.of(BlockBuilder.full(top, "xTs may use half of a block's gas"))
+    // Anybody can send deposits, so their gas must not count against a leg.
+    var gasUsed = header.gasUsed() - builder.start(trial.attributes()).gasUsed();
+    if (trial.top().size() > 1) {
+      // xTs get half of the gas and of an OP rollup's DA footprint. The rest is for other users.
+      return Math.max(gasUsed, header.blobGasUsed()) > header.gasLimit() / 2
+          ? Optional.of(BlockBuilder.full(trial.top(), "xTs may use half of a block's gas"))
           : Optional.empty();
     }
     var all = block.block().transactions();
-    var coordinators = LegBudget.gasLimitOf(List.of(all.getFirst(), all.getLast()));
-    return refuse(bundle, _ -> LegBudget.toWork(header.gasUsed() - coordinators, 0, 0));
+    var begin = all.get(bundle.getFirst().begin());
+    var coordinators = LegBudget.gasLimitOf(List.of(begin, all.getLast()));
+    return refuse(bundle, _ -> LegBudget.toWork(gasUsed - coordinators, 0, 0));
   }
 
   private ClientAnswer examine(
@@ -131,14 +135,17 @@ public final class TrialRunner {
     } catch (ResponseTooLargeException _) {
       return BlockBuilder.full(trial.top(), "its transactions return too much data");
     }
-    if (summaries.stream().limit(bundle.getFirst().begin()).anyMatch(CallSummary::failed)) {
+    // A deposit may fail.
+    var draft = summaries.subList(trial.attributes().depositCount(), bundle.getFirst().begin());
+    if (draft.stream().anyMatch(CallSummary::failed)) {
       return new ClientAnswer.Failed("a committed xT fails in block " + payload.header().ref());
     }
     return refuse(
             bundle, it -> LegResultReader.overBudget(summaries.subList(it.begin() + 1, it.end())))
         .orElseGet(() -> {
           var block = new TrialBlock(client, payload, hasTime);
-          var results = bundle.stream().map(it -> result(it, summaries, block, payload)).toList();
+          var prices = builder.start(trial.attributes());
+          var results = bundle.stream().map(it -> result(it, summaries, block, prices)).toList();
           return results.stream().allMatch(SimulationResult.Succeeded.class::isInstance)
               ? builder.proven(trial, payload, block.receipts(), results)
               : BlockBuilder.unproven(payload, results);
@@ -146,7 +153,7 @@ public final class TrialRunner {
   }
 
   private SimulationResult result(
-      Placed leg, List<CallSummary> summaries, TrialBlock block, Payload payload) {
+      Placed leg, List<CallSummary> summaries, TrialBlock block, BlockStart prices) {
     for (var call : List.of(summaries.get(leg.begin()), summaries.getLast())) {
       if (call.failed()) {
         return new SimulationResult.Failed(LegResultReader.mailboxFailed(call));
@@ -168,7 +175,7 @@ public final class TrialRunner {
     }
     var gasUsed = read.transactions().stream().map(Usage::gasUsed).toList();
     return coordinator
-        .checkTips(xt.inbox(), xt.leg().transactions(), gasUsed, payload.header().baseFee())
+        .checkTips(xt.inbox(), xt.leg().transactions(), gasUsed, prices)
         .<SimulationResult>map(SimulationResult.Failed::new)
         .orElse(read.result());
   }
@@ -196,9 +203,9 @@ public final class TrialRunner {
   }
 
   /** The running bundle is the last instance of the top. The draft comes before it. */
-  private static List<Placed> bundleOf(List<TopXt> top) {
+  private static List<Placed> bundleOf(List<TopXt> top, int deposits) {
     var bundle = new ArrayList<Placed>();
-    var begin = 0;
+    var begin = deposits;
     for (var xt : top) {
       var placed = new Placed(xt, begin);
       if (xt.leg().instance().equals(top.getLast().leg().instance())) {

@@ -152,7 +152,10 @@ final class LegPreparation {
     var baseFee = number(Hex.integer(head.path("baseFeePerGas")));
     // The tips still cover the coordinator if the base fee rises by half and the gas falls a fifth.
     var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 4 / 5;
-    var covering = CoordinatorCost.sufficientTip(inbox, leastGas, Wei.of(baseFee * 3 / 2 + 1));
+    // The L1 fees follow the prices on L1, which may jump between two blocks.
+    var l1Fees = first.l1Fees().times(2);
+    var covering =
+        CoordinatorCost.sufficientTip(inbox, leastGas, Wei.of(baseFee * 3 / 2 + 1), l1Fees);
     var nonces = nonces();
     var transactions = new ArrayList<XtBinding.Unsigned>();
     for (var i = 0; i < limits.length; i++) {

@@ -1,6 +1,8 @@
 package network.superblock.clients.execution;
 
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import network.superblock.ethereum.Address;
 
 /** The result of building a block. */
@@ -19,7 +21,29 @@ public sealed interface BuildResult {
    * @param sender whose transaction it is, where the client says so
    * @param reason in the client's words
    */
-  record Refused(Cause cause, Optional<Address> sender, String reason) implements BuildResult {}
+  record Refused(Cause cause, Optional<Address> sender, String reason) implements BuildResult {
+
+    private static final Pattern ADDRESS = Pattern.compile("0x[0-9a-fA-F]{40}\\b");
+
+    /** Reads the cause and the sender from an error of geth or op-geth. */
+    public static Refused inGethsWords(String reason) {
+      var sender = ADDRESS.matcher(reason);
+      return new Refused(
+          causeOf(reason.toLowerCase(Locale.ROOT)),
+          sender.find() ? Optional.of(Address.fromHex(sender.group())) : Optional.empty(),
+          reason);
+    }
+
+    private static Cause causeOf(String reason) {
+      if (reason.contains("insufficient funds")) {
+        return Cause.UNFUNDED;
+      }
+      if (reason.contains("nonce too high")) {
+        return Cause.NONCE_TOO_HIGH;
+      }
+      return reason.contains("gas limit reached") ? Cause.BLOCK_FULL : Cause.INVALID;
+    }
+  }
 
   /** Why a transaction cannot be in a block. */
   enum Cause {

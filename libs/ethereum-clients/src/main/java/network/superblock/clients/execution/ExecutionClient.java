@@ -9,6 +9,8 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import tools.jackson.databind.JsonNode;
@@ -37,7 +39,12 @@ public interface ExecutionClient {
   /** The adopted block of this height with its transactions and requests; empty above the head. */
   Optional<Payload> payload(BlockNumber number);
 
-  /** Builds a block of exactly these transactions, in this order. */
+  /** Returns the prices of the block after {@code parent}, and the gas of its deposits. */
+  default BlockStart blockStart(BlockHeader parent, BlockAttributes attributes) {
+    return new BlockStart(new Wei(parent.nextBaseFee()), 0, L1Fees.NONE);
+  }
+
+  /** Builds a block of exactly these transactions, in this order, behind the deposits. */
   BuildResult build(BlockAttributes attributes, List<Bytes> transactions);
 
   /**

@@ -117,7 +117,7 @@ public record BlockHeader(
     return new BlockRef(number, hash());
   }
 
-  /** The base fee of the next block. See EIP-1559. */
+  /** The base fee of the next block by EIP-1559. An OP Stack rollup has other rules. */
   public BigInteger nextBaseFee() {
     var target = gasLimit / GAS_ELASTICITY;
     var distance = gasUsed - target;

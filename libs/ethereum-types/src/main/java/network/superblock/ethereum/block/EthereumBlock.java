@@ -10,6 +10,7 @@ import network.superblock.ethereum.rlp.RlpItem;
 import network.superblock.ethereum.rlp.RlpLimits;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.trie.OrderedRoot;
 
 /**
@@ -54,6 +55,11 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
    */
   public RlpList transactionList() {
     return RlpList.of(transactions.stream().map(EthereumBlock::item).toList());
+  }
+
+  /** Says whether this is a block of an OP Stack rollup, which always begins with a deposit. */
+  public boolean isOpStack() {
+    return !transactions.isEmpty() && Deposit.is(transactions.getFirst());
   }
 
   /** The root that the header must name. */

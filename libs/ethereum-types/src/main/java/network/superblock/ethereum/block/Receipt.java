@@ -10,6 +10,7 @@ import network.superblock.ethereum.rlp.RlpItem;
 import network.superblock.ethereum.rlp.RlpLimits;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.ethereum.transaction.Deposit;
 
 /**
  * A transaction's receipt. A failed transaction has no logs.
@@ -28,7 +29,6 @@ public record Receipt(
     List<ContractLog> logs,
     List<Long> depositFields) {
 
-  private static final int DEPOSIT = 0x7e;
   private static final int FIELDS = 4;
   private static final RlpString SUCCESS = RlpString.of(1);
 
@@ -42,7 +42,7 @@ public record Receipt(
     var typed = !encoded.isEmpty() && encoded.get(0) >= 0;
     var type = typed ? encoded.get(0) : 0;
     var rlp = typed ? encoded.slice(1, encoded.size()) : encoded;
-    var most = type == DEPOSIT ? FIELDS + 2 : FIELDS;
+    var most = type == Deposit.TYPE ? FIELDS + 2 : FIELDS;
     var fields = RlpDecoder.decode(rlp, RlpLimits.BLOCK).asList().sized(FIELDS, most);
     var status = fields.string(0);
     if (!status.isEmpty() && !status.equals(SUCCESS)) {

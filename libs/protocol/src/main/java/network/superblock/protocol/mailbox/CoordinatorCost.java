@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.VoteRefusal;
@@ -35,6 +36,13 @@ public final class CoordinatorCost {
   private static final long CREATE_GAS = 38_500;
   private static final long CODE_BYTE_GAS = 201;
 
+  // These bound a signed call without its input, and the ABI encoding of the input of begin.
+  private static final long ENVELOPE_BYTES = 160;
+  private static final long SELECTOR_BYTES = 4;
+  private static final long WORD = 32;
+  private static final long BEGIN_WORDS = 4;
+  private static final long MESSAGE_WORDS = 9;
+
   private CoordinatorCost() {}
 
   /** Returns the gas that {@code begin} uses at most to deliver these messages. */
@@ -51,9 +59,25 @@ public final class CoordinatorCost {
         + storing;
   }
 
+  /** Returns the bytes that a signed {@code begin} with these messages has at most. */
+  public static long beginSize(List<MailboxMessage> inbox) {
+    var words = BEGIN_WORDS;
+    for (var message : inbox) {
+      words +=
+          MESSAGE_WORDS
+              + Math.ceilDiv(message.header().label().size(), WORD)
+              + Math.ceilDiv(message.data().size(), WORD);
+    }
+    return ENVELOPE_BYTES + SELECTOR_BYTES + WORD * words;
+  }
+
   /** Returns what a leg that reads these messages must pay in tips, in total. */
-  public static Wei of(List<MailboxMessage> inbox, Wei baseFee) {
-    return baseFee.times(beginGas(inbox) + END_GAS);
+  public static Wei of(List<MailboxMessage> inbox, Wei baseFee, L1Fees l1Fees) {
+    var beginGas = beginGas(inbox);
+    return baseFee
+        .times(beginGas + END_GAS)
+        .plus(l1Fees.atMost(beginSize(inbox), beginGas))
+        .plus(l1Fees.atMost(ENVELOPE_BYTES + SELECTOR_BYTES, END_GAS));
   }
 
   /**
@@ -63,9 +87,11 @@ public final class CoordinatorCost {
    * @param gasUsed the least gas that the leg's transactions will use together, after refunds
    * @param baseFee the highest base fee at which the leg should still commit
    */
-  public static Wei sufficientTip(List<MailboxMessage> inbox, long gasUsed, Wei baseFee) {
+  public static Wei sufficientTip(
+      List<MailboxMessage> inbox, long gasUsed, Wei baseFee, L1Fees l1Fees) {
     var gas = BigInteger.valueOf(gasUsed);
-    return new Wei(of(inbox, baseFee).amount().add(gas).subtract(BigInteger.ONE).divide(gas));
+    return new Wei(
+        of(inbox, baseFee, l1Fees).amount().add(gas).subtract(BigInteger.ONE).divide(gas));
   }
 
   /**
@@ -76,25 +102,29 @@ public final class CoordinatorCost {
    * @param baseFee the base fee of their block
    */
   public static Optional<VoteRefusal> checkTips(
-      List<MailboxMessage> inbox, List<Bytes> transactions, List<Long> gasUsed, Wei baseFee) {
+      List<MailboxMessage> inbox,
+      List<Bytes> transactions,
+      List<Long> gasUsed,
+      Wei baseFee,
+      L1Fees l1Fees) {
     var paid = Wei.ZERO;
     for (var i = 0; i < transactions.size(); i++) {
       paid =
           paid.plus(TransactionDecoder.tipOf(transactions.get(i), baseFee).times(gasUsed.get(i)));
     }
-    return checkTips(inbox, paid, gasUsed.stream().mapToLong(gas -> gas).sum(), baseFee);
+    return checkTips(inbox, paid, gasUsed.stream().mapToLong(gas -> gas).sum(), baseFee, l1Fees);
   }
 
   /** Refuses a leg that used {@code gasUsed} and {@code paid} less in tips than it must. */
   public static Optional<VoteRefusal> checkTips(
-      List<MailboxMessage> inbox, Wei paid, long gasUsed, Wei baseFee) {
-    var missing = of(inbox, baseFee).amount().subtract(paid.amount());
+      List<MailboxMessage> inbox, Wei paid, long gasUsed, Wei baseFee, L1Fees l1Fees) {
+    var missing = of(inbox, baseFee, l1Fees).amount().subtract(paid.amount());
     if (missing.signum() <= 0) {
       return Optional.empty();
     }
     var advice =
         "at a base fee of %s wei the leg needs a tip of %s wei per gas"
-            .formatted(baseFee, sufficientTip(inbox, gasUsed, baseFee));
+            .formatted(baseFee, sufficientTip(inbox, gasUsed, baseFee, l1Fees));
     return Optional.of(
         new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, advice).withMissingTip(new Wei(missing)));
   }

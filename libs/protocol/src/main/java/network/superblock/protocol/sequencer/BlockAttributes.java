@@ -44,6 +44,11 @@ public record BlockAttributes(
     return new BlockAttributes(parent, timestamp, feeRecipient, randomness);
   }
 
+  /** Counts the transactions that op-node puts before the top; zero on our own clock. */
+  public int depositCount() {
+    return op.map(it -> it.deposits().size()).orElse(0);
+  }
+
   public BlockNumber number() {
     return parent.number().next();
   }

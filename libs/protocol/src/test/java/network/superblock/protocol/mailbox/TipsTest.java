@@ -8,6 +8,7 @@ import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
@@ -19,7 +20,7 @@ class TipsTest {
   private static final SigningKey KEY = SigningKey.fromHex("11".repeat(32));
   private static final Wei BASE_FEE = Wei.of(100);
   private static final long GAS_USED = 21_000;
-  private static final Wei OWED = CoordinatorCost.of(List.of(), BASE_FEE);
+  private static final Wei OWED = CoordinatorCost.of(List.of(), BASE_FEE, L1Fees.NONE);
 
   @Test
   void aLegWithoutMessagesPaysForBeginAndEndToo() {
@@ -32,7 +33,10 @@ class TipsTest {
 
   @Test
   void theSufficientTipIsTheLowestThatPasses() {
-    var tip = CoordinatorCost.sufficientTip(List.of(), GAS_USED, BASE_FEE).amount().longValue();
+    var tip =
+        CoordinatorCost.sufficientTip(List.of(), GAS_USED, BASE_FEE, L1Fees.NONE)
+            .amount()
+            .longValue();
 
     assertThat(check(signed(Transaction.Type.DYNAMIC_FEE, 100 + tip, tip))).isEmpty();
     assertThat(check(signed(Transaction.Type.DYNAMIC_FEE, 100 + tip, tip - 1))).isPresent();
@@ -55,7 +59,7 @@ class TipsTest {
   private static Optional<VoteRefusal> check(Bytes... leg) {
     var transactions = List.of(leg);
     var gasUsed = transactions.stream().map(_ -> GAS_USED).toList();
-    return CoordinatorCost.checkTips(List.of(), transactions, gasUsed, BASE_FEE);
+    return CoordinatorCost.checkTips(List.of(), transactions, gasUsed, BASE_FEE, L1Fees.NONE);
   }
 
   private static Bytes signed(Transaction.Type type, long feeCap, long tipCap) {

@@ -3,6 +3,7 @@ package network.superblock.service.simulation;
 import java.time.Instant;
 import java.util.List;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
@@ -11,8 +12,10 @@ import network.superblock.protocol.scp.SimulationResult;
  *
  * @param transactions one entry for each transaction or call if the leg has succeeded, else none
  * @param block the block in which the leg ran
+ * @param l1Fees the prices that its rollup charges beside gas; the tips must cover them too
  */
-public record SimulatedLeg(SimulationResult result, List<Usage> transactions, NextBlock block) {
+public record SimulatedLeg(
+    SimulationResult result, List<Usage> transactions, NextBlock block, L1Fees l1Fees) {
 
   /**
    * Names a block that is not built yet.
@@ -36,11 +39,15 @@ public record SimulatedLeg(SimulationResult result, List<Usage> transactions, Ne
 
   /** Makes an answer that names no block yet. {@link #in} adds the block. */
   public SimulatedLeg(SimulationResult result, List<Usage> transactions) {
-    this(result, transactions, new NextBlock(Hash32.ZERO, 0));
+    this(result, transactions, new NextBlock(Hash32.ZERO, 0), L1Fees.NONE);
   }
 
   public SimulatedLeg in(Hash32 parent, Instant timestamp) {
     return new SimulatedLeg(
-        result, transactions, new NextBlock(parent, timestamp.getEpochSecond()));
+        result, transactions, new NextBlock(parent, timestamp.getEpochSecond()), l1Fees);
+  }
+
+  public SimulatedLeg with(L1Fees prices) {
+    return new SimulatedLeg(result, transactions, block, prices);
   }
 }

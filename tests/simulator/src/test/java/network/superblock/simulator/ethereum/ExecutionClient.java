@@ -17,6 +17,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.CoordinatorCost;
@@ -231,7 +232,7 @@ public final class ExecutionClient {
       }
     }
     results.add(
-        CoordinatorCost.checkTips(xt.inbox(), tips, gasUsed, Transaction.BASE_FEE)
+        CoordinatorCost.checkTips(xt.inbox(), tips, gasUsed, Transaction.BASE_FEE, L1Fees.NONE)
             .<SimulationResult>map(SimulationResult.Failed::new)
             .orElseGet(() -> new SimulationResult.Succeeded(accesses)));
     return Optional.empty();

@@ -274,7 +274,12 @@ public final class AnvilClient implements ExecutionClient {
 
   @Override
   public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
-    return new BlockSimulation(this::simulate, BlockSimulation.Dialect.ANVIL, parent, attributes);
+    return new BlockSimulation(
+        this::simulate,
+        BlockSimulation.Dialect.ANVIL,
+        parent,
+        attributes,
+        blockStart(parent, attributes));
   }
 
   private synchronized JsonNode simulate(String method, Object... parameters) {

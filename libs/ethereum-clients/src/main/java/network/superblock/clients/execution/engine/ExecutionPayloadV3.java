@@ -1,5 +1,6 @@
 package network.superblock.clients.execution.engine;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,8 @@ import org.web3j.crypto.Hash;
  *
  * @param timestamp in seconds since the epoch
  * @param transactions each in its EIP-2718 encoding
+ * @param blobGasUsed on an OP Stack rollup, the DA footprint
+ * @param withdrawalsRoot only the OP Stack has it: the storage root of its message passer
  */
 public record ExecutionPayloadV3(
     Hash32 parentHash,
@@ -38,7 +41,8 @@ public record ExecutionPayloadV3(
     List<Bytes> transactions,
     List<WithdrawalV1> withdrawals,
     long blobGasUsed,
-    long excessBlobGas) {
+    long excessBlobGas,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Hash32> withdrawalsRoot) {
 
   private static final Bytes NO_NONCE = Bytes.of(new byte[8]);
 
@@ -66,7 +70,8 @@ public record ExecutionPayloadV3(
         block.transactions(),
         List.of(),
         header.blobGasUsed(),
-        header.excessBlobGas());
+        header.excessBlobGas(),
+        block.isOpStack() ? Optional.of(header.withdrawalsRoot()) : Optional.empty());
   }
 
   /**
@@ -93,7 +98,7 @@ public record ExecutionPayloadV3(
             prevRandao,
             NO_NONCE,
             baseFeePerGas,
-            PatriciaTrie.EMPTY_ROOT,
+            withdrawalsRoot.orElse(PatriciaTrie.EMPTY_ROOT),
             blobGasUsed,
             excessBlobGas,
             parentBeaconBlockRoot,

@@ -1,16 +1,11 @@
 package network.superblock.clients.execution.geth;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
-import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.CallSummary;
@@ -39,10 +34,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
-import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.sequencer.BlockAttributes;
@@ -52,7 +45,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/** A geth, or a client that answers the same calls. */
+/**
+ * A geth, or a client that answers the same calls. It also executes and adopts the blocks of an OP
+ * Stack rollup, so op-geth can be a verifying client.
+ */
 public final class GethClient implements ExecutionClient {
 
   private static final Logger log = LoggerFactory.getLogger(GethClient.class);
@@ -63,13 +59,8 @@ public final class GethClient implements ExecutionClient {
   /** The Engine API's error for a fork choice that goes back too far. */
   private static final int TOO_DEEP = -38006;
 
-  /** Limits rebuilds for single bad senders, since anyone can put bad transactions in the pool. */
-  private static final int SENDERS_LEFT_OUT = 3;
-
   private static final String START =
       "start geth 1.17.10 or newer with --http.api eth,debug,txpool,testing";
-
-  private static final Pattern ADDRESS = Pattern.compile("0x[0-9a-fA-F]{40}\\b");
 
   private final EthereumRpc engine;
   private final EthereumRpc rpc;
@@ -93,8 +84,13 @@ public final class GethClient implements ExecutionClient {
    * @param rpc the endpoint with {@code --http.api eth,debug,txpool,testing}
    */
   public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
-    this.engine = new EthereumRpc(engine, chain, START);
-    this.rpc = new EthereumRpc(rpc, chain, START);
+    this(engine, rpc, chain, START);
+  }
+
+  /** Makes a client that tells an operator to {@code start} another program than geth. */
+  public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain, String start) {
+    this.engine = new EthereumRpc(engine, chain, start);
+    this.rpc = new EthereumRpc(rpc, chain, start);
     this.engineApi = new EngineApi(this.engine);
     this.testingApi = new EngineApi(this.rpc);
     this.traces = new GethTraces(this.rpc, new TransactionDecoder(chain));
@@ -158,81 +154,19 @@ public final class GethClient implements ExecutionClient {
   public BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
     var alone = buildOf(attributes, null);
-    if (!(alone instanceof Built(var mempool))) {
+    if (!(alone instanceof Built own)) {
       return alone;
     }
-    var all = mempool.block().transactions();
-    var pool = PoolPart.of(all, top, admitted);
-    if (top.isEmpty() && pool.transactions().size() == all.size()) {
-      return alone;
-    }
-    var first = fill(attributes, top, pool, all.size());
-    return first.result() instanceof Built built && !first.pool().leftOut().isEmpty()
-        ? refill(attributes, top, built, first.pool(), admitted)
-        : first.result();
+    return new PoolFiller(rpc, top, transactions -> lastTrialOrNew(attributes, transactions))
+        .fromMempool(own, own.payload().block().transactions(), admitted);
   }
 
-  /** The result of a build, and the pool part with which it came about. */
-  private record Filled(BuildResult result, PoolPart pool) {}
-
-  /** Gives other senders the room that geth had given to the transactions that we left out. */
-  private Built refill(
-      BlockAttributes attributes,
-      List<Bytes> top,
-      Built built,
-      PoolPart pool,
-      Predicate<PoolTransaction> admitted) {
-    // The top may have used the nonces or the funds of its senders.
-    var leftOut = new HashSet<>(pool.leftOut());
-    top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
-    try {
-      var more = new GethMempool(rpc).toFollow(built.payload(), leftOut, admitted);
-      if (more.isEmpty()) {
-        return built;
-      }
-      var second = fill(attributes, top, pool.followedBy(more), more.size());
-      return second.result() instanceof Built fuller ? fuller : built;
-    } catch (UnavailableException | JsonRpcException | MalformedResponseException e) {
-      log.warn("the mempool cannot be listed, so the block may not be full: {}", e.getMessage());
-      return built;
-    }
-  }
-
-  /** Builds a block of the top and of as much of the pool part as geth takes behind it. */
-  private Filled fill(BlockAttributes attributes, List<Bytes> top, PoolPart offered, int mempool) {
-    var pool = offered;
-    if (pool.transactions().isEmpty()
-        && lastTrial instanceof CachedBuild(var planned, var transactions, var built)
-        && planned.equals(attributes)
-        && transactions.equals(top)) {
-      return new Filled(built, pool);
-    }
-    for (var leftOut = 1; ; leftOut++) {
-      var transactions = new ArrayList<>(top);
-      transactions.addAll(pool.raw());
-      var result = buildOf(attributes, transactions);
-      if (!(result instanceof Refused refused)) {
-        return new Filled(result, pool);
-      }
-      var rest = withoutCulprit(pool, refused, leftOut > SENDERS_LEFT_OUT, mempool);
-      // Nothing could be removed from the pool part, so the refused transaction is in the top.
-      if (rest.transactions().size() == pool.transactions().size()) {
-        return new Filled(result, pool);
-      }
-      pool = rest;
-    }
-  }
-
-  private static PoolPart withoutCulprit(
-      PoolPart pool, Refused refused, boolean inHaste, int mempool) {
-    // The client does not say by how much the block is too full.
-    if (refused.cause() == Cause.BLOCK_FULL) {
-      return pool.withoutLast(mempool / 10 + 1);
-    }
-    return refused
-        .sender()
-        .map(sender -> inHaste ? pool.before(sender) : pool.without(sender))
-        .orElse(pool);
+  private BuildResult lastTrialOrNew(BlockAttributes attributes, List<Bytes> transactions) {
+    return lastTrial instanceof CachedBuild(var planned, var listed, var built)
+            && planned.equals(attributes)
+            && listed.equals(transactions)
+        ? built
+        : buildOf(attributes, transactions);
   }
 
   /** Builds a block of these transactions, or from the mempool if there is no list. */
@@ -252,25 +186,8 @@ public final class GethClient implements ExecutionClient {
                       + " Prague or Osaka fork?"));
     } catch (JsonRpcException e) {
       var reason = e.nodeMessage();
-      if (reason.contains("not current head")) {
-        return new OtherHead();
-      }
-      var sender = ADDRESS.matcher(reason);
-      return new Refused(
-          causeOf(reason.toLowerCase(Locale.ROOT)),
-          sender.find() ? Optional.of(Address.fromHex(sender.group())) : Optional.empty(),
-          reason);
+      return reason.contains("not current head") ? new OtherHead() : Refused.inGethsWords(reason);
     }
-  }
-
-  private static Cause causeOf(String reason) {
-    if (reason.contains("insufficient funds")) {
-      return Cause.UNFUNDED;
-    }
-    if (reason.contains("nonce too high")) {
-      return Cause.NONCE_TOO_HIGH;
-    }
-    return reason.contains("gas limit reached") ? Cause.BLOCK_FULL : Cause.INVALID;
   }
 
   @Override
@@ -310,8 +227,9 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
+    var start = blockStart(parent, attributes);
     return new BlockSimulation(
-        rpc::callUntrusted, BlockSimulation.Dialect.GETH, parent, attributes);
+        rpc::callUntrusted, BlockSimulation.Dialect.GETH, parent, attributes, start);
   }
 
   @Override
@@ -328,6 +246,10 @@ public final class GethClient implements ExecutionClient {
     executed = Hash32.ZERO;
     // Some clients answer VALID and stay where they are.
     if (choose(hash) && isHead(hash)) {
+      return new Valid();
+    }
+    // op-geth never goes back on its own chain. It builds and executes on any block of it, though.
+    if (payload.block().isOpStack() && isAdopted(payload.header())) {
       return new Valid();
     }
     prepareToGoBack(payload.header().number());

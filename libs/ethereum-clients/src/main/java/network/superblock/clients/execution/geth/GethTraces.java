@@ -15,12 +15,9 @@ import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
 record GethTraces(EthereumRpc rpc, TransactionDecoder decoder) {
 
   List<CallSummary> summaries(Payload built) {
-    var tracers = Map.of(Tracers.OUTCOME, Tracers.ONLY_TOP_CALL, Tracers.SELECTORS, Map.of());
     var block = built.block().encoded().toString();
-    return rpc.traceBlock("debug_traceBlock", block, Tracers.options("muxTracer", tracers)).stream()
-        .map(both ->
-            Tracers.summary(
-                Hex.required(both, Tracers.OUTCOME), Hex.required(both, Tracers.SELECTORS)))
+    return rpc.traceBlock("debug_traceBlock", block, Tracers.SUMMARY).stream()
+        .map(Tracers::summary)
         .toList();
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.CallWatch;
 import network.superblock.clients.execution.TracedTransaction;
@@ -74,11 +75,14 @@ public final class BlockSimulation {
 
   private final Rpc rpc;
   private final Dialect dialect;
+  private final BlockStart start;
   private final String parent;
   private final Map<String, String> block;
   private final ObjectNode state = JsonMapper.shared().createObjectNode();
 
-  public BlockSimulation(Rpc rpc, Dialect dialect, BlockHeader parent, BlockAttributes attributes) {
+  public BlockSimulation(
+      Rpc rpc, Dialect dialect, BlockHeader parent, BlockAttributes attributes, BlockStart start) {
+    this.start = start;
     this.rpc = rpc;
     this.dialect = dialect;
     this.parent = parent.hash().toString();
@@ -88,7 +92,12 @@ public final class BlockSimulation {
             "time", Hex.of(attributes.timestamp().getEpochSecond()),
             "feeRecipient", attributes.feeRecipient().toString(),
             "prevRandao", attributes.randomness().toString(),
-            "baseFeePerGas", Hex.of(parent.nextBaseFee()));
+            "baseFeePerGas", Hex.of(start.baseFee().amount()));
+  }
+
+  /** Returns the prices of the simulated block. */
+  public BlockStart start() {
+    return start;
   }
 
   /** Returns an account's nonce after the transactions so far. */
@@ -120,10 +129,7 @@ public final class BlockSimulation {
       throw e;
     }
     apply(Hex.required(results, CHANGES));
-    var summary =
-        Tracers.summary(
-            Hex.required(results, Tracers.OUTCOME), Hex.required(results, Tracers.SELECTORS));
-    return new Ran(new Traced(step, summary));
+    return new Ran(new Traced(step, Tracers.summary(results)));
   }
 
   private void apply(JsonNode changes) {

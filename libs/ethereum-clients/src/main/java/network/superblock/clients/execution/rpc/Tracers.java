@@ -29,6 +29,10 @@ public final class Tracers {
 
   public static final Map<String, Object> ONLY_TOP_CALL = Map.of("onlyTopCall", true);
 
+  /** These options run both tracers, for {@link #summary}. */
+  public static final Map<String, Object> SUMMARY =
+      options("muxTracer", Map.of(OUTCOME, ONLY_TOP_CALL, SELECTORS, Map.of()));
+
   private static final int SELECTOR_SIZE = 4;
   private static final String OVER_LIMIT = "over the limit of the watch";
 
@@ -37,6 +41,11 @@ public final class Tracers {
   /** Returns the options that select one tracer. */
   public static Map<String, Object> options(String tracer, Map<String, ?> configuration) {
     return Map.of("tracer", tracer, "tracerConfig", configuration);
+  }
+
+  /** Reads the result of {@link #SUMMARY} for one transaction. */
+  public static CallSummary summary(JsonNode both) {
+    return summary(Hex.required(both, OUTCOME), Hex.required(both, SELECTORS));
   }
 
   /** Reads the results of {@link #OUTCOME} and {@link #SELECTORS} for one transaction. */

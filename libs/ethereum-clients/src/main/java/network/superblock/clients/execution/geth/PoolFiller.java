@@ -1,0 +1,122 @@
+package network.superblock.clients.execution.geth;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.BuildResult.Built;
+import network.superblock.clients.execution.BuildResult.Cause;
+import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.PoolPart;
+import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.jsonrpc.MalformedResponseException;
+import network.superblock.ethereum.transaction.TransactionSender;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts a pool part behind one top, for a client that builds a whole list or nothing. */
+public final class PoolFiller {
+
+  private static final Logger log = LoggerFactory.getLogger(PoolFiller.class);
+
+  /** Limits rebuilds for single bad senders, since anyone can put bad transactions in the pool. */
+  private static final int SENDERS_LEFT_OUT = 3;
+
+  private final EthereumRpc rpc;
+  private final List<Bytes> top;
+  private final Function<List<Bytes>, BuildResult> build;
+
+  /** The result of a build, and the pool part with which it came about. */
+  private record Filled(BuildResult result, PoolPart pool) {}
+
+  /**
+   * Prepares to fill one block.
+   *
+   * @param rpc lists the mempool
+   * @param build builds the block with exactly the given signed transactions
+   */
+  public PoolFiller(EthereumRpc rpc, List<Bytes> top, Function<List<Bytes>, BuildResult> build) {
+    this.rpc = rpc;
+    this.top = top;
+    this.build = build;
+  }
+
+  /**
+   * Builds the top, followed by the admitted transactions of the client's own choice. Other senders
+   * get the room of those that are left out.
+   *
+   * @param own the block that the client has built from its mempool alone
+   * @param chosen its signed transactions
+   */
+  public BuildResult fromMempool(
+      Built own, List<Bytes> chosen, Predicate<PoolTransaction> admitted) {
+    var pool = PoolPart.of(chosen, top, admitted);
+    if (top.isEmpty() && pool.transactions().size() == chosen.size()) {
+      return own;
+    }
+    var first = fill(pool, chosen.size());
+    return first.result() instanceof Built built && !first.pool().leftOut().isEmpty()
+        ? refill(built, first.pool(), admitted)
+        : first.result();
+  }
+
+  /** Builds the top, followed by as many of these transactions as the client takes behind it. */
+  public BuildResult fromList(List<Bytes> offered) {
+    return fill(PoolPart.of(offered, top, _ -> true), offered.size()).result();
+  }
+
+  /** Gives other senders the room that geth had given to the transactions that we left out. */
+  private Built refill(Built built, PoolPart pool, Predicate<PoolTransaction> admitted) {
+    // The top may have used the nonces or the funds of its senders.
+    var leftOut = new HashSet<>(pool.leftOut());
+    top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
+    try {
+      var more = new GethMempool(rpc).toFollow(built.payload(), leftOut, admitted);
+      if (more.isEmpty()) {
+        return built;
+      }
+      var second = fill(pool.followedBy(more), more.size());
+      return second.result() instanceof Built fuller ? fuller : built;
+    } catch (UnavailableException | JsonRpcException | MalformedResponseException e) {
+      log.warn("the mempool cannot be listed, so the block may not be full: {}", e.getMessage());
+      return built;
+    }
+  }
+
+  /** Builds a block of the top and of as much of the pool part as geth takes behind it. */
+  private Filled fill(PoolPart offered, int mempool) {
+    var pool = offered;
+    for (var leftOut = 1; ; leftOut++) {
+      var transactions = new ArrayList<>(top);
+      transactions.addAll(pool.raw());
+      var result = build.apply(transactions);
+      if (!(result instanceof Refused refused)) {
+        return new Filled(result, pool);
+      }
+      var rest = withoutCulprit(pool, refused, leftOut > SENDERS_LEFT_OUT, mempool);
+      // Nothing could be removed from the pool part, so the refused transaction is in the top.
+      if (rest.transactions().size() == pool.transactions().size()) {
+        return new Filled(result, pool);
+      }
+      pool = rest;
+    }
+  }
+
+  private static PoolPart withoutCulprit(
+      PoolPart pool, Refused refused, boolean inHaste, int mempool) {
+    // The client does not say by how much the block is too full.
+    if (refused.cause() == Cause.BLOCK_FULL) {
+      return pool.withoutLast(mempool / 10 + 1);
+    }
+    return refused
+        .sender()
+        .map(sender -> inHaste ? pool.before(sender) : pool.without(sender))
+        .orElse(pool);
+  }
+}

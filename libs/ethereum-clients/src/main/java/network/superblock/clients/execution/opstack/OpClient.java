@@ -1,0 +1,374 @@
+package network.superblock.clients.execution.opstack;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import network.superblock.clients.execution.AccountProof;
+import network.superblock.clients.execution.BlockStart;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.BuildResult.Built;
+import network.superblock.clients.execution.BuildResult.Cause;
+import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.CallSummary;
+import network.superblock.clients.execution.CallWatch;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
+import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.WrongClientException;
+import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.execution.geth.PoolFiller;
+import network.superblock.clients.execution.rpc.BlockSimulation;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.clients.execution.rpc.Tracers;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionSender;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.queue.AccountStates;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.Footprint;
+import network.superblock.protocol.sequencer.OpAttributes;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * An op-geth or op-reth, on which a sequencer builds. Every block begins with the deposits of
+ * op-node's attributes, and payloads, receipts and traces include them. Safe for many threads.
+ *
+ * <p>A build starts with a fork choice for the block's parent. That moves op-geth back to a parent
+ * that op-node has abandoned, so the caller's connection to the engine must drop such calls.
+ */
+public final class OpClient implements ExecutionClient {
+
+  private static final String START = "start op-geth or op-reth with --http.api eth,debug,txpool";
+
+  /** op-geth's error for a listed transaction begins with these words. */
+  private static final String REFUSAL = "failed to force-include tx";
+
+  /** op-geth's plain endpoint takes 5 MiB, and hex doubles a block's size. */
+  private static final int LARGEST_BLOCK_SENT = 2 << 20;
+
+  private final EthereumRpc rpc;
+  private final OpEngine engine;
+
+  /** Everything but building works as on geth. */
+  private final GethClient geth;
+
+  private volatile boolean isChecked;
+  private volatile @Nullable KnownStart lastStart;
+
+  private record KnownStart(BlockAttributes attributes, BlockStart start) {}
+
+  /**
+   * Makes a client from its two endpoints.
+   *
+   * @param engine the Engine API, with a token
+   * @param rpc the endpoint with {@code --http.api eth,debug,txpool}
+   */
+  public OpClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
+    this.rpc = new EthereumRpc(rpc, chain, START);
+    this.engine = new OpEngine(new EthereumRpc(engine, chain, START));
+    this.geth = new GethClient(engine, rpc, chain, START);
+  }
+
+  /** Hears the name of a method that op-node has called, and builds with that version from now. */
+  public void follow(String method) {
+    engine.follow(method);
+  }
+
+  /**
+   * Checks that the client gives receipts, traces and proofs for a block that it has not adopted.
+   * It leaves a block of only the deposits on the client's disk.
+   *
+   * @throws WrongClientException if not; the message names the flag
+   */
+  public void check(BlockAttributes attributes) {
+    var block = depositsOnly(attributes);
+    requireValid(block);
+    var size = block.block().transactions().size();
+    require("receipts", START, () -> receipts(block).size() == size);
+    require("traces", START, () -> trace(block).size() == size);
+    require(
+        "proofs",
+        "start op-reth with --rpc.eth-proof-window 64",
+        () -> !prove(block, attributes.feeRecipient(), List.of()).account().isEmpty());
+    isChecked = true;
+  }
+
+  private static void require(String what, String remedy, Supplier<Boolean> isComplete) {
+    var why = "its answer is incomplete";
+    try {
+      if (isComplete.get()) {
+        return;
+      }
+    } catch (JsonRpcException e) {
+      why = e.nodeMessage();
+    }
+    throw new WrongClientException(
+        "the execution client gives no %s for a block that it has not adopted (%s): %s"
+            .formatted(what, why, remedy));
+  }
+
+  /** The rollup's own rules set the base fee, so only its client can tell it. */
+  @Override
+  public BlockStart blockStart(BlockHeader parent, BlockAttributes attributes) {
+    var known = lastStart;
+    if (known != null && known.attributes().equals(attributes)) {
+      return known.start();
+    }
+    if (attributes.op().isEmpty()) {
+      return estimatedStart(parent);
+    }
+    if (!isChecked) {
+      check(attributes);
+    }
+    var block = depositsOnly(attributes).block();
+    var start =
+        new BlockStart(
+            new Wei(block.header().baseFee()),
+            block.header().gasUsed(),
+            feesOf(block.transactions().getFirst()));
+    lastStart = new KnownStart(attributes, start);
+    return start;
+  }
+
+  /** A simulation has no attributes of op-node and must not build, so it takes the old L1 fees. */
+  private BlockStart estimatedStart(BlockHeader parent) {
+    var history = rpc.call("eth_feeHistory", "0x1", Hex.of(parent.number().value()), List.of());
+    var first =
+        rpc.call("eth_getRawTransactionByBlockHashAndIndex", parent.hash().toString(), "0x0");
+    var deposit = first.isNull() ? Bytes.EMPTY : Hex.bytes(first);
+    return new BlockStart(
+        new Wei(Hex.integer(history.at("/baseFeePerGas/1"))),
+        0,
+        deposit.isEmpty() ? L1Fees.NONE : feesOf(deposit));
+  }
+
+  private static L1Fees feesOf(Bytes firstDeposit) {
+    try {
+      return L1Fees.of(Deposit.decode(firstDeposit).input());
+    } catch (MalformedRlpException | IllegalArgumentException e) {
+      throw new WrongClientException("the L1 attributes cannot be read: " + e.getMessage());
+    }
+  }
+
+  private Payload depositsOnly(BlockAttributes attributes) {
+    if (build(attributes, List.of()) instanceof Built(var payload)) {
+      return payload;
+    }
+    throw new UnavailableException("the execution client refuses op-node's own transactions");
+  }
+
+  @Override
+  public BuildResult build(BlockAttributes attributes, List<Bytes> transactions) {
+    var op = opOf(attributes);
+    var all = new ArrayList<>(op.deposits());
+    all.addAll(transactions);
+    try {
+      return checked(engine.build(attributes.parent().hash(), op, all), all);
+    } catch (JsonRpcException e) {
+      var data = String.valueOf(e.data());
+      if (!data.contains(REFUSAL)) {
+        throw e;
+      }
+      return Refused.inGethsWords(OpJson.errorIn(data));
+    }
+  }
+
+  /**
+   * Takes the pool part from the block of op-node's own job. A job with both a top and the mempool
+   * would give an invalid block from the fork Jovian on.
+   */
+  @Override
+  public BuildResult build(
+      BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
+    var op = opOf(attributes);
+    var own = engine.clientsOwn(attributes.parent().hash(), op);
+    var all = own.block().transactions();
+    var chosen = all.subList(Math.min(op.deposits().size(), all.size()), all.size());
+    return filler(attributes, top).fromMempool(new Built(own), chosen, admitted);
+  }
+
+  /**
+   * Builds a block of all {@code forced} transactions, followed by those {@code optional} ones that
+   * are valid there. After a few senders with an invalid one, it leaves all the rest out.
+   *
+   * @param optional signed transactions, each sender's by nonce
+   */
+  public BuildResult build(BlockAttributes attributes, List<Bytes> forced, List<Bytes> optional) {
+    return filler(attributes, forced).fromList(optional);
+  }
+
+  private PoolFiller filler(BlockAttributes attributes, List<Bytes> top) {
+    return new PoolFiller(rpc, top, transactions -> build(attributes, transactions));
+  }
+
+  /** Finds the two faults for which a client still returns a block. */
+  private static BuildResult checked(Payload built, List<Bytes> wanted) {
+    var header = built.header();
+    var held = built.block().transactions();
+    for (var i = 0; i < wanted.size(); i++) {
+      if (i == held.size() || !held.get(i).equals(wanted.get(i))) {
+        return leftOut(wanted.get(i), header);
+      }
+    }
+    if (held.size() > wanted.size()) {
+      throw new WrongClientException("the execution client ignores noTxPool");
+    }
+    // From Jovian on, this field is the DA footprint. No client accepts a block with more.
+    if (header.blobGasUsed() > header.gasLimit()) {
+      return new Refused(
+          Cause.BLOCK_FULL,
+          Optional.empty(),
+          "the DA footprint is %d, and a block may have %d"
+              .formatted(header.blobGasUsed(), header.gasLimit()));
+    }
+    return new Built(built);
+  }
+
+  /** op-reth skips an invalid transaction and does not say why. */
+  private static Refused leftOut(Bytes transaction, BlockHeader header) {
+    var fits = TransactionDecoder.gasLimitOf(transaction) <= header.gasLimit() - header.gasUsed();
+    return new Refused(
+        fits ? Cause.INVALID : Cause.BLOCK_FULL,
+        TransactionSender.of(transaction),
+        "the execution client left out transaction " + Keccak256.hash(transaction));
+  }
+
+  private static OpAttributes opOf(BlockAttributes attributes) {
+    return attributes
+        .op()
+        .orElseThrow(() -> new IllegalArgumentException("a build needs op-node's attributes"));
+  }
+
+  @Override
+  public List<CallSummary> trace(Payload built) {
+    return traceBlock(built, Tracers.SUMMARY).stream().map(Tracers::summary).toList();
+  }
+
+  /**
+   * Says what each transaction behind the deposits of a built block reads and changes. The results
+   * name no xT.
+   *
+   * @param ignored accounts that do not count, beside the L1 attributes and the fee vaults
+   */
+  public List<Footprint> footprints(Payload built, Set<Address> ignored) {
+    var accesses = new StateAccesses(ignored, built.header().feeRecipient());
+    var all = built.block().transactions();
+    var reads = traceBlock(built, StateAccesses.READS);
+    var writes = traceBlock(built, StateAccesses.WRITES);
+    return IntStream.range(Deposit.countIn(all), all.size())
+        .parallel()
+        .mapToObj(i ->
+            new Footprint(
+                all.get(i),
+                TransactionSender.of(all.get(i)).orElseThrow(),
+                Optional.empty(),
+                accesses.reads(reads.get(i)),
+                accesses.writes(writes.get(i))))
+        .toList();
+  }
+
+  private List<JsonNode> traceBlock(Payload built, Map<String, ?> options) {
+    var block = built.block().encoded();
+    if (block.size() <= LARGEST_BLOCK_SENT) {
+      return rpc.traceBlock("debug_traceBlock", block.toString(), options);
+    }
+    requireValid(built);
+    return rpc.traceBlock("debug_traceBlockByHash", built.hash().toString(), options);
+  }
+
+  private void requireValid(Payload built) {
+    var status = execute(built);
+    if (!(status instanceof PayloadStatus.Valid)) {
+      throw new UnavailableException("the client refuses the block that it has built: " + status);
+    }
+  }
+
+  @Override
+  public Optional<Payload> payload(BlockNumber number) {
+    return geth.payload(number);
+  }
+
+  @Override
+  public BlockHeader head() {
+    return geth.head();
+  }
+
+  @Override
+  public Optional<BlockHeader> block(BlockNumber number) {
+    return geth.block(number);
+  }
+
+  @Override
+  public PayloadStatus execute(Payload payload) {
+    return geth.execute(payload);
+  }
+
+  @Override
+  public List<Bytes> receipts(Payload executed) {
+    return geth.receipts(executed);
+  }
+
+  @Override
+  public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
+    return geth.prove(executed, account, slots);
+  }
+
+  @Override
+  public CallWatch.Result watch(Payload executed, int index, CallWatch watch) {
+    return geth.watch(executed, index, watch);
+  }
+
+  @Override
+  public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
+    var start = blockStart(parent, attributes);
+    return new BlockSimulation(
+        rpc::callUntrusted, BlockSimulation.Dialect.GETH, parent, attributes, start);
+  }
+
+  /** Only op-node may move the head of a sequencer's client. This is for its other clients. */
+  @Override
+  public PayloadStatus adopt(Payload payload) {
+    return geth.adopt(payload);
+  }
+
+  @Override
+  public JsonNode read(String method, Object... parameters) {
+    return geth.read(method, parameters);
+  }
+
+  @Override
+  public AccountStates accounts(List<Address> accounts) {
+    return geth.accounts(accounts);
+  }
+
+  @Override
+  public List<Long> mempoolNonces(Address sender) {
+    return geth.mempoolNonces(sender);
+  }
+
+  @Override
+  public void submit(Bytes transaction) {
+    geth.submit(transaction);
+  }
+}

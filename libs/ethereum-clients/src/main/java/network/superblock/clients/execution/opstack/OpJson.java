@@ -1,0 +1,93 @@
+package network.superblock.clients.execution.opstack;
+
+import static network.superblock.clients.execution.engine.EngineJson.MAPPER;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.WrongClientException;
+import network.superblock.clients.execution.engine.ExecutionPayloadV3;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.OpAttributes;
+import network.superblock.service.lifecycle.UnavailableException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Reads and writes the JSON that op-node and its client exchange. A method throws an {@link
+ * UnavailableException} if it cannot read its input.
+ */
+public final class OpJson {
+
+  private OpJson() {}
+
+  /** Reads the second parameter of op-node's fork choice for {@code parent}. */
+  public static BlockAttributes attributes(BlockRef parent, JsonNode attributes) {
+    var op =
+        new OpAttributes(
+            Bytes.of(MAPPER.writeValueAsBytes(attributes)),
+            Hex.bytesList(attributes.path("transactions")),
+            attributes.path("noTxPool").asBoolean(false));
+    return new BlockAttributes(
+        parent,
+        Instant.ofEpochSecond(Hex.quantity(Hex.required(attributes, "timestamp"))),
+        Hex.address(Hex.required(attributes, "suggestedFeeRecipient")),
+        Hex.hash(Hex.required(attributes, "prevRandao")),
+        Optional.of(op));
+  }
+
+  /** Reads the result of {@code engine_getPayloadV4} or {@code V5}, and checks the block's hash. */
+  public static Payload payload(JsonNode envelope) {
+    var beaconRoot = Hex.hash(Hex.required(envelope, "parentBeaconBlockRoot"));
+    try {
+      return MAPPER
+          .treeToValue(Hex.required(envelope, "executionPayload"), ExecutionPayloadV3.class)
+          .toPayload(beaconRoot, Hex.bytesList(envelope.path("executionRequests")))
+          .orElseThrow(() ->
+              new WrongClientException(
+                  "the execution client built a block that does not hash to its hash: has its"
+                      + " chain reached the fork Isthmus, or a fork with a new header?"));
+    } catch (JacksonException e) {
+      throw new UnavailableException("the execution client's payload cannot be read", e);
+    }
+  }
+
+  /** Writes a block as the result of {@code engine_getPayloadV4} or {@code V5}. */
+  public static JsonNode envelope(Payload payload) {
+    var envelope = MAPPER.createObjectNode();
+    envelope.set("executionPayload", MAPPER.valueToTree(ExecutionPayloadV3.of(payload.block())));
+    // op-node has only one builder, so it never compares values.
+    envelope.put("blockValue", "0x0");
+    var blobs = envelope.putObject("blobsBundle");
+    List.of("commitments", "proofs", "blobs").forEach(blobs::putArray);
+    envelope.set("executionRequests", MAPPER.valueToTree(payload.requests()));
+    envelope.put("shouldOverrideBuilder", false);
+    return envelope.put(
+        "parentBeaconBlockRoot", payload.header().parentBeaconBlockRoot().toString());
+  }
+
+  /** Reads the reason from the data of op-geth's error for invalid attributes. */
+  static String errorIn(String data) {
+    return data.startsWith("{") ? MAPPER.readTree(data).path("err").asString(data) : data;
+  }
+
+  /** Returns the attributes as op-node has sent them. */
+  static ObjectNode unchanged(OpAttributes attributes) {
+    return (ObjectNode) MAPPER.readTree(attributes.json().toArray());
+  }
+
+  /**
+   * Returns the attributes for a block of exactly these transactions. They always forbid the
+   * mempool: otherwise one invalid transaction locks op-geth's Engine API until it is restarted.
+   */
+  static ObjectNode withOnly(OpAttributes attributes, List<Bytes> transactions) {
+    return unchanged(attributes)
+        .put("noTxPool", true)
+        .set("transactions", MAPPER.valueToTree(transactions));
+  }
+}

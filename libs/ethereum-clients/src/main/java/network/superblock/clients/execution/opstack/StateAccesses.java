@@ -1,0 +1,81 @@
+package network.superblock.clients.execution.opstack;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.rpc.Tracers;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.sequencer.Footprint;
+import tools.jackson.databind.JsonNode;
+
+/** Reads from {@code prestateTracer} which state a transaction has read and changed. */
+final class StateAccesses {
+
+  /** Without code, an answer has at most some hundred bytes for each 2,000 gas. */
+  static final Map<String, Object> READS =
+      Tracers.options("prestateTracer", Map.of("disableCode", true, "includeEmpty", true));
+
+  static final Map<String, Object> WRITES =
+      Tracers.options("prestateTracer", Map.of("disableCode", true, "diffMode", true));
+
+  /** The L1 attributes, and the vaults of tips, base fees, L1 data fees and operator fees. */
+  private static final Set<Address> CHANGED_BY_EVERY_BLOCK =
+      Set.of(predeploy("15"), predeploy("11"), predeploy("19"), predeploy("1a"), predeploy("1b"));
+
+  private final Set<Address> ignored = new HashSet<>(CHANGED_BY_EVERY_BLOCK);
+
+  StateAccesses(Set<Address> ignored, Address feeRecipient) {
+    this.ignored.addAll(ignored);
+    this.ignored.add(feeRecipient);
+  }
+
+  /** Reads a result of {@link #READS}. A slot that is written counts as read too. */
+  Set<Footprint.Key> reads(JsonNode prestate) {
+    var keys = slots(prestate);
+    prestate.propertyNames().forEach(account -> keys.add(key(account)));
+    return counted(keys);
+  }
+
+  /** Reads a result of {@link #WRITES}. A slot that was or becomes zero is on one side only. */
+  Set<Footprint.Key> writes(JsonNode difference) {
+    var before = difference.path("pre");
+    var after = difference.path("post");
+    var keys = slots(before);
+    keys.addAll(slots(after));
+    for (var account : after.properties()) {
+      if (Stream.of("balance", "nonce", "code", "codeHash").anyMatch(account.getValue()::has)) {
+        keys.add(key(account.getKey()));
+      }
+    }
+    // These accounts have destroyed themselves.
+    before.propertyNames().stream().filter(it -> !after.has(it)).forEach(it -> keys.add(key(it)));
+    return counted(keys);
+  }
+
+  private Set<Footprint.Key> counted(Set<Footprint.Key> keys) {
+    keys.removeIf(key -> ignored.contains(key.account()));
+    return keys;
+  }
+
+  private static Set<Footprint.Key> slots(JsonNode accounts) {
+    var keys = new HashSet<Footprint.Key>();
+    for (var account : accounts.properties()) {
+      var address = Address.fromHex(account.getKey());
+      for (var slot : account.getValue().path("storage").propertyNames()) {
+        keys.add(new Footprint.Key(address, Optional.of(Hash32.fromHex(slot))));
+      }
+    }
+    return keys;
+  }
+
+  private static Footprint.Key key(String account) {
+    return new Footprint.Key(Address.fromHex(account), Optional.empty());
+  }
+
+  private static Address predeploy(String lastByte) {
+    return Address.fromHex("42" + "00".repeat(18) + lastByte);
+  }
+}

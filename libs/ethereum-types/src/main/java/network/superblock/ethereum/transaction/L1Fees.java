@@ -1,0 +1,74 @@
+package network.superblock.ethereum.transaction;
+
+import java.math.BigInteger;
+import network.superblock.ethereum.Bytes;
+
+/**
+ * The prices that an OP Stack rollup charges beside gas: the L1 data fee and the operator fee. See
+ * the OP Stack specification, "Fjord L1-Cost fee changes" and "Operator Fee".
+ *
+ * @param perMillionBytes the L1 data fee for a million bytes after compression
+ * @param perMillionGas the operator fee for a million gas
+ * @param perTransaction the fixed part of the operator fee
+ */
+public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction) {
+
+  /** The prices of a rollup that charges only for gas. */
+  public static final L1Fees NONE = new L1Fees(Wei.ZERO, Wei.ZERO, Wei.ZERO);
+
+  private static final long MILLION = 1_000_000;
+  private static final int ISTHMUS_SIZE = 176;
+
+  // The rollup estimates a compressed size from FastLZ's. These are in millionths of a byte.
+  private static final long SIZE_INTERCEPT = -42_585_600;
+  private static final long SIZE_PER_BYTE = 836_500;
+  private static final long SMALLEST_SIZE = 100 * MILLION;
+
+  /**
+   * Reads the prices from the input of a block's first deposit.
+   *
+   * @throws IllegalArgumentException if it is older than the fork Isthmus
+   */
+  public static L1Fees of(Bytes l1Attributes) {
+    if (l1Attributes.size() < ISTHMUS_SIZE) {
+      throw new IllegalArgumentException("the rollup has not reached the fork Isthmus");
+    }
+    var calldata = number(l1Attributes, 4, 8).multiply(number(l1Attributes, 36, 68));
+    var blob = number(l1Attributes, 8, 12).multiply(number(l1Attributes, 68, 100));
+    // Jovian makes the attributes longer, and counts the operator's scalar in another unit.
+    var unit = l1Attributes.size() == ISTHMUS_SIZE ? 1 : 100 * MILLION;
+    return new L1Fees(
+        new Wei(calldata).times(16).plus(new Wei(blob)),
+        new Wei(number(l1Attributes, 164, 168)).times(unit),
+        new Wei(number(l1Attributes, 168, 176)));
+  }
+
+  /**
+   * Returns the most that a transaction pays, whatever its bytes are.
+   *
+   * @param size of the signed transaction, in bytes
+   * @param gas the gas that it uses
+   */
+  public Wei atMost(long size, long gas) {
+    // FastLZ adds one byte to each 32 that it cannot compress.
+    var compressed = size + Math.ceilDiv(size, 32);
+    var estimate = Math.max(SMALLEST_SIZE, SIZE_INTERCEPT + SIZE_PER_BYTE * compressed);
+    return divided(perMillionBytes.times(estimate), MILLION * MILLION)
+        .plus(divided(perMillionGas.times(gas), MILLION))
+        .plus(perTransaction);
+  }
+
+  /** Multiplies every price. */
+  public L1Fees times(long factor) {
+    return new L1Fees(
+        perMillionBytes.times(factor), perMillionGas.times(factor), perTransaction.times(factor));
+  }
+
+  private static Wei divided(Wei amount, long divisor) {
+    return new Wei(amount.amount().divide(BigInteger.valueOf(divisor)));
+  }
+
+  private static BigInteger number(Bytes bytes, int from, int to) {
+    return new BigInteger(1, bytes.slice(from, to).toArray());
+  }
+}
