@@ -235,7 +235,7 @@ public final class OpChain implements AutoCloseable {
             "--sub-safety-margin=2",
             "--num-confirmations=1",
             "--txmgr.receipt-query-interval=1s");
-    return own(OpService.process(config, name, "op-batcher", () -> flags));
+    return own(OpService.process(config, name, "op-batcher", Port.findFree(), () -> flags));
   }
 
   synchronized <T extends SupervisedProcess> T own(T part) {

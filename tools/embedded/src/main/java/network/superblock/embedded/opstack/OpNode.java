@@ -1,5 +1,6 @@
 package network.superblock.embedded.opstack;
 
+import network.superblock.embedded.Port;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +22,7 @@ public final class OpNode {
   OpNode(OpConfig config, String name, URI firstEngine, List<String> role) {
     var address = new AtomicReference<>(firstEngine);
     this.engine = address;
-    this.process = OpService.process(config, name, "op-node", () -> flags(config, address, role));
+    this.process = OpService.process(config, name, "op-node", Port.findFree(), () -> flags(config, address, role));
     this.rpc = JsonRpcClient.of(process.rpc());
   }
 

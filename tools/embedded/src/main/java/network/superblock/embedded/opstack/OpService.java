@@ -21,10 +21,9 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
 
   /** Returns the process, not yet started, with its log in the chain's folder {@code name}. */
   static SupervisedProcess process(
-      OpConfig config, String name, String program, Supplier<List<String>> flags) {
+      OpConfig config, String name, String program, Port port, Supplier<List<String>> flags) {
     var directory =
         SupervisedProcess.lock(DataDirectory.kept(config.root().resolve(name)), program);
-    var port = Port.findFree();
     var rpc = JsonRpcClient.of(port.http(), PROBE_TIMEOUT);
     var command = new OpService(program, port, flags);
     return new SupervisedProcess(program, command, directory, port, () -> answers(rpc));

@@ -1,5 +1,7 @@
 package network.superblock.embedded.opstack;
 
+import network.superblock.embedded.Port;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -64,6 +66,32 @@ class OpChainTest {
 
       assertThat(chain.isDerivedFromL1(before)).isFalse();
       assertThat(chain.isDerivedFromL1(chain.node().unsafeHead())).isTrue();
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void opConductorChangesTheLeaderWithoutReplacingABlock() {
+    try (var l1 = OpChain.startL1();
+        var chain = OpChain.start(l1, OpChainOptions.of(901).keptIn(data))) {
+      var sequencers =
+          Stream.of(
+                  chain.client(),
+                  chain.startClient("second", Port.FREE, Port.FREE),
+                  chain.startClient("third", Port.FREE, Port.FREE))
+              .map(client -> new OpCluster.Sequencer(client, client.engine()));
+      var cluster = OpCluster.start(chain, sequencers.toList());
+      var first = cluster.members().getFirst();
+      var next = cluster.members().getLast();
+      var before = first.node().unsafeHead();
+
+      cluster.transferLead(first, next);
+
+      var height = next.node().unsafeHead().number().value();
+      await().atMost(LIMIT).until(() -> next.node().unsafeHead().number().value() > height + 1);
+      assertThat(first.isSequencing()).isFalse();
+      assertThat(chain.isDerivedFromL1(before)).isTrue();
+      assertThat(chain.isDerivedFromL1(next.node().unsafeHead())).isTrue();
     }
   }
 }

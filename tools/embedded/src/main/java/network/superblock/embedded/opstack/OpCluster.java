@@ -1,0 +1,152 @@
+package network.superblock.embedded.opstack;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import network.superblock.embedded.Polling;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.StartFailedException;
+import network.superblock.embedded.SupervisedProcess;
+import network.superblock.embedded.ethereum.Geth;
+import network.superblock.jsonrpc.JsonRpcClient;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs several sequencers of a new {@link OpChain} under op-conductor, in place of {@link
+ * OpChain#sequence}. One leads, and the others get its blocks by gossip. The chain closes them.
+ */
+public final class OpCluster {
+  /** op-conductor takes the lead from a sequencer whose newest block is older than this. */
+  public static final Duration UNSAFE_INTERVAL = Duration.ofSeconds(10);
+
+  private static final Duration LIMIT = Duration.ofSeconds(90);
+  // op-node looks up its default bootnodes even without discovery, unless it is given another one.
+  // This one is on loopback, and its key is the curve's generator.
+  private static final String NO_BOOTNODE =
+      "enode://79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798"
+          + "483ada7726a3c4655da4fbfc0e1108a8fd17b448a68554199c47d08ffb10d4b8@127.0.0.1:1";
+
+  /**
+   * Describes one sequencer.
+   *
+   * @param client the chain's own op-geth, or one from {@link OpChain#startClient}
+   * @param engine the Engine API that its op-node drives; it must answer already
+   */
+  public record Sequencer(Geth client, URI engine) {}
+
+  /** Holds the running programs of one sequencer. */
+  public record Member(
+      String name, Geth client, OpNode node, SupervisedProcess conductor, Port raft) {
+
+    /** Says whether its op-node makes the blocks now. */
+    public boolean isSequencing() {
+      return node.call("admin_sequencerActive").asBoolean();
+    }
+
+    private JsonNode ask(String method, Object... parameters) {
+      return JsonRpcClient.of(conductor.rpc()).call("conductor_" + method, parameters);
+    }
+  }
+
+  private final OpChain chain;
+  private final List<Member> members = new ArrayList<>();
+
+  private OpCluster(OpChain chain) {
+    this.chain = chain;
+  }
+
+  /**
+   * Returns when the first sequencer leads and all are healthy. Three survive the loss of one.
+   *
+   * @throws StartFailedException if a program fails, or the cluster does not form
+   */
+  public static OpCluster start(OpChain chain, List<Sequencer> sequencers) {
+    var cluster = new OpCluster(chain);
+    sequencers.forEach(cluster::add);
+    var first = cluster.members.getFirst();
+    await("no Raft leader", () -> first.ask("leader").asBoolean());
+    for (var other : cluster.members.subList(1, sequencers.size())) {
+      first.ask("addServerAsVoter", other.name(), other.raft().address(), 0);
+    }
+    first.node().call("admin_startSequencer", first.node().unsafeHead().hash().toString());
+    // The first member's client gets every block, whoever leads.
+    chain.batcher("cluster-batcher", first.client(), first.node()).start();
+    for (var member : cluster.members) {
+      await(member.name() + " does not follow", () -> member.node().unsafeHead().number().value() > 0);
+      await(member.name() + " is not healthy", () -> member.ask("sequencerHealthy").asBoolean());
+    }
+    cluster.members.forEach(member -> member.ask("resume"));
+    return cluster;
+  }
+
+  private void add(Sequencer sequencer) {
+    var config = chain.config();
+    var name = "member-" + members.size();
+    var raft = Port.findFree();
+    var conductorPort = Port.findFree();
+    var node = chain.node(name + "-node", sequencer.engine(), nodeFlags(name, conductorPort));
+    node.process().start();
+    var flags =
+        List.of(
+            "--paused",
+            "--raft.bootstrap=" + members.isEmpty(),
+            "--raft.server.id=" + name,
+            "--raft.storage.dir=" + config.root().resolve(name + "-conductor"),
+            "--consensus.addr=127.0.0.1",
+            "--consensus.port=" + raft.number(),
+            "--rollup.config=" + config.rollup(),
+            "--node.rpc=" + node.process().rpc(),
+            "--execution.rpc=" + sequencer.client().node().rpc(),
+            "--healthcheck.interval=1",
+            "--healthcheck.unsafe-interval=" + UNSAFE_INTERVAL.toSeconds(),
+            "--healthcheck.min-peer-count=1");
+    var conductor =
+        OpService.process(config, name + "-conductor", "op-conductor", conductorPort, () -> flags);
+    chain.own(conductor).start();
+    members.add(new Member(name, sequencer.client(), node, conductor, raft));
+  }
+
+  private List<String> nodeFlags(String name, Port conductor) {
+    var config = chain.config();
+    var peers = members.stream().map(OpCluster::gossipAddress).toList();
+    return List.of(
+        "--sequencer.enabled",
+        "--sequencer.stopped",
+        "--sequencer.l1-confs=0",
+        "--rpc.enable-admin",
+        "--conductor.enabled",
+        "--conductor.rpc=" + conductor.http(),
+        "--p2p.sequencer.key=" + config.key("gossip").exportHex(),
+        "--p2p.priv.raw=" + config.key(name).exportHex(),
+        "--p2p.listen.ip=127.0.0.1",
+        "--p2p.listen.tcp=" + Port.findFree().number(),
+        "--p2p.static=" + String.join(",", peers),
+        "--p2p.no-discovery",
+        "--p2p.bootnodes=" + NO_BOOTNODE,
+        "--p2p.peerstore.path=memory",
+        "--p2p.discovery.path=memory");
+  }
+
+  private static String gossipAddress(Member member) {
+    return member.node().call("opp2p_self").required("addresses").required(0).asString();
+  }
+
+  /** Returns the members in the order of their sequencers. */
+  public List<Member> members() {
+    return List.copyOf(members);
+  }
+
+  /** Makes the leader hand over, and returns when the other member's op-node makes the blocks. */
+  public void transferLead(Member from, Member to) {
+    from.ask("transferLeaderToServer", to.name(), to.raft().address());
+    await(to.name() + " does not take over", to::isSequencing);
+  }
+
+  private static void await(String problem, BooleanSupplier condition) {
+    if (!Polling.until(LIMIT, condition)) {
+      throw new StartFailedException("op-conductor: " + problem + " after " + LIMIT);
+    }
+  }
+}
