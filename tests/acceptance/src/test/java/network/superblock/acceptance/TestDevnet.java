@@ -75,8 +75,8 @@ public class TestDevnet implements AutoCloseable {
     return start(data, RollupClient.ANVIL);
   }
 
-  public static TestDevnet start(Path data, RollupClient client) {
-    return new TestDevnet(options(data).client(client));
+  public static TestDevnet start(Path data, RollupClient... clients) {
+    return new TestDevnet(options(data).client(clients));
   }
 
   protected static DevnetOptions options(Path data) {

@@ -2,6 +2,7 @@ package network.superblock.devnet;
 
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,8 +19,12 @@ import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.service.ServiceHost;
 import network.superblock.devnet.service.ServiceProcess;
 import network.superblock.devnet.service.ServiceRunner;
+import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.service.SharedJvm;
 import network.superblock.embedded.StartFailedException;
+import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.embedded.opstack.OpChain;
+import network.superblock.embedded.opstack.OpPrograms;
 import network.superblock.service.clock.WallClock;
 
 /** Runs the whole network on this machine: Kafka, Postgres, Ethereum nodes and all services. */
@@ -35,6 +40,11 @@ public final class Devnet implements AutoCloseable {
 
   private Devnet(DevnetOptions options, ShutdownSequence shutdown, Consumer<String> progress) {
     this.shutdown = shutdown;
+    // The build comes before a new network's clock starts.
+    var saved = new NetworkFile(options.data).read().map(NetworkFacts::clients);
+    if (saved.or(() -> options.clients).orElse(List.of()).contains(RollupClient.OP_STACK)) {
+      OpPrograms.ofThisProcess().install(progress);
+    }
     this.facts = loadOrCreate(options);
     var ports = new Ports(options.listening.port(), options.listening.freePorts());
     this.endpoints = Endpoints.of(ports, facts.rollups());
@@ -44,12 +54,12 @@ public final class Devnet implements AutoCloseable {
     progress.accept("starting Kafka, Postgres, L1 and " + facts.chains() + " rollups");
     this.infrastructure =
         new Infrastructure(
-            options.data, facts, ports, options.l1Interval, options.distance, shutdown);
+            options.data, facts, ports, l1(options, facts), options.distance, shutdown);
     this.plan = new ServicePlan(options, facts, ports, infrastructure);
     this.services = new ServiceRunner(host(options, progress), shutdown, progress);
     infrastructure.kafkaFailed().thenAccept(services::fail);
     shutdown.add("demo signer", new DemoSigner(ports.of(Use.DEMO_SIGNER), endpoints.sequencers()));
-    services.start(plan.services());
+    services.start(plan.services(), this::startOpNodeOf);
   }
 
   /**
@@ -73,6 +83,25 @@ public final class Devnet implements AutoCloseable {
     }
   }
 
+  private static NodeOptions l1(DevnetOptions options, NetworkFacts facts) {
+    var interval =
+        facts.clients().contains(RollupClient.OP_STACK)
+            ? Collections.max(List.of(options.l1Interval, OpChain.L1_INTERVAL))
+            : options.l1Interval;
+    return NodeOptions.l1(Chains.L1_CHAIN, interval).withEpochOf(options.l1Epoch);
+  }
+
+  /** op-node starts only when its Engine API answers, and that is the sequencer's. */
+  private void startOpNodeOf(ServiceSpec ready) {
+    for (var node : chains().rollups()) {
+      if (ready.label().equals(ServicePlan.sequencerLabel(node.rollup()))) {
+        chains()
+            .opChain(node.rollup())
+            .ifPresent(chain -> chain.sequence(plan.proxy(node.rollup()).http()));
+      }
+    }
+  }
+
   private static ServiceHost host(DevnetOptions options, Consumer<String> progress) {
     if (options.hosting == Hosting.ONE_JVM) {
       return new SharedJvm();
@@ -87,16 +116,17 @@ public final class Devnet implements AutoCloseable {
     var facts = file.read().orElseGet(() -> create(options));
     requireSame(options, "slots of %s", facts.slot(), options.slot);
     requireSame(options, "%s rollups", facts.chains(), options.chains);
-    requireSame(options, "rollups on %s", facts.client(), options.client);
+    requireSame(options, "rollups on %s", facts.clients(), options.clients);
     file.write(facts);
     return facts;
   }
 
   private static NetworkFacts create(DevnetOptions options) {
+    var clients = options.clients.orElse(List.of(RollupClient.ANVIL));
     return NetworkFacts.create(
         options.slot.orElse(DEFAULT_SLOT),
-        options.chains.orElse(NetworkFacts.FEWEST_CHAINS),
-        options.client.orElse(RollupClient.ANVIL),
+        options.chains.orElse(Math.max(NetworkFacts.FEWEST_CHAINS, clients.size())),
+        clients,
         new WallClock().instant(),
         new SecureRandom());
   }

@@ -3,6 +3,7 @@ package network.superblock.devnet;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.embedded.Port;
@@ -36,9 +37,10 @@ public final class DevnetOptions {
   final Path data;
   Optional<Duration> slot = Optional.empty();
   Optional<Integer> chains = Optional.empty();
-  Optional<RollupClient> client = Optional.empty();
+  Optional<List<RollupClient>> clients = Optional.empty();
   Duration blockTime = Duration.ofSeconds(1);
   Duration l1Interval = Duration.ofSeconds(2);
+  int l1Epoch = 1;
   Optional<Integer> maxBundleSize = Optional.empty();
   Duration distance = Duration.ZERO;
   ListenAddress listening = ListenAddress.FIXED;
@@ -64,17 +66,19 @@ public final class DevnetOptions {
     return this;
   }
 
-  public DevnetOptions client(RollupClient value) {
-    client = Optional.of(value);
+  /** Sets what the rollups run on, in order. The last entry also holds for all later rollups. */
+  public DevnetOptions client(RollupClient... values) {
+    clients = Optional.of(List.of(values));
     return this;
   }
 
+  /** Sets the block time of the rollups on our own clock. An OP rollup's is 2 s. */
   public DevnetOptions blockTime(Duration value) {
     blockTime = value;
     return this;
   }
 
-  /** Sets L1's block time. A block is final after two more blocks. */
+  /** Sets L1's block time, which OP rollups raise to 3 s. A block is final after two more. */
   public DevnetOptions l1Interval(Duration value) {
     l1Interval = value;
     return this;
@@ -83,6 +87,12 @@ public final class DevnetOptions {
   /** Delays all data between Kafka and the sequencers by this time, in each direction. */
   public DevnetOptions distance(Duration value) {
     distance = value;
+    return this;
+  }
+
+  /** Keeps L1's blocks open to a reorg for twice this many blocks, instead of two. */
+  public DevnetOptions l1Epoch(int blocks) {
+    l1Epoch = blocks;
     return this;
   }
 

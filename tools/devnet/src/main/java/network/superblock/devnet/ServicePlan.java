@@ -19,7 +19,9 @@ import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
+import network.superblock.embedded.Port;
 import network.superblock.embedded.ethereum.Geth;
+import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.Address;
 
 /** Lists the services of a devnet with their settings. */
@@ -149,16 +151,35 @@ public final class ServicePlan {
   public ServiceSpec sequencer(RollupNode node) {
     var rollup = node.rollup();
     var port = ports.of(Use.SEQUENCER, rollup);
-    var service = ServiceSpec.of("sequencer-" + rollup.chain(), Program.SEQUENCER_SERVICE, port);
+    var service = ServiceSpec.of(sequencerLabel(rollup), Program.SEQUENCER_SERVICE, port);
     service = withNetwork(service, "sequencer/" + rollup.chain(), rollup.sequencer());
+    service =
+        infrastructure.chains().opChain(rollup).isPresent()
+            ? behindOpNode(service, rollup)
+            : service.with("superblock.sequencer.block-time", options.blockTime);
     return withEngine(service, "superblock.sequencer", node.builder())
         .with("spring.kafka.bootstrap-servers", infrastructure.kafkaOfRollups())
         .with("superblock.sequencer.node", node.node().rpc())
         .with("superblock.sequencer.publisher", ports.of(Use.CONSOLE).http())
         .with("superblock.sequencer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
         .with("superblock.sequencer.coordinator-key", rollup.coordinator().privateKey())
-        .with("superblock.sequencer.block-time", options.blockTime)
         .with("superblock.sequencer.preconfirmation.slasher", SLASHER);
+  }
+
+  static String sequencerLabel(Rollup rollup) {
+    return "sequencer-" + rollup.chain();
+  }
+
+  /** Returns the port on which an OP rollup's sequencer serves the Engine API to op-node. */
+  public Port proxy(Rollup rollup) {
+    return ports.of(Use.ENGINE_PROXY, rollup);
+  }
+
+  private ServiceSpec behindOpNode(ServiceSpec sequencer, Rollup rollup) {
+    return sequencer
+        .with("superblock.sequencer.block-time", OpChainOptions.BLOCK_TIME)
+        .with("superblock.sequencer.op-stack.port", proxy(rollup).number())
+        .with("superblock.sequencer.op-stack.mode-file", infrastructure.chains().modeFile(rollup));
   }
 
   private static ServiceSpec withEngine(ServiceSpec service, String prefix, Optional<Geth> geth) {

@@ -16,6 +16,7 @@ import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.RollupKind;
 import org.junit.jupiter.api.Test;
 
 class ChainSetupTest {
@@ -45,7 +46,9 @@ class ChainSetupTest {
           .isEqualTo(rollup.coordinator().address());
 
       var onL1 = ChainSetup.prepareL1(l1, GENESIS);
-      var entry = ChainSetup.registration(rollup, l2.genesis(), URI.create("http://first.invalid"));
+      var entry =
+          ChainSetup.registration(
+              rollup, RollupKind.OWN_CLOCK, l2.genesis(), URI.create("http://first.invalid"));
       ChainSetup.register(l1, List.of(entry));
       ChainSetup.prepareL1(l1, GENESIS);
       var sent = l1.nonceOf(Accounts.owner().address());
@@ -58,7 +61,9 @@ class ChainSetupTest {
           .isEqualTo(entry.endpoint());
 
       var moved = URI.create("http://second.invalid");
-      ChainSetup.register(l1, List.of(ChainSetup.registration(rollup, entry.anchor(), moved)));
+      ChainSetup.register(
+          l1,
+          List.of(ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, entry.anchor(), moved)));
       assertThat(l1.call(onL1.registry(), RegistryContract.rollups()))
           .singleElement()
           .extracting(RegisteredRollup::endpoint)

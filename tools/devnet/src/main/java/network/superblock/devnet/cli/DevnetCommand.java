@@ -6,6 +6,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -62,13 +64,14 @@ final class DevnetCommand implements Callable<Integer> {
   @Option(
       names = "--client",
       paramLabel = "<client>",
-      description = "the rollups' execution client: anvil or geth (anvil)")
-  private @Nullable RollupClient client;
+      split = ",",
+      description = "what the rollups run on: anvil, geth or op-stack; a list mixes them (anvil)")
+  private List<RollupClient> clients = new ArrayList<>();
 
   @Option(
       names = "--block-time",
       paramLabel = "<seconds>",
-      description = "how often each rollup makes a block (1s)")
+      description = "how often a rollup on anvil or geth makes a block (1s)")
   private @Nullable Duration blockTime;
 
   @Option(
@@ -166,8 +169,8 @@ final class DevnetCommand implements Callable<Integer> {
     if (chains != null) {
       options.chains(chains);
     }
-    if (client != null) {
-      options.client(client);
+    if (!clients.isEmpty()) {
+      options.client(clients.toArray(RollupClient[]::new));
     }
     if (blockTime != null) {
       options.blockTime(blockTime);

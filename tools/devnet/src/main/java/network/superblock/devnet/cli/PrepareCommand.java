@@ -10,6 +10,7 @@ import network.superblock.devnet.infrastructure.Chains;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.RollupKind;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -92,6 +93,6 @@ final class PrepareCommand implements Callable<Integer> {
   private static RegisteredRollup rollup(Rollup rollup, URI node, URI endpoint) {
     var client = new ChainClient(node, rollup.chain().value());
     ChainSetup.prepareRollup(client, rollup);
-    return ChainSetup.registration(rollup, client.genesis(), endpoint);
+    return ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, client.genesis(), endpoint);
   }
 }

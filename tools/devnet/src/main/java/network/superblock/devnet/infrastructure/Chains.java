@@ -1,9 +1,13 @@
 package network.superblock.devnet.infrastructure;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.network.NetworkFacts;
@@ -17,6 +21,9 @@ import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.embedded.opstack.OpChain;
+import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.protocol.RollupKind;
 
 /** Runs L1 and the rollups' execution clients, with the network's contracts on them. */
 public final class Chains {
@@ -25,8 +32,8 @@ public final class Chains {
   /**
    * Holds a rollup's execution clients.
    *
-   * @param builder the same process as {@code node}, if the rollup runs on geth
-   * @param verifier a second geth that executes the blocks again
+   * @param builder the same process as {@code node}, if the rollup runs on geth or op-geth
+   * @param verifier a second one that executes the blocks again
    */
   public record RollupNode(
       Rollup rollup, EthereumNode node, Optional<Geth> builder, Optional<Geth> verifier) {}
@@ -35,17 +42,22 @@ public final class Chains {
   private final NetworkFacts facts;
   private final Ports ports;
   private final ShutdownSequence shutdown;
+  private final Map<Rollup, OpChain> opChains = new ConcurrentHashMap<>();
   private final EthereumNode l1;
   private final List<RollupNode> rollups;
 
   /** Starts the chains, and sets up and registers those that are new. */
   Chains(
-      Path data, NetworkFacts facts, Ports ports, Duration l1Interval, ShutdownSequence shutdown) {
+      Path data,
+      NetworkFacts facts,
+      Ports ports,
+      NodeOptions l1Options,
+      ShutdownSequence shutdown) {
     this.data = data;
     this.facts = facts;
     this.ports = ports;
     this.shutdown = shutdown;
-    var options = NodeOptions.l1(L1_CHAIN, l1Interval).keptIn(data.resolve("l1"));
+    var options = l1Options.keptIn(data.resolve("l1"));
     this.l1 = shutdown.start("L1", () -> EthereumNode.start(options.on(ports.of(Use.L1))));
     this.rollups = facts.rollups().stream().map(this::startRollup).toList();
     var client = l1Client();
@@ -66,12 +78,18 @@ public final class Chains {
     return rollups;
   }
 
+  /** Returns the programs of a started rollup, if it runs on the OP Stack. */
+  public Optional<OpChain> opChain(Rollup rollup) {
+    return Optional.ofNullable(opChains.get(rollup));
+  }
+
   /** Starts a rollup's clients with the contracts in their genesis. It does not register it. */
   public RollupNode startRollup(Rollup rollup) {
     var genesis = Genesis.of(rollup.chain().value()).at(facts.rollupGenesis());
-    return switch (facts.client()) {
+    return switch (facts.clientOf(rollup)) {
       case ANVIL -> startAnvil(rollup, genesis);
       case GETH -> startGeths(rollup, genesis);
+      case OP_STACK -> startOpGeths(rollup);
     };
   }
 
@@ -91,6 +109,39 @@ public final class Chains {
     return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
   }
 
+  private RollupNode startOpGeths(Rollup rollup) {
+    var name = "rollup-" + rollup.chain();
+    var options =
+        OpChainOptions.of(rollup.chain().value())
+            .with(GenesisState.of(rollup))
+            .keptIn(data.resolve(name))
+            .on(ports.of(Use.NODE, rollup), ports.of(Use.ENGINE, rollup));
+    var chain = shutdown.add(name, OpChain.start(l1, options));
+    opChains.put(rollup, chain);
+    takePartFromTheStart(modeFile(rollup));
+    var verifier =
+        chain.startClient(
+            "verifier", ports.of(Use.VERIFIER, rollup), ports.of(Use.VERIFIER_ENGINE, rollup));
+    var builder = chain.client();
+    return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
+  }
+
+  /** Returns the file in which an OP rollup's sequencer keeps its mode. */
+  public Path modeFile(Rollup rollup) {
+    return data.resolve("rollup-" + rollup.chain(), "mode");
+  }
+
+  /** Without the file a sequencer would only observe. A mode that a user has chosen stays. */
+  private static void takePartFromTheStart(Path modeFile) {
+    try {
+      if (!Files.exists(modeFile)) {
+        Files.writeString(modeFile, "on\n");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + modeFile, e);
+    }
+  }
+
   private Geth startGeth(String prefix, Rollup rollup, GethOptions options, Use rpc, Use engine) {
     var name = prefix + rollup.chain();
     var listening = options.on(ports.of(rpc, rollup), ports.of(engine, rollup));
@@ -100,6 +151,7 @@ public final class Chains {
   private RegisteredRollup registration(RollupNode on) {
     var endpoint = ports.of(Use.SEQUENCER, on.rollup()).http();
     var client = new ChainClient(on.node().rpc(), on.node().chainId());
-    return ChainSetup.registration(on.rollup(), client.genesis(), endpoint);
+    var kind = opChains.containsKey(on.rollup()) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
+    return ChainSetup.registration(on.rollup(), kind, client.genesis(), endpoint);
   }
 }

@@ -14,6 +14,7 @@ import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.Ports.Use;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
+import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
@@ -34,6 +35,7 @@ public final class Infrastructure {
   /**
    * Starts all parts side by side.
    *
+   * @param l1 describes L1, which gets its directory and port here
    * @param distance how long data takes between Kafka and the rollups, one way
    * @throws StartFailedException if a part does not start; {@code shutdown} then holds the others
    */
@@ -41,7 +43,7 @@ public final class Infrastructure {
       Path data,
       NetworkFacts facts,
       Ports ports,
-      Duration l1Interval,
+      NodeOptions l1,
       Duration distance,
       ShutdownSequence shutdown) {
     this.shutdown = shutdown;
@@ -55,7 +57,7 @@ public final class Infrastructure {
     try (var threads = Executors.newCachedThreadPool()) {
       var broker = supplyAsync(this::startKafka, threads);
       var server = supplyAsync(this::startPostgres, threads);
-      var nodes = supplyAsync(() -> new Chains(data, facts, ports, l1Interval, shutdown), threads);
+      var nodes = supplyAsync(() -> new Chains(data, facts, ports, l1, shutdown), threads);
       this.kafka = broker.join();
       this.postgres = server.join();
       this.chains = nodes.join();

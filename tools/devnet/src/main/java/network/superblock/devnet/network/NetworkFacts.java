@@ -21,7 +21,7 @@ import network.superblock.protocol.SlotSchedule;
  * @param genesisHash the parent of the first superblock
  * @param slot a slot's length, in whole seconds
  * @param chains how many rollups the network starts with, 2 to 8
- * @param client what they run on
+ * @param clients what they run on, in order; the last entry also holds for all later rollups
  */
 public record NetworkFacts(
     String id,
@@ -29,7 +29,7 @@ public record NetworkFacts(
     Hash32 genesisHash,
     Duration slot,
     int chains,
-    RollupClient client) {
+    List<RollupClient> clients) {
 
   public static final int FEWEST_CHAINS = 2;
   public static final int MOST_CHAINS = 8;
@@ -39,6 +39,10 @@ public record NetworkFacts(
   private static final Duration LEAD = Duration.ofSeconds(5);
 
   public NetworkFacts {
+    clients = List.copyOf(clients);
+    if (clients.isEmpty() || clients.size() > chains) {
+      throw new IllegalArgumentException("%d rollups cannot run on %s".formatted(chains, clients));
+    }
     if (chains < FEWEST_CHAINS || chains > MOST_CHAINS) {
       throw new IllegalArgumentException(
           "a devnet has %d to %d rollups, not %d".formatted(FEWEST_CHAINS, MOST_CHAINS, chains));
@@ -53,12 +57,12 @@ public record NetworkFacts(
 
   /** A new network, whose slot 1 starts in some seconds. */
   public static NetworkFacts create(
-      Duration slot, int chains, RollupClient client, Instant now, RandomGenerator random) {
+      Duration slot, int chains, List<RollupClient> clients, Instant now, RandomGenerator random) {
     var salt = new byte[32];
     random.nextBytes(salt);
     var id = "devnet-" + HexFormat.of().formatHex(salt, 0, 4);
     return new NetworkFacts(
-        id, alignedAfter(now.plus(LEAD), slot), Hash32.of(salt), slot, chains, client);
+        id, alignedAfter(now.plus(LEAD), slot), Hash32.of(salt), slot, chains, clients);
   }
 
   /**
@@ -79,6 +83,10 @@ public record NetworkFacts(
 
   public List<Rollup> rollups() {
     return IntStream.range(0, chains).mapToObj(Rollup::number).toList();
+  }
+
+  public RollupClient clientOf(Rollup rollup) {
+    return clients.get(Math.min(rollup.index(), clients.size() - 1));
   }
 
   private static Instant alignedAfter(Instant time, Duration slot) {

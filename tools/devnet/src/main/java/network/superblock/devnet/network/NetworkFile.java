@@ -2,6 +2,7 @@ package network.superblock.devnet.network;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.ethereum.Hash32;
@@ -53,7 +55,9 @@ public record NetworkFile(Path directory) {
         Hash32.fromHex(json.required("genesisHash").asString()),
         Duration.parse(json.required("slot").asString()),
         json.required("chains").asInt(),
-        RollupClient.valueOf(json.required("client").asString()));
+        Stream.of(json.required("client").asString().split(","))
+            .map(RollupClient::valueOf)
+            .toList());
   }
 
   /** Replaces the file atomically. */
@@ -66,7 +70,7 @@ public record NetworkFile(Path directory) {
             .put("genesisHash", facts.genesisHash().toString())
             .put("slot", facts.slot().toString())
             .put("chains", facts.chains())
-            .put("client", facts.client().name());
+            .put("client", facts.clients().stream().map(RollupClient::name).collect(joining(",")));
     try {
       var draft = Files.createDirectories(directory).resolve(NAME + ".new");
       Files.writeString(draft, json.toPrettyString() + "\n");

@@ -22,6 +22,7 @@ public final class Ports {
     ENGINE(18_556),
     VERIFIER(18_566),
     VERIFIER_ENGINE(18_576),
+    ENGINE_PROXY(18_586),
     CONSOLE(8080),
     SLOT_SERVICE(8081),
     XT_QUEUE_SERVICE(8082),

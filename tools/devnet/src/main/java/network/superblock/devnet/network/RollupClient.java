@@ -1,9 +1,19 @@
 package network.superblock.devnet.network;
 
-/** The execution client that the rollups run on. */
+import java.util.Locale;
+
+/** The programs that a rollup runs on. */
 public enum RollupClient {
-  /** One anvil for each rollup. */
+  /** One anvil, on our own clock. */
   ANVIL,
-  /** Two geths for each rollup: one builds its blocks, the other executes them again. */
-  GETH
+  /** Two geths, on our own clock: one builds the blocks, the other executes them again. */
+  GETH,
+  /** op-node, op-batcher and two op-geths. op-node says when a block is due. */
+  OP_STACK;
+
+  /** Returns the name on the command line. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
 }

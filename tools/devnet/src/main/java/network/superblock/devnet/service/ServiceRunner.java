@@ -38,6 +38,11 @@ public final class ServiceRunner {
    * @throws StartFailedException if one of them does not start
    */
   public void start(List<ServiceSpec> services) {
+    start(services, _ -> {});
+  }
+
+  /** Starts services, and tells {@code whenReady} of each one as soon as it is ready. */
+  public void start(List<ServiceSpec> services, Consumer<ServiceSpec> whenReady) {
     for (var service : services) {
       progress.accept(
           "starting %s (%d of %d)"
@@ -48,6 +53,7 @@ public final class ServiceRunner {
     progress.accept("waiting until the services are ready");
     for (var service : services) {
       await(service, "ready", "/actuator/health/readiness");
+      whenReady.accept(service);
       // A sequencer that has not caught up with the publisher votes against every xT.
       if (service.program() == Program.SEQUENCER_SERVICE) {
         await(service, "in step with the publisher", "/api/v1/sequencer");

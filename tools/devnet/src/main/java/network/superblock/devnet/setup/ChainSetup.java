@@ -91,10 +91,11 @@ public final class ChainSetup {
   }
 
   /** Makes the registry's entry for a rollup that the network follows from {@code anchor} on. */
-  public static RegisteredRollup registration(Rollup rollup, BlockRef anchor, URI endpoint) {
+  public static RegisteredRollup registration(
+      Rollup rollup, RollupKind kind, BlockRef anchor, URI endpoint) {
     return new RegisteredRollup(
         rollup.chain(),
-        RollupKind.OWN_CLOCK,
+        kind,
         Accounts.owner().address(),
         anchor,
         rollup.sequencer().address(),

@@ -35,6 +35,7 @@ class CommandLineTest {
     "--chains, 1, a devnet has 2 to 8 rollups",
     "--chains, 9, a devnet has 2 to 8 rollups",
     "--chains, many, a devnet has 2 to 8 rollups",
+    "--client, op-reth, op-stack",
     "--submit, pong, no demo 'pong'",
     "--listen, 8080, 0.0.0.0:<port>",
     "--listen, 0.0.0.0:99999, 0.0.0.0:<port>",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
@@ -16,6 +17,7 @@ import network.superblock.devnet.network.Ports;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.block.BlockRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,26 +25,25 @@ import org.junit.jupiter.api.io.TempDir;
 class InfrastructureTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-  private static final Duration L1_INTERVAL = Duration.ofSeconds(1);
+  private static final NodeOptions L1 = NodeOptions.l1(Chains.L1_CHAIN, Duration.ofSeconds(1));
 
   @TempDir private Path data;
 
   @Test
   void aSecondStartFindsTheChainsAsTheyWere() {
     var facts =
-        NetworkFacts.create(Duration.ofSeconds(4), 2, RollupClient.ANVIL, NOW, new Random(1));
+        NetworkFacts.create(
+            Duration.ofSeconds(4), 2, List.of(RollupClient.ANVIL), NOW, new Random(1));
     BlockRef genesis;
     try (var closing = new ShutdownSequence()) {
       var parts =
-          new Infrastructure(
-              data, facts, new Ports(Port.FREE, true), L1_INTERVAL, Duration.ZERO, closing);
+          new Infrastructure(data, facts, new Ports(Port.FREE, true), L1, Duration.ZERO, closing);
       genesis = genesisOf(parts);
       assertIsSetUp(parts, facts);
     }
     try (var closing = new ShutdownSequence()) {
       var parts =
-          new Infrastructure(
-              data, facts, new Ports(Port.FREE, true), L1_INTERVAL, Duration.ZERO, closing);
+          new Infrastructure(data, facts, new Ports(Port.FREE, true), L1, Duration.ZERO, closing);
       assertThat(genesisOf(parts)).isEqualTo(genesis);
       assertIsSetUp(parts, facts);
     }

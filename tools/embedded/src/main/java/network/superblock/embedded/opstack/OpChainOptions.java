@@ -11,12 +11,14 @@ import network.superblock.ethereum.Address;
 
 /** Collects the choices for an {@link OpChain}. A saved chain keeps its genesis and its rules. */
 public final class OpChainOptions {
+  public static final Duration BLOCK_TIME = Duration.ofSeconds(2);
+
   final long chainId;
   SortedMap<Address, Account> accounts = new TreeMap<>();
   DataDirectory data = DataDirectory.temporary();
   Port port = Port.FREE;
   Port enginePort = Port.FREE;
-  Duration blockTime = Duration.ofSeconds(2);
+  Duration blockTime = BLOCK_TIME;
   int sequencingWindow = 3600;
   Duration jovianAfter = Duration.ZERO;
 

@@ -74,7 +74,9 @@ public final class OpCluster {
     // The first member's client gets every block, whoever leads.
     chain.batcher("cluster-batcher", first.client(), first.node()).start();
     for (var member : cluster.members) {
-      await(member.name() + " does not follow", () -> member.node().unsafeHead().number().value() > 0);
+      await(
+          member.name() + " does not follow",
+          () -> member.node().unsafeHead().number().value() > 0);
       await(member.name() + " is not healthy", () -> member.ask("sequencerHealthy").asBoolean());
     }
     cluster.members.forEach(member -> member.ask("resume"));

@@ -1,11 +1,11 @@
 package network.superblock.embedded.opstack;
 
-import network.superblock.embedded.Port;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import network.superblock.embedded.Port;
 import network.superblock.embedded.SupervisedProcess;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
@@ -22,7 +22,9 @@ public final class OpNode {
   OpNode(OpConfig config, String name, URI firstEngine, List<String> role) {
     var address = new AtomicReference<>(firstEngine);
     this.engine = address;
-    this.process = OpService.process(config, name, "op-node", Port.findFree(), () -> flags(config, address, role));
+    this.process =
+        OpService.process(
+            config, name, "op-node", Port.findFree(), () -> flags(config, address, role));
     this.rpc = JsonRpcClient.of(process.rpc());
   }
 

@@ -1,18 +1,20 @@
 package network.superblock.embedded.opstack;
 
-import network.superblock.embedded.Port;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -27,6 +29,11 @@ class OpChainTest {
   // The programs' logs stay after a failure.
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path data;
+
+  @BeforeAll
+  static void needsThePrograms() {
+    assumeTrue(OpPrograms.ofThisProcess().areInstalled(), "see CONTRIBUTING.md for the OP Stack");
+  }
 
   @Test
   @Tag("acceptance")
