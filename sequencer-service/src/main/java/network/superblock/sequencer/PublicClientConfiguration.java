@@ -11,6 +11,7 @@ import java.util.Optional;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
@@ -70,21 +71,25 @@ class PublicClientConfiguration {
     return new SecondClientFeed(second, settings.blockTime().dividedBy(2));
   }
 
-  private GethClient first() {
+  private ExecutionClient first() {
     var secret = requireNonNull(settings.jwtSecretFile());
     return geth("l2-public", settings.node(), requireNonNull(settings.engine()), secret);
   }
 
-  private GethClient geth(String name, URI node, URI engine, Path secret) {
+  private ExecutionClient geth(String name, URI node, URI engine, Path secret) {
     var token = EngineToken.of(secret, clock);
     var timeout = settings.nodeTimeout();
     var largest = SequencerServiceConfiguration.LARGEST_ANSWER;
-    return new GethClient(
+    var engineRpc =
         new JsonRpcClient(engine, timeout, largest, guards.create(name + "-engine"), token)
-            .withOwnConnections(),
+            .withOwnConnections();
+    var rpc =
         new JsonRpcClient(node, timeout, largest, guards.create(name))
             .withOwnConnections()
-            .withForwardTimeout(timeout.plus(UNTIL_GETH_ANSWERS)),
-        chain);
+            .withForwardTimeout(timeout.plus(UNTIL_GETH_ANSWERS));
+    // A simulation needs the OP Stack's base fee and L1 fees.
+    return settings.opStack() == null
+        ? new GethClient(engineRpc, rpc, chain)
+        : new OpClient(engineRpc, rpc, chain);
   }
 }

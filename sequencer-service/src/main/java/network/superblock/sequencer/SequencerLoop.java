@@ -4,9 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiConsumer;
-import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.ClientOrder;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerAlert;
@@ -16,7 +14,6 @@ import network.superblock.sequencer.kafka.SequencerWriter;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.inbox.Inbox;
-import network.superblock.service.lifecycle.ServiceStop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,38 +26,39 @@ final class SequencerLoop {
   private static final Logger log = LoggerFactory.getLogger(SequencerLoop.class);
 
   private final Sequencer sequencer;
-  private final BlockClock blockClock;
+  private final BlockSource source;
   private final Inbox<SequencerInput> inbox;
   private final BiConsumer<Long, ClientOrder> client;
   private final SequencerWriter outbox;
   private final InstantSource clock;
   private final SequencerMonitor monitor;
-  private final ServiceStop serviceStop;
   private Instant nextTick = Instant.MAX;
+  private boolean isLeaving;
 
   SequencerLoop(
       Sequencer sequencer,
-      BlockClock blockClock,
+      BlockSource source,
       Inbox<SequencerInput> inbox,
       BiConsumer<Long, ClientOrder> client,
       SequencerWriter outbox,
       InstantSource clock,
-      SequencerMonitor monitor,
-      ServiceStop serviceStop) {
+      SequencerMonitor monitor) {
     this.sequencer = sequencer;
-    this.blockClock = blockClock;
+    this.source = source;
     this.inbox = inbox;
     this.client = client;
     this.outbox = outbox;
     this.clock = clock;
     this.monitor = monitor;
-    this.serviceStop = serviceStop;
   }
 
   void accept(List<SequencerInput> batch) {
     for (var input : batch) {
       if (input instanceof SequencerInput.Ticked) {
         nextTick = Instant.MAX;
+      }
+      if (input instanceof SequencerInput.LeavingChanged changed) {
+        isLeaving = changed.isLeaving();
       }
       if (input instanceof SequencerInput.SlotRecordRead(var record)) {
         Failpoints.reach("sequencer.read", List.of(record));
@@ -71,6 +69,9 @@ final class SequencerLoop {
     }
     var now = clock.instant();
     monitor.stands(sequencer.status(now));
+    if (isLeaving && sequencer.mayLeave()) {
+      source.mayLeave();
+    }
     sequencer
         .wakeAt()
         .filter(nextTick::isAfter)
@@ -78,12 +79,6 @@ final class SequencerLoop {
           nextTick = at;
           inbox.at(at, new SequencerInput.Ticked());
         });
-  }
-
-  void plan(BlockRef head, Instant timestamp, Instant now) {
-    var attributes = blockClock.after(head, timestamp, now);
-    inbox.at(now, new SequencerInput.NextBlockPlanned(attributes));
-    inbox.at(attributes.timestamp(), new SequencerInput.BlockDue(attributes));
   }
 
   private static boolean isForCommittedXts(ClientOrder order) {
@@ -109,20 +104,13 @@ final class SequencerLoop {
         monitor.sent(message, now);
       }
       case SequencerEffect.Claim(var topic, var claim) -> outbox.claim(topic, claim);
-      case SequencerEffect.HeadMoved(var head, var timestamp) -> {
-        monitor.headMoved(timestamp, now);
-        plan(head, timestamp, now);
-      }
-      case SequencerEffect.AnswerPayload _ ->
-          throw new IllegalStateException("nobody has asked for a payload");
+      case SequencerEffect.HeadMoved(var head, var timestamp) ->
+          source.headMoved(head, timestamp, now);
+      case SequencerEffect.AnswerPayload(var request, var answer) -> source.answer(request, answer);
+      case SequencerEffect.Report(SequencerAlert.Replaced alarm) -> source.replaced(alarm);
       case SequencerEffect.Report(var alarm) -> {
         log.error("alarm: {}", alarm.text());
         monitor.alarmed(alarm, now);
-        // A restarted process takes over again, so the rollup goes on if the other one has ended.
-        if (alarm instanceof SequencerAlert.Replaced) {
-          serviceStop.because(
-              "The rollup has another sequencer", new IllegalStateException(alarm.text()));
-        }
       }
     }
   }

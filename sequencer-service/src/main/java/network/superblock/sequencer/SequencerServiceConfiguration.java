@@ -3,11 +3,13 @@ package network.superblock.sequencer;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.UUID;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.anvil.AnvilClient;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.ethereum.ChainId;
 import network.superblock.jsonrpc.JsonRpcClient;
@@ -18,13 +20,19 @@ import network.superblock.protocol.sequencer.BlockClock;
 import network.superblock.protocol.sequencer.SequencerRules;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.ExecutionClientHealthCheck;
+import network.superblock.sequencer.proxy.EngineProxy;
+import network.superblock.sequencer.proxy.OpStackProperties;
+import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.binding.BindingCache;
 import network.superblock.service.kafka.TopicClients;
 import network.superblock.service.kafka.TopicWriter;
 import network.superblock.service.lifecycle.DependencyMonitor;
+import network.superblock.service.lifecycle.ServiceStop;
 import network.superblock.service.metrics.AccountMeters;
 import network.superblock.service.security.AccessRule;
 import network.superblock.service.security.AccessRules;
+import network.superblock.service.security.ApiRole;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
@@ -56,7 +64,8 @@ class SequencerServiceConfiguration {
       SequencerProperties sequencer,
       CallGuardFactory guards,
       ChainId chain,
-      InstantSource clock) {
+      InstantSource clock,
+      Optional<EngineProxy> proxy) {
     var engine = sequencer.engine();
     var secret = sequencer.jwtSecretFile();
     if (engine == null || secret == null) {
@@ -64,10 +73,28 @@ class SequencerServiceConfiguration {
     }
     var guard = guards.create("l2-engine");
     var token = EngineToken.of(secret, clock);
-    return new GethClient(
-        new JsonRpcClient(engine, sequencer.nodeTimeout(), LARGEST_ANSWER, guard, token),
-        rpc,
-        chain);
+    var timeout = sequencer.nodeTimeout();
+    if (proxy.isEmpty()) {
+      return new GethClient(
+          new JsonRpcClient(engine, timeout, LARGEST_ANSWER, guard, token), rpc, chain);
+    }
+    var inTurn =
+        new JsonRpcClient(engine, timeout, LARGEST_ANSWER, guard, proxy.get().turns(), token);
+    var client = new OpClient(inTurn, rpc, chain);
+    proxy.get().tellVersions(client::follow);
+    return client;
+  }
+
+  /** Behind op-node there is no such bean, because the mode decides when the sequencer runs. */
+  @Bean
+  @ConditionalOnMissingBean(EngineProxy.class)
+  ClockedSequencer clockedSequencer(
+      SequencerStarter starter,
+      BlockClock blockClock,
+      InstantSource clock,
+      SequencerMonitor monitor,
+      ServiceStop serviceStop) {
+    return new ClockedSequencer(starter, blockClock, clock, monitor, serviceStop);
   }
 
   @Bean
@@ -97,13 +124,17 @@ class SequencerServiceConfiguration {
       NetworkId network,
       SequencerProperties sequencer) {
     var bindings = new BindingCache(network).forMailbox(sequencer.mailbox());
+    var op = Optional.ofNullable(sequencer.opStack()).map(OpStackProperties::rules);
+    var buildsAhead = !(client instanceof AnvilClient);
     return new SequencerRules(
-        chain, UUID.randomUUID().toString(), schedule, client instanceof GethClient, bindings);
+        chain, UUID.randomUUID().toString(), schedule, buildsAhead, bindings, op);
   }
 
   /** Wallets have no API keys. They sign what they send, and each address has a rate limit. */
   @Bean
   AccessRules sequencerAccessRules() {
-    return AccessRules.of(AccessRule.open(HttpMethod.POST, "/"));
+    return AccessRules.of(
+        AccessRule.open(HttpMethod.POST, "/"),
+        AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/api/v1/sequencer/mode"));
   }
 }

@@ -21,6 +21,7 @@ import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.anvil.AnvilClient;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
+import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.contracts.RollupDeployment;
@@ -29,6 +30,7 @@ import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.ethereum.GethOptions;
 import network.superblock.embedded.ethereum.NodeOptions;
+import network.superblock.embedded.opstack.OpChain;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
@@ -102,6 +104,25 @@ public final class TestRollup implements AutoCloseable {
             "superblock.sequencer.engine", geth.engine(),
             "superblock.sequencer.jwt-secret-file", geth.jwtSecret());
     return new TestRollup(chain, geth.node(), clientOf(geth), settings);
+  }
+
+  /** Starts the chain's op-node on its client, and deploys the contracts through the mempool. */
+  static TestRollup on(OpChain op) {
+    var geth = op.client();
+    op.sequence(geth.engine());
+    var token = EngineToken.of(geth.jwtSecret(), new WallClock());
+    var chain = new ChainId(op.chainId());
+    var client =
+        new OpClient(
+            TestNodes.client(geth.engine(), token, Duration.ofSeconds(30)),
+            TestNodes.client(geth.node().rpc()),
+            chain);
+    var settings =
+        Map.of(
+            "superblock.sequencer.engine", geth.engine(),
+            "superblock.sequencer.jwt-secret-file", geth.jwtSecret(),
+            "superblock.sequencer.block-time", "2s");
+    return new TestRollup(chain, geth.node(), client, settings);
   }
 
   static GethClient clientOf(Geth geth) {
@@ -234,6 +255,16 @@ public final class TestRollup implements AutoCloseable {
             .stream()
             .map(step -> sign(DEPLOYER, step.to(), step.data(), Wei.ZERO, 5_000_000).raw())
             .toList();
+    if (client instanceof OpClient) {
+      creations.forEach(client::submit);
+      var deployer = DEPLOYER.address().toString();
+      await()
+          .atMost(PATIENCE)
+          .until(() ->
+              Hex.quantity(client.read("eth_getTransactionCount", deployer, "latest"))
+                  == creations.size());
+      return client.head();
+    }
     var head = client.head();
     var attributes =
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), DEPLOYER.address());

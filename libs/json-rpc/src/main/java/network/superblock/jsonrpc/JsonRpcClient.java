@@ -281,7 +281,7 @@ public final class JsonRpcClient {
   }
 
   /** OkHttp writes a large request in pieces, and TCP would hold the last one back for 40 ms. */
-  private static okhttp3.Response withoutDelay(Interceptor.Chain chain) throws IOException {
+  public static okhttp3.Response withoutDelay(Interceptor.Chain chain) throws IOException {
     requireNonNull(chain.connection()).socket().setTcpNoDelay(true);
     return chain.proceed(chain.request());
   }

@@ -65,7 +65,7 @@ public final class CoordinatorAccount {
   }
 
   /** Recognises a coordinator transaction that a replaced block has left in the mempool. */
-  boolean hasSigned(PoolTransaction transaction) {
+  public boolean hasSigned(PoolTransaction transaction) {
     // Recovering a sender is slow. Our calls pay no tip, so geth takes no others that look alike.
     return transaction.paysNoTip() && transaction.sender().equals(address());
   }

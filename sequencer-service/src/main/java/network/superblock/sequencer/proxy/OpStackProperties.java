@@ -3,6 +3,7 @@ package network.superblock.sequencer.proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import network.superblock.protocol.sequencer.OpRules;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
 
@@ -26,6 +27,9 @@ public record OpStackProperties(
     @DefaultValue("2m") Duration maxDoubt,
     @DefaultValue("10m") Duration maxRestore) {
 
+  /** This setting turns the proxy on. */
+  public static final String PORT = "superblock.sequencer.op-stack.port";
+
   private static final String UNLIMITED = "unlimited";
 
   public OpStackProperties {
@@ -36,8 +40,12 @@ public record OpStackProperties(
     var _ = parse(maxBlockDelay);
   }
 
+  public OpRules rules() {
+    return new OpRules(longestHold(), maxSafeLag, maxDoubt, maxRestore);
+  }
+
   /** Returns {@code max-block-delay}; empty if it is unlimited. */
-  public Optional<Duration> longestHold() {
+  Optional<Duration> longestHold() {
     return parse(maxBlockDelay);
   }
 

@@ -30,6 +30,9 @@ final class BlocksHealth implements HealthIndicator {
 
   @Override
   public Health health() {
+    if (monitor.isResting()) {
+      return Health.up().build();
+    }
     return trouble(monitor.report())
         .or(builder::objection)
         .map(reason -> Health.down().withDetail("reason", reason))

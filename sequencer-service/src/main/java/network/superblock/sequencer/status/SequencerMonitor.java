@@ -45,6 +45,7 @@ public final class SequencerMonitor {
   private final Timer delay;
   private volatile Optional<SequencerStatus> status = Optional.empty();
   private volatile String waiting = "starting";
+  private volatile boolean isResting;
 
   public SequencerMonitor(
       ChainId chain, BlockClock blocks, MeterRegistry meters, InstantSource clock) {
@@ -67,8 +68,21 @@ public final class SequencerMonitor {
     gauge("superblock.sequencer.in.step", s -> s.outOfStep().isEmpty() ? 1 : 0);
   }
 
+  /** Notes that no sequencer runs although one should, and why. */
   public void waiting(String reason) {
     waiting = reason;
+    status = Optional.empty();
+    isResting = false;
+  }
+
+  /** Notes that no sequencer runs because the operator wants none. */
+  public void rests(String reason) {
+    waiting(reason);
+    isResting = true;
+  }
+
+  boolean isResting() {
+    return isResting;
   }
 
   public void stands(SequencerStatus now) {

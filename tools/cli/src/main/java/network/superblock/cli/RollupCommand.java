@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
     name = "rollup",
     description = "Takes a rollup into the network and out again.",
-    subcommands = {JoinCommand.class, AdmitCommand.class})
+    subcommands = {JoinCommand.class, AdmitCommand.class, ModeCommand.class})
 final class RollupCommand {
 
   @Command(

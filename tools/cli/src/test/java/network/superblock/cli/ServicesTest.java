@@ -103,6 +103,39 @@ class ServicesTest {
   }
 
   @Test
+  void waitsUntilTheSequencerHasLeftTheModeOnAndPrintsItsReport() {
+    var path = "/api/v1/sequencer/mode";
+    answersOnce.put(path, "{\"mode\":\"on\",\"switchingTo\":\"observe\"}");
+    answers.put(
+        path,
+        """
+        {"mode":"observe","addedTime":[{"of":"other","count":9,"p50Ms":0.2,"p99Ms":1.5,"maxMs":3}],
+        "observed":{"same":7,"different":1,"skipped":0,
+        "differences":[{"timestamp":"noon","blockHash":"0xab","detail":"its trial has failed"}]}}
+        """);
+
+    var run = Terminal.run("rollup", "mode", "observe", "--sequencer", url());
+
+    assertThat(run.code()).isZero();
+    assertThat(run.out())
+        .containsPattern("other +9 +0.2 +1.5 +3")
+        .contains("7 blocks would have been the same, 1 would have differed")
+        .contains("noon 0xab: its trial has failed");
+  }
+
+  @Test
+  void failsWhileTheSequencerStillOwesAnXt() {
+    answers.put("/api/v1/sequencer/mode", "{\"mode\":\"on\",\"switchingTo\":\"off\"}");
+
+    var run = Terminal.run("rollup", "mode", "off", "--wait", "0", "--sequencer", url());
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.err()).contains("--force");
+    assertThat(posted)
+        .containsEntry("/api/v1/sequencer/mode", "{\"mode\":\"off\",\"force\":false}");
+  }
+
+  @Test
   void asksEachServiceForItsOwn() {
     answers.put("/api/v1/superblocks/latest", "{\"number\":3}");
     answers.put("/api/v1/chains/77777/blocks/latest", "{\"number\":5}");

@@ -17,7 +17,7 @@ public final class PoolTransaction {
   private final Bytes raw;
   private volatile @Nullable Address sender;
 
-  PoolTransaction(Bytes raw) {
+  public PoolTransaction(Bytes raw) {
     this.raw = raw;
   }
 

@@ -19,6 +19,9 @@ public sealed interface SequencerAlert {
   /** The execution client did not do what it was told. */
   record ClientFailed(String detail) implements SequencerAlert {}
 
+  /** A fault in our code ended an OP rollup's sequencer, and its service starts a new one. */
+  record Restarted() implements SequencerAlert {}
+
   /** The coordinator's {@code begin} failed, so the rollup can commit no xT. */
   record MailboxFailed(String detail) implements SequencerAlert {}
 
@@ -34,6 +37,7 @@ public sealed interface SequencerAlert {
           "the block store rejected block %s for %s: %s"
               .formatted(verdict.block().number(), verdict.reason(), verdict.detail());
       case Outdated(var version) -> "the publisher speaks the newer protocol version " + version;
+      case Restarted _ -> "the sequencer has failed and starts again; see its log";
       case ClientFailed(var detail) -> "a call to the execution client failed: " + detail;
       case MailboxFailed(var detail) -> "the coordinator cannot open the mailbox: " + detail;
       case BlocksReplaced(var oldHead, var newHead) ->

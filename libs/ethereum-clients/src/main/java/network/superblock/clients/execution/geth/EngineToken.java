@@ -7,13 +7,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import network.superblock.ethereum.Hash32;
 import okhttp3.Interceptor;
 import okhttp3.Response;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Signs each request to the Engine API with a token (JWT, HS256) that is good for a minute. See the
@@ -24,6 +29,9 @@ public final class EngineToken implements Interceptor {
   private static final String ALGORITHM = "HmacSHA256";
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
   private static final String HEADER = encoded("{\"alg\":\"HS256\",\"typ\":\"JWT\"}");
+  private static final Pattern BEARER =
+      Pattern.compile("Bearer ([\\w-]++)\\.([\\w-]++)\\.([\\w-]++)");
+  private static final int DRIFT_SECONDS = 60;
 
   private final SecretKeySpec secret;
   private final InstantSource clock;
@@ -55,12 +63,46 @@ public final class EngineToken implements Interceptor {
         chain.request().newBuilder().header("Authorization", "Bearer " + token()).build());
   }
 
+  /**
+   * Checks a caller's token as a client would. Only HS256 can match, whatever the token's header
+   * says, and nothing is parsed before the signature has matched.
+   *
+   * @param authorization the value of the HTTP header; empty if there is none
+   * @return why the request must be refused; empty if the token is good
+   */
+  public Optional<String> refusal(String authorization) {
+    var parts = BEARER.matcher(authorization);
+    if (!parts.matches()) {
+      return Optional.of("missing token");
+    }
+    var expected = signature(parts.group(1) + "." + parts.group(2));
+    if (!MessageDigest.isEqual(expected.getBytes(UTF_8), parts.group(3).getBytes(UTF_8))) {
+      return Optional.of("signature is invalid");
+    }
+    try {
+      var claims = JsonMapper.shared().readTree(Base64.getUrlDecoder().decode(parts.group(2)));
+      var now = clock.instant().getEpochSecond();
+      if (Math.abs(claims.path("iat").asDouble(0) - now) > DRIFT_SECONDS) {
+        return Optional.of("the token's time (iat) is more than a minute off; check the clocks");
+      }
+      return claims.path("exp").asDouble(Double.MAX_VALUE) <= now
+          ? Optional.of("token is expired")
+          : Optional.empty();
+    } catch (JacksonException | IllegalArgumentException _) {
+      return Optional.of("token is malformed");
+    }
+  }
+
   private String token() {
     var content = HEADER + "." + encoded("{\"iat\":" + clock.instant().getEpochSecond() + "}");
+    return content + "." + signature(content);
+  }
+
+  private String signature(String content) {
     try {
       var mac = Mac.getInstance(ALGORITHM);
       mac.init(secret);
-      return content + "." + BASE64.encodeToString(mac.doFinal(content.getBytes(UTF_8)));
+      return BASE64.encodeToString(mac.doFinal(content.getBytes(UTF_8)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has " + ALGORITHM, e);
     }

@@ -1,0 +1,32 @@
+package network.superblock.sequencer;
+
+import java.time.Instant;
+import java.util.function.BiConsumer;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
+import network.superblock.protocol.sequencer.PayloadAnswer;
+import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.protocol.sequencer.SequencerInput;
+
+/**
+ * Tells one run of the sequencer when blocks are due and what their attributes are. It is our own
+ * clock, or op-node. No method may block.
+ */
+public interface BlockSource {
+
+  /** Hears that the sequencer runs from this head on. {@code inputs} takes one at a given time. */
+  void begin(HeadIs head, BiConsumer<Instant, SequencerInput> inputs);
+
+  void headMoved(BlockRef head, Instant timestamp, Instant now);
+
+  void answer(long request, PayloadAnswer answer);
+
+  /** Hears that the sequencer was asked to leave, and owes nothing any more. */
+  void mayLeave();
+
+  /** Hears that another process has claimed the rollup. This run does nothing from now on. */
+  void replaced(SequencerAlert.Replaced alarm);
+
+  /** Hears that this run has failed. {@code what} is the start of a sentence. */
+  void failed(String what, Throwable cause);
+}

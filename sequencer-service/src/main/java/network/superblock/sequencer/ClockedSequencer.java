@@ -1,0 +1,109 @@
+package network.superblock.sequencer;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.sequencer.BlockClock;
+import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
+import network.superblock.protocol.sequencer.PayloadAnswer;
+import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.lifecycle.Phases;
+import network.superblock.service.lifecycle.ServiceStop;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/** Runs the sequencer of a rollup on our own clock, for as long as the service runs. */
+final class ClockedSequencer implements BlockSource, SmartLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger(ClockedSequencer.class);
+
+  private final SequencerStarter starter;
+  private final BlockClock blockClock;
+  private final InstantSource clock;
+  private final SequencerMonitor monitor;
+  private final ServiceStop serviceStop;
+  private volatile BiConsumer<Instant, SequencerInput> inputs = (_, _) -> {};
+  private Optional<SequencerStarter.Run> run = Optional.empty();
+
+  ClockedSequencer(
+      SequencerStarter starter,
+      BlockClock blockClock,
+      InstantSource clock,
+      SequencerMonitor monitor,
+      ServiceStop serviceStop) {
+    this.starter = starter;
+    this.blockClock = blockClock;
+    this.clock = clock;
+    this.monitor = monitor;
+    this.serviceStop = serviceStop;
+  }
+
+  @Override
+  public void begin(HeadIs head, BiConsumer<Instant, SequencerInput> sequencer) {
+    inputs = sequencer;
+    plan(head.head(), head.timestamp(), clock.instant());
+  }
+
+  @Override
+  public void headMoved(BlockRef head, Instant timestamp, Instant now) {
+    monitor.headMoved(timestamp, now);
+    plan(head, timestamp, now);
+  }
+
+  private void plan(BlockRef head, Instant timestamp, Instant now) {
+    var attributes = blockClock.after(head, timestamp, now);
+    inputs.accept(now, new SequencerInput.NextBlockPlanned(attributes));
+    inputs.accept(attributes.timestamp(), new SequencerInput.BlockDue(attributes));
+  }
+
+  @Override
+  public void answer(long request, PayloadAnswer answer) {
+    throw new IllegalStateException("nobody has asked for a payload");
+  }
+
+  @Override
+  public void mayLeave() {
+    throw new IllegalStateException("nobody has asked the sequencer to leave");
+  }
+
+  /** A restarted process takes over again, so the rollup goes on if the other one has ended. */
+  @Override
+  public void replaced(SequencerAlert.Replaced alarm) {
+    log.error("alarm: {}", alarm.text());
+    monitor.alarmed(alarm, clock.instant());
+    failed("The rollup has another sequencer", new IllegalStateException(alarm.text()));
+  }
+
+  @Override
+  public void failed(String what, Throwable cause) {
+    serviceStop.because(what, cause);
+  }
+
+  @Override
+  public synchronized void start() {
+    if (run.isEmpty()) {
+      run = Optional.of(starter.start(this));
+    }
+  }
+
+  @Override
+  public synchronized void stop() {
+    run.ifPresent(SequencerStarter.Run::close);
+    run = Optional.empty();
+  }
+
+  @Override
+  public synchronized boolean isRunning() {
+    return run.isPresent();
+  }
+
+  @Override
+  public int getPhase() {
+    return Phases.SERVICE_TASKS;
+  }
+}

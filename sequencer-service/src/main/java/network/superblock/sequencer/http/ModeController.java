@@ -1,0 +1,66 @@
+package network.superblock.sequencer.http;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import network.superblock.sequencer.proxy.Mode;
+import network.superblock.sequencer.proxy.ModeReport;
+import network.superblock.sequencer.proxy.ModeSwitch;
+import network.superblock.service.http.ProblemType;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Mono;
+
+/** Shows and switches the mode of a sequencer behind op-node. */
+@RestController
+@RequestMapping("/api/v1/sequencer/mode")
+class ModeController {
+
+  private final Optional<ModeSwitch> modes;
+
+  /**
+   * Asks for a mode.
+   *
+   * @param mode {@code off}, {@code observe} or {@code on}
+   * @param force leaves {@code on} without waiting for committed xTs, which may break them
+   */
+  record ModeRequest(@Nullable String mode, @Nullable Boolean force) {}
+
+  ModeController(Optional<ModeSwitch> modes) {
+    this.modes = modes;
+  }
+
+  @GetMapping
+  @Operation(summary = "Get the mode of an OP Stack rollup's sequencer, with its report")
+  ModeReport report() {
+    return modes().report();
+  }
+
+  @PostMapping
+  @Operation(summary = "Switch the mode; leaving the mode on first waits for what is owed")
+  Mono<ModeReport> request(@RequestBody ModeRequest request) {
+    var switched = modes().request(modeOf(request), Boolean.TRUE.equals(request.force()));
+    return Mono.fromFuture(switched, /* suppressCancel= */ true)
+        .onErrorMap(
+            UncheckedIOException.class,
+            e -> ProblemType.UNAVAILABLE.exception("the mode stays: " + e.getMessage()));
+  }
+
+  private static Mode modeOf(ModeRequest request) {
+    try {
+      return Mode.of(String.valueOf(request.mode()));
+    } catch (IllegalArgumentException e) {
+      throw ProblemType.INVALID_PARAMETER.exception(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private ModeSwitch modes() {
+    return modes.orElseThrow(() ->
+        ProblemType.NOT_FOUND.exception(
+            "this rollup runs on the sequencer's own clock; only an OP Stack rollup has modes"));
+  }
+}

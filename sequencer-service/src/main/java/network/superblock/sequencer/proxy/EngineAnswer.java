@@ -1,0 +1,74 @@
+package network.superblock.sequencer.proxy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An HTTP response for op-node: the client's own, or one of ours. */
+final class EngineAnswer {
+
+  static final String JSON = "application/json";
+
+  /** The Engine API's code for a generic error of the server. */
+  static final int SERVER_ERROR = -32000;
+
+  /** The Engine API's code for a payload id that the client does not know. */
+  static final int UNKNOWN_PAYLOAD = -38001;
+
+  private final int status;
+  private final String contentType;
+  private final byte[] body;
+  private final Duration clientTime;
+
+  EngineAnswer(int status, String contentType, byte[] body, Duration clientTime) {
+    this.status = status;
+    this.contentType = contentType;
+    this.body = body;
+    this.clientTime = clientTime;
+  }
+
+  static EngineAnswer text(int status, String text) {
+    return new EngineAnswer(status, "text/plain", (text + "\n").getBytes(UTF_8), Duration.ZERO);
+  }
+
+  static EngineAnswer result(EngineCall call, JsonNode result) {
+    return of(call, "result", result);
+  }
+
+  static EngineAnswer error(EngineCall call, int code, String message) {
+    var error = JsonMapper.shared().createObjectNode();
+    return of(call, "error", error.put("code", code).put("message", message));
+  }
+
+  private static EngineAnswer of(EngineCall call, String field, JsonNode value) {
+    var response = JsonMapper.shared().createObjectNode().put("jsonrpc", "2.0");
+    response.set("id", call.json().get("id"));
+    response.set(field, value);
+    return new EngineAnswer(
+        200, JSON, JsonMapper.shared().writeValueAsBytes(response), Duration.ZERO);
+  }
+
+  int status() {
+    return status;
+  }
+
+  String contentType() {
+    return contentType;
+  }
+
+  byte[] body() {
+    return body;
+  }
+
+  /** How long the client took for this answer; zero for one of ours. */
+  Duration clientTime() {
+    return clientTime;
+  }
+
+  /** Parses the JSON-RPC result. It is a missing node if the call has failed. */
+  JsonNode parseResult() {
+    return EngineCall.parse(body).path("result");
+  }
+}

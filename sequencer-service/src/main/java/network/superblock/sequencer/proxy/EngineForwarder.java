@@ -1,0 +1,78 @@
+package network.superblock.sequencer.proxy;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes op-node's calls to the client as bytes, on connections of their own. It has no circuit
+ * breaker and no limit on an answer's size, because op-node must see the client as it is.
+ */
+final class EngineForwarder implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(EngineForwarder.class);
+  private static final MediaType JSON = MediaType.get(EngineAnswer.JSON);
+  static final int BAD_GATEWAY = 502;
+
+  /** This is longer than op-node waits, so it only frees the thread. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final HttpUrl engine;
+  private final OkHttpClient http;
+  private final OutageLog outage = new OutageLog(log, "the client answers op-node's calls again");
+
+  EngineForwarder(URI engine, EngineToken token) {
+    this.engine = HttpUrl.get(engine.toString());
+    this.http =
+        new OkHttpClient.Builder()
+            .addInterceptor(token)
+            .addNetworkInterceptor(JsonRpcClient::withoutDelay)
+            .followRedirects(false)
+            .callTimeout(TIMEOUT)
+            .readTimeout(Duration.ZERO)
+            .writeTimeout(Duration.ZERO)
+            .build();
+  }
+
+  /** Returns the client's answer, whatever it is, or the status 502 if none comes. */
+  EngineAnswer forward(EngineCall call) {
+    var request =
+        new Request.Builder()
+            .url(engine)
+            // Geth would compress each answer, which takes longer than sending it.
+            .header("Accept-Encoding", "identity")
+            .post(RequestBody.create(call.body(), JSON));
+    var start = System.nanoTime();
+    try (var response = http.newCall(request.build()).execute()) {
+      var body = requireNonNull(response.body()).bytes();
+      var waited = Duration.ofNanos(System.nanoTime() - start);
+      outage.worked();
+      var type = requireNonNullElse(response.header("Content-Type"), EngineAnswer.JSON);
+      return new EngineAnswer(response.code(), type, body, waited);
+    } catch (IOException e) {
+      var why = "the execution client does not answer: " + Failures.describe(e);
+      outage.failed(why);
+      return EngineAnswer.text(BAD_GATEWAY, why);
+    }
+  }
+
+  @Override
+  public void close() {
+    http.dispatcher().cancelAll();
+    http.connectionPool().evictAll();
+  }
+}

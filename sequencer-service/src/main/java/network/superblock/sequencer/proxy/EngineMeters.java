@@ -1,0 +1,87 @@
+package network.superblock.sequencer.proxy;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import network.superblock.sequencer.status.SequencerMonitor;
+
+/** Measures op-node's calls in every mode. Safe for many threads. */
+final class EngineMeters {
+
+  private static final Duration FOR_EVER = Duration.ofDays(3650);
+
+  private final Map<EngineCall.Kind, Timer> exported = new EnumMap<>(EngineCall.Kind.class);
+  private final Counter unanswered;
+  private final SequencerMonitor monitor;
+  private final InstantSource clock;
+  private volatile Map<EngineCall.Kind, Timer> reported = newReport();
+
+  EngineMeters(MeterRegistry meters, SequencerMonitor monitor, InstantSource clock) {
+    this.monitor = monitor;
+    this.clock = clock;
+    this.unanswered = meters.counter("superblock.sequencer.engine.unanswered");
+    for (var kind : EngineCall.Kind.values()) {
+      exported.put(
+          kind,
+          Timer.builder("superblock.sequencer.engine.added")
+              .description("How much longer a call of op-node took than the client needed for it")
+              .tag("method", kind.label())
+              .serviceLevelObjectives(
+                  Stream.of(1, 5, 25, 250, 1000).map(Duration::ofMillis).toArray(Duration[]::new))
+              .register(meters));
+    }
+  }
+
+  void answered(EngineCall call, EngineAnswer answer) {
+    if (answer.status() == EngineForwarder.BAD_GATEWAY) {
+      unanswered.increment();
+      return;
+    }
+    var added = call.age().minus(answer.clientTime());
+    Objects.requireNonNull(exported.get(call.kind())).record(added);
+    Objects.requireNonNull(reported.get(call.kind())).record(added);
+  }
+
+  /** Notes that op-node has left the parent of a block that was due at this time. */
+  void blockMade(Instant due) {
+    monitor.headMoved(due, clock.instant());
+  }
+
+  /** Starts the report anew. The exported meters go on. */
+  void restartReport() {
+    reported = newReport();
+  }
+
+  List<ModeReport.Times> addedTimes() {
+    return reported.entrySet().stream()
+        .map(entry -> ModeReport.Times.of(entry.getKey().label(), entry.getValue()))
+        .toList();
+  }
+
+  /** Makes a timer whose percentiles cover its whole life, and not only the last minutes. */
+  static Timer lastingTimer() {
+    return Timer.builder("report")
+        .publishPercentiles(0.5, 0.99)
+        .percentilePrecision(2)
+        .distributionStatisticExpiry(FOR_EVER)
+        .distributionStatisticBufferLength(1)
+        .register(new SimpleMeterRegistry());
+  }
+
+  private static Map<EngineCall.Kind, Timer> newReport() {
+    var timers = new EnumMap<EngineCall.Kind, Timer>(EngineCall.Kind.class);
+    for (var kind : EngineCall.Kind.values()) {
+      timers.put(kind, lastingTimer());
+    }
+    return timers;
+  }
+}

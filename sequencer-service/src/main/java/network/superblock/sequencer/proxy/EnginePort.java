@@ -1,0 +1,119 @@
+package network.superblock.sequencer.proxy;
+
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.ByteArrayOutputStream;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import network.superblock.clients.execution.geth.EngineToken;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.netty.DisposableServer;
+import reactor.netty.http.server.HttpServer;
+import reactor.netty.http.server.HttpServerRequest;
+import reactor.netty.http.server.HttpServerResponse;
+import reactor.netty.resources.LoopResources;
+
+/**
+ * Serves the Engine API to op-node over HTTP. It shares no thread with the port for wallets, so
+ * users cannot make op-node wait. A request without a valid token is refused before its body is
+ * read.
+ */
+final class EnginePort implements AutoCloseable {
+
+  /** This is twice the limit of op-geth and op-reth, so that the client is the one to refuse. */
+  static final int LARGEST_REQUEST = 256 << 20;
+
+  /** Go drops an idle connection after 90 s, so op-node never writes to one that we close. */
+  private static final Duration IDLE = Duration.ofMinutes(2);
+
+  private static final Logger log = LoggerFactory.getLogger(EnginePort.class);
+
+  private final EngineToken token;
+  private final Function<EngineCall, EngineAnswer> proxy;
+  private final LoopResources loop = LoopResources.create("engine-port", 1, /* daemon= */ true);
+  private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private final ExecutorService calls =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("engine-call-", 0).factory());
+  private final DisposableServer server;
+
+  /** Opens the port. {@code proxy} answers each call on a thread of its own, and may block. */
+  EnginePort(
+      InetSocketAddress address, EngineToken token, Function<EngineCall, EngineAnswer> proxy) {
+    this.token = token;
+    this.proxy = proxy;
+    this.server =
+        HttpServer.create()
+            .bindAddress(() -> address)
+            .runOn(loop)
+            .idleTimeout(IDLE)
+            .doOnChannelInit((_, channel, _) -> connections.add(channel))
+            .handle(this::serve)
+            .bindNow();
+  }
+
+  private Mono<Void> serve(HttpServerRequest request, HttpServerResponse response) {
+    var refusal = token.refusal(request.requestHeaders().get(HttpHeaderNames.AUTHORIZATION, ""));
+    if (refusal.isPresent()) {
+      return send(response.keepAlive(false), EngineAnswer.text(401, refusal.get()));
+    }
+    if (!request.method().equals(HttpMethod.POST)) {
+      return send(response.keepAlive(false), EngineAnswer.text(405, "use POST over HTTP"));
+    }
+    return request
+        .receive()
+        .asByteArray()
+        .collect(ByteArrayOutputStream::new, EnginePort::append)
+        .flatMap(body ->
+            Mono.fromFuture(CompletableFuture.supplyAsync(() -> answer(body.toByteArray()), calls)))
+        .onErrorResume(
+            TooLargeException.class,
+            _ -> {
+              response.keepAlive(false);
+              return Mono.just(EngineAnswer.text(413, "the request is too large"));
+            })
+        .flatMap(answer -> send(response, answer));
+  }
+
+  private EngineAnswer answer(byte[] body) {
+    try {
+      return proxy.apply(new EngineCall(body));
+    } catch (RuntimeException e) {
+      log.error("a call of op-node failed", e);
+      return EngineAnswer.text(500, "an internal error; see the sequencer's log");
+    }
+  }
+
+  private static void append(ByteArrayOutputStream body, byte[] more) {
+    if (more.length > LARGEST_REQUEST - body.size()) {
+      throw new TooLargeException();
+    }
+    body.writeBytes(more);
+  }
+
+  private static Mono<Void> send(HttpServerResponse response, EngineAnswer answer) {
+    return response
+        .status(answer.status())
+        .header(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
+        .sendByteArray(Mono.just(answer.body()))
+        .then();
+  }
+
+  @Override
+  public void close() {
+    server.disposeNow();
+    connections.close().awaitUninterruptibly();
+    calls.shutdownNow();
+    loop.disposeLater(Duration.ZERO, Duration.ofSeconds(1)).block();
+  }
+
+  private static final class TooLargeException extends RuntimeException {}
+}

@@ -1,0 +1,138 @@
+package network.superblock.sequencer.proxy;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.sequencer.proxy.ForkChoice.Job;
+import okhttp3.Interceptor;
+
+/**
+ * Stands between op-node and the execution client. It forwards every call as bytes, and lets the
+ * current mode answer getPayload. It needs nothing else of the service, so it starts first. Safe
+ * for many threads.
+ */
+public final class EngineProxy implements AutoCloseable {
+
+  /** op-node waits 10 s for an answer, so it has given a call up long before this time. */
+  static final Duration ABANDONED = Duration.ofMinutes(1);
+
+  private final ForkChoiceTurns turns = new ForkChoiceTurns();
+  private final EngineForwarder client;
+  private final Mode firstMode;
+  private final StartingSequencer starting;
+  private final EnginePort port;
+  private volatile OpNodeFollower follower;
+  private volatile Optional<EngineMeters> meters = Optional.empty();
+  private final Map<EngineCall.Kind, String> versions = new ConcurrentHashMap<>();
+  private Consumer<String> versionListener = _ -> {};
+
+  /**
+   * Opens the port, and forwards from then on.
+   *
+   * @param token checks op-node's calls and signs those to {@code engine}
+   * @throws IllegalArgumentException if the mode's file is malformed
+   */
+  EngineProxy(
+      InetSocketAddress address, URI engine, EngineToken token, OpStackProperties settings) {
+    this.firstMode = new ModeFile(settings.modeFile()).read();
+    this.starting = new StartingSequencer(settings.longestHold());
+    this.follower = firstMode == Mode.ON ? starting : OpNodeFollower.FORWARDING;
+    this.client = new EngineForwarder(engine, token);
+    this.port = new EnginePort(address, token, this::measured);
+  }
+
+  /** Returns the interceptor through which all of our own calls to the Engine API must go. */
+  public Interceptor turns() {
+    return turns;
+  }
+
+  /** The mode that the file held at the start. */
+  Mode firstMode() {
+    return firstMode;
+  }
+
+  /** Gives op-node's further calls to this follower, and those that wait for the start. */
+  void leadWith(OpNodeFollower next) {
+    follower = next;
+    starting.handOverTo(next);
+    next.forkChosen();
+  }
+
+  void measureWith(EngineMeters engineMeters) {
+    meters = Optional.of(engineMeters);
+  }
+
+  Optional<ForkChoice> forkChoice() {
+    return turns.latest();
+  }
+
+  void forgetJobs() {
+    turns.forgetJobs();
+  }
+
+  /** Tells the listener the method versions that op-node has used, and each later change. */
+  public synchronized void tellVersions(Consumer<String> listener) {
+    versionListener = listener;
+    versions.values().forEach(listener);
+  }
+
+  /** Says whether op-node has called each method that a trial needs. */
+  boolean knowsVersions() {
+    return versions.keySet().containsAll(EnumSet.complementOf(EnumSet.of(EngineCall.Kind.OTHER)));
+  }
+
+  private synchronized void noteVersion(EngineCall call) {
+    if (call.kind() != EngineCall.Kind.OTHER
+        && !call.method().equals(versions.put(call.kind(), call.method()))) {
+      versionListener.accept(call.method());
+    }
+  }
+
+  private EngineAnswer measured(EngineCall call) {
+    var answer = answer(call);
+    meters.ifPresent(it -> it.answered(call, answer));
+    return answer;
+  }
+
+  private EngineAnswer answer(EngineCall call) {
+    noteVersion(call);
+    return switch (call.kind()) {
+      case FORK_CHOICE -> chooseFork(call);
+      case GET_PAYLOAD -> getPayload(call);
+      case NEW_PAYLOAD, OTHER -> client.forward(call);
+    };
+  }
+
+  private EngineAnswer chooseFork(EngineCall call) {
+    var job = turns.latest().flatMap(ForkChoice::job);
+    var answer = turns.inTurn(call, () -> client.forward(call));
+    follower.forkChosen();
+    var head = turns.latest().map(ForkChoice::head);
+    job.filter(it -> !head.equals(Optional.of(it.parent())))
+        .map(Job::timestamp)
+        .ifPresent(due -> meters.ifPresent(it -> it.blockMade(due)));
+    return answer;
+  }
+
+  private EngineAnswer getPayload(EngineCall call) {
+    var job = turns.job(call.json().at("/params/0").asString(""));
+    try {
+      return follower.getPayload(call, job, () -> client.forward(call));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, "the sequencer stops");
+    }
+  }
+
+  @Override
+  public void close() {
+    port.close();
+    client.close();
+  }
+}

@@ -1,0 +1,68 @@
+package network.superblock.sequencer.proxy;
+
+import java.time.Instant;
+import java.util.Optional;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Hash32;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The newest fork choice of op-node that the client has found valid.
+ *
+ * @param safe zero until op-node knows a safe block; so is {@code finalized}
+ * @param job the newest job on this head, which an earlier fork choice may have started
+ */
+record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job) {
+
+  /**
+   * A block that op-node has asked the client to build.
+   *
+   * @param id the client's payload id
+   * @param attributes op-node's, whole and unchanged
+   */
+  record Job(String id, Hash32 parent, JsonNode attributes) {
+
+    Instant timestamp() {
+      return Instant.ofEpochSecond(Hex.quantity(attributes.path("timestamp")));
+    }
+
+    /** Says whether op-node forbids further transactions, as it does when it derives a block. */
+    boolean noTxPool() {
+      return attributes.path("noTxPool").asBoolean(false);
+    }
+  }
+
+  /** Reads op-node's call and the client's answer. Empty unless the client has moved its head. */
+  static Optional<ForkChoice> of(EngineCall call, EngineAnswer answer) {
+    var result = answer.parseResult();
+    if (!result.at("/payloadStatus/status").asString("").equals("VALID")) {
+      return Optional.empty();
+    }
+    var params = call.json().path("params");
+    var head = hash(params, "headBlockHash");
+    var job =
+        result
+            .path("payloadId")
+            .stringValueOpt()
+            .filter(_ -> params.path(1).isObject())
+            .map(id -> new Job(id, head, params.get(1)));
+    return Optional.of(
+        new ForkChoice(
+            head, hash(params, "safeBlockHash"), hash(params, "finalizedBlockHash"), job));
+  }
+
+  /** Keeps the job of an earlier fork choice, if this one only moves the safe or final block. */
+  ForkChoice after(ForkChoice earlier) {
+    return job.isEmpty() && head.equals(earlier.head)
+        ? new ForkChoice(head, safe, finalized, earlier.job)
+        : this;
+  }
+
+  ForkChoice withoutJob() {
+    return new ForkChoice(head, safe, finalized, Optional.empty());
+  }
+
+  private static Hash32 hash(JsonNode params, String name) {
+    return params.path(0).path(name).stringValueOpt().map(Hash32::fromHex).orElse(Hash32.ZERO);
+  }
+}

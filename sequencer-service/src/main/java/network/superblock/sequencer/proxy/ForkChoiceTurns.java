@@ -1,0 +1,109 @@
+package network.superblock.sequencer.proxy;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import network.superblock.sequencer.proxy.ForkChoice.Job;
+import okhttp3.Interceptor;
+import okhttp3.MediaType;
+import okhttp3.Protocol;
+import okhttp3.Response;
+import okhttp3.ResponseBody;
+import okio.Buffer;
+
+/**
+ * Runs our fork choices in turn with op-node's, and drops ours unless they name op-node's head. We
+ * start each build with a fork choice, and a late one would move the client back to a parent that
+ * op-node has left. Safe for many threads.
+ */
+final class ForkChoiceTurns implements Interceptor {
+
+  private static final int JOBS_KEPT = 16;
+
+  private final ReentrantLock turn = new ReentrantLock(/* fair= */ true);
+  private final Deque<Job> jobs = new ArrayDeque<>();
+  private Optional<ForkChoice> latest = Optional.empty();
+
+  /** After a fork choice without a clear answer, the client may or may not have followed it. */
+  private boolean isHeadCertain;
+
+  /** Makes a fork choice of op-node with {@code forward}, and returns the client's answer. */
+  EngineAnswer inTurn(EngineCall call, Supplier<EngineAnswer> forward) {
+    turn.lock();
+    try {
+      doubtHead();
+      var answer = forward.get();
+      ForkChoice.of(call, answer).ifPresent(this::note);
+      return answer;
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /** Makes one of our own calls. Only a fork choice must wait for its turn. */
+  @Override
+  public Response intercept(Chain chain) throws IOException {
+    var body = new Buffer();
+    requireNonNull(chain.request().body()).writeTo(body);
+    var call = new EngineCall(body.readByteArray());
+    if (call.kind() != EngineCall.Kind.FORK_CHOICE) {
+      return chain.proceed(chain.request());
+    }
+    var parent = call.json().at("/params/0/headBlockHash").asString("");
+    turn.lock();
+    try {
+      return isHead(parent) ? chain.proceed(chain.request()) : dropped(chain, call);
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  synchronized Optional<ForkChoice> latest() {
+    return latest;
+  }
+
+  /** Finds one of op-node's last jobs by its payload id. */
+  synchronized Optional<Job> job(String id) {
+    return jobs.stream().filter(job -> job.id().equals(id)).findFirst();
+  }
+
+  /** Forgets op-node's jobs, so that only a new one can make this process claim the rollup. */
+  synchronized void forgetJobs() {
+    jobs.clear();
+    latest = latest.map(ForkChoice::withoutJob);
+  }
+
+  private synchronized void doubtHead() {
+    isHeadCertain = false;
+  }
+
+  private synchronized void note(ForkChoice choice) {
+    latest = Optional.of(latest.map(choice::after).orElse(choice));
+    isHeadCertain = true;
+    choice.job().ifPresent(jobs::addFirst);
+    if (jobs.size() > JOBS_KEPT) {
+      jobs.removeLast();
+    }
+  }
+
+  private synchronized boolean isHead(String hash) {
+    return isHeadCertain && latest.filter(it -> it.head().toString().equals(hash)).isPresent();
+  }
+
+  /** An answer, unlike an exception, is neither retried nor counted against the client. */
+  private static Response dropped(Chain chain, EngineCall call) {
+    var answer = EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, "op-node has another head");
+    return new Response.Builder()
+        .request(chain.request())
+        .protocol(Protocol.HTTP_1_1)
+        .code(answer.status())
+        .message("OK")
+        .body(ResponseBody.create(answer.body(), MediaType.get(answer.contentType())))
+        .build();
+  }
+}

@@ -1,0 +1,272 @@
+package network.superblock.sequencer.proxy;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.sequencer.SequencerStarter;
+import network.superblock.sequencer.status.SequencerMonitor;
+import network.superblock.service.lifecycle.Phases;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs what the mode of a sequencer behind op-node asks for, and switches between the modes. It
+ * makes all changes on one thread of its own, so op-node never waits for one.
+ */
+public final class ModeSwitch implements SmartLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger(ModeSwitch.class);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+
+  private final EngineProxy proxy;
+  private final ModeFile file;
+  private final String maxBlockDelay;
+  private final SequencerStarter starter;
+  private final OpBlocks blocks;
+  private final EngineMeters engineMeters;
+  private final SequencerMonitor monitor;
+  private final MeterRegistry meters;
+  private final InstantSource clock;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("mode-switch").factory());
+  private volatile State state;
+  private volatile Instant since;
+  private volatile boolean isRunning;
+
+  private sealed interface State {
+
+    /** Nothing runs: the service starts or stops, or the sequencer has failed a moment ago. */
+    record Idle(Mode mode) implements State {}
+
+    record Observing(BlockObserver observer) implements State {}
+
+    /** The sequencer runs. It leaves if {@code wanted} is another mode than {@code on}. */
+    record TakingPart(OpNodeSequencer sequencer, SequencerStarter.Run run, Mode wanted)
+        implements State {}
+  }
+
+  ModeSwitch(
+      EngineProxy proxy,
+      OpStackProperties settings,
+      SequencerStarter starter,
+      OpBlocks blocks,
+      SequencerMonitor monitor,
+      MeterRegistry meters,
+      InstantSource clock) {
+    this.proxy = proxy;
+    this.file = new ModeFile(settings.modeFile());
+    this.maxBlockDelay = settings.maxBlockDelay();
+    this.starter = starter;
+    this.blocks = blocks;
+    this.monitor = monitor;
+    this.meters = meters;
+    this.clock = clock;
+    this.engineMeters = new EngineMeters(meters, monitor, clock);
+    this.state = new State.Idle(proxy.firstMode());
+    this.since = clock.instant();
+    for (var each : Mode.values()) {
+      Gauge.builder("superblock.sequencer.mode", () -> modeOf(state) == each ? 1 : 0)
+          .tag("mode", each.label())
+          .register(meters);
+    }
+  }
+
+  public ModeReport report() {
+    var now = state;
+    var switchingTo =
+        now instanceof State.TakingPart(_, _, var wanted) && wanted != Mode.ON
+            ? Optional.of(wanted)
+            : Optional.<Mode>empty();
+    var observed =
+        now instanceof State.Observing(var observer)
+            ? Optional.of(observer.report())
+            : Optional.<ModeReport.Observed>empty();
+    return new ModeReport(
+        modeOf(now),
+        since,
+        switchingTo,
+        maxBlockDelay,
+        monitor.report().blockTime(),
+        engineMeters.addedTimes(),
+        observed);
+  }
+
+  /**
+   * Asks for a mode. Leaving {@code on} waits until nothing is owed, and the report shows that.
+   *
+   * @param isForced leaves {@code on} at once, which may break committed xTs
+   * @return fails with an {@link UncheckedIOException} if the mode's file cannot be written
+   */
+  public CompletableFuture<ModeReport> request(Mode wanted, boolean isForced) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          if (state instanceof State.TakingPart(var sequencer, var run, _)
+              && (wanted == Mode.ON || !isForced)) {
+            // A file that cannot be written must show now, and not when nobody listens.
+            keep(Mode.ON);
+            state = new State.TakingPart(sequencer, run, wanted);
+            sequencer.setLeaving(wanted != Mode.ON);
+          } else {
+            switchTo(wanted);
+          }
+          return report();
+        },
+        thread);
+  }
+
+  private void switchTo(Mode wanted) {
+    keep(wanted);
+    if (wanted != modeOf(state)) {
+      log.info("the mode changes from {} to {}", modeOf(state).label(), wanted.label());
+      since = clock.instant();
+      engineMeters.restartReport();
+      enter(wanted);
+    }
+  }
+
+  private void keep(Mode mode) {
+    try {
+      file.write(mode);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + file.file(), e);
+    }
+  }
+
+  /** In the mode {@code on}, the previous follower stays until the new sequencer has begun. */
+  private void enter(Mode mode) {
+    if (mode != Mode.ON) {
+      proxy.leadWith(OpNodeFollower.FORWARDING);
+    }
+    end(mode);
+    switch (mode) {
+      case OFF -> monitor.rests("the mode is off");
+      case OBSERVE -> {
+        monitor.rests("the mode is observe");
+        var observer = new BlockObserver(proxy, blocks, meters, clock);
+        state = new State.Observing(observer);
+        proxy.leadWith(observer);
+      }
+      case ON -> takePart(Mode.ON);
+    }
+  }
+
+  private void takePart(Mode wanted) {
+    monitor.waiting("starting");
+    var sequencer = new OpNodeSequencer(proxy, blocks, clock, this::happened);
+    sequencer.setLeaving(wanted != Mode.ON);
+    state = new State.TakingPart(sequencer, starter.start(sequencer), wanted);
+  }
+
+  /** Ends what runs, and goes on as {@code mode}. */
+  private void end(Mode mode) {
+    var old = state;
+    switch (old) {
+      case State.Idle _ -> {}
+      case State.Observing(var observer) -> observer.close();
+      case State.TakingPart(var sequencer, var run, _) -> {
+        sequencer.close();
+        run.close();
+      }
+    }
+    state = new State.Idle(mode);
+  }
+
+  private void happened(OpNodeSequencer from, OpNodeSequencer.Event event) {
+    later(
+        Duration.ZERO,
+        () -> {
+          if (state instanceof State.TakingPart(var current, _, var wanted) && current == from) {
+            react(current, wanted, event);
+          }
+        });
+  }
+
+  private void react(OpNodeSequencer sequencer, Mode wanted, OpNodeSequencer.Event event) {
+    switch (event) {
+      case BEGUN -> proxy.leadWith(sequencer);
+      case MAY_LEAVE -> switchTo(wanted);
+      case REPLACED -> {
+        proxy.forgetJobs();
+        end(Mode.ON);
+        takePart(wanted);
+      }
+      // The process must not stop, because the rollup would stop with it.
+      case FAILED -> {
+        var alarm = new SequencerAlert.Restarted();
+        monitor.alarmed(alarm, clock.instant());
+        proxy.leadWith(OpNodeFollower.FORWARDING);
+        end(Mode.ON);
+        monitor.waiting(alarm.text());
+        later(
+            AFTER_FAILURE,
+            () -> {
+              if (isRunning && state.equals(new State.Idle(Mode.ON))) {
+                takePart(wanted);
+              }
+            });
+      }
+    }
+  }
+
+  private void later(Duration delay, Runnable change) {
+    Runnable logged =
+        () -> {
+          try {
+            change.run();
+          } catch (RuntimeException e) {
+            log.error("the mode cannot change", e);
+          }
+        };
+    try {
+      var _ = thread.schedule(logged, delay.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException _) {
+      // The service has stopped.
+    }
+  }
+
+  private static Mode modeOf(State state) {
+    return switch (state) {
+      case State.Idle(var mode) -> mode;
+      case State.Observing _ -> Mode.OBSERVE;
+      case State.TakingPart _ -> Mode.ON;
+    };
+  }
+
+  @Override
+  public void start() {
+    isRunning = true;
+    proxy.measureWith(engineMeters);
+    log.info("the mode is {}", modeOf(state).label());
+    CompletableFuture.runAsync(() -> enter(modeOf(state)), thread).join();
+  }
+
+  @Override
+  public void stop() {
+    isRunning = false;
+    CompletableFuture.runAsync(() -> end(modeOf(state)), thread).join();
+    thread.shutdownNow();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return isRunning;
+  }
+
+  @Override
+  public int getPhase() {
+    return Phases.SERVICE_TASKS;
+  }
+}

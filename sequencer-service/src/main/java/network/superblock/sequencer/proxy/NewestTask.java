@@ -1,0 +1,33 @@
+package network.superblock.sequencer.proxy;
+
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Runs tasks on one thread. A task that still waits gives way to a newer one. */
+final class NewestTask implements AutoCloseable {
+
+  private final ThreadPoolExecutor thread;
+
+  NewestTask(String name) {
+    this.thread =
+        new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(1),
+            Thread.ofPlatform().daemon().name(name).factory(),
+            new ThreadPoolExecutor.DiscardOldestPolicy());
+  }
+
+  /** Returns at once. After {@link #close} it does nothing. */
+  void run(Runnable task) {
+    thread.execute(task);
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,143 @@
+package network.superblock.sequencer.proxy;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.opstack.OpClient;
+import network.superblock.clients.execution.opstack.OpJson;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.libp2p.wire.LruMap;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.SequencerInput.HeadChosen;
+import network.superblock.sequencer.building.CoordinatorAccount;
+import network.superblock.sequencer.proxy.ForkChoice.Job;
+import network.superblock.service.lifecycle.UnavailableException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Translates between op-node's calls and the sequencer's blocks. Its methods may wait for the
+ * client, and fail as those of {@link ExecutionClient} do. Safe for many threads.
+ */
+final class OpBlocks {
+
+  private static final int HEADERS_KEPT = 32;
+
+  private final OpClient client;
+  private final CoordinatorAccount coordinator;
+  private final Map<Hash32, Header> headers =
+      Collections.synchronizedMap(new LruMap<>(HEADERS_KEPT));
+
+  private record Header(BlockRef ref, Hash32 parentHash, Instant timestamp) {}
+
+  OpBlocks(OpClient client, CoordinatorAccount coordinator) {
+    this.client = client;
+    this.coordinator = coordinator;
+  }
+
+  HeadChosen headChosen(ForkChoice choice) {
+    var head = header(choice.head());
+    var safe = header(choice.safe());
+    var finalized = header(choice.finalized());
+    return new HeadChosen(
+        head.ref(), head.parentHash(), head.timestamp(), safe.timestamp(), finalized.ref());
+  }
+
+  BlockAttributes attributes(Job job) {
+    return OpJson.attributes(header(job.parent()).ref(), job.attributes());
+  }
+
+  /** Returns the result of getPayload for a block that the client may never have seen. */
+  static JsonNode envelope(L2Block block) {
+    try {
+      return OpJson.envelope(new Payload(EthereumBlock.decode(block.block()), block.requests()));
+    } catch (MalformedRlpException e) {
+      throw new IllegalArgumentException("not a block: " + block.hash(), e);
+    }
+  }
+
+  /**
+   * Returns the client's own answer, unless its block holds a call of the coordinator or one of
+   * {@code withheld}. Then it builds the block again without them.
+   */
+  EngineAnswer without(
+      Set<Bytes> withheld, BlockAttributes attributes, EngineCall call, EngineAnswer own) {
+    Predicate<PoolTransaction> admitted = it -> !withheld.contains(it.raw()) && !isOurs(it);
+    if (transactionsIn(own.parseResult()).allMatch(admitted)) {
+      return own;
+    }
+    var built = client.build(attributes, List.of(), admitted);
+    return EngineAnswer.result(call, OpJson.envelope(payloadOf(built)));
+  }
+
+  /** Says whether the client's own block holds a call of the coordinator. */
+  boolean holdsOurCall(JsonNode envelope) {
+    return transactionsIn(envelope).anyMatch(this::isOurs);
+  }
+
+  /**
+   * Builds and executes a block of the job's deposits, and reads from it all that a vote needs. The
+   * client does not adopt it.
+   */
+  Payload trial(Job job) {
+    var attributes = attributes(job);
+    client.check(attributes);
+    return payloadOf(client.build(attributes, List.of()));
+  }
+
+  private boolean isOurs(PoolTransaction transaction) {
+    return coordinator.hasSigned(transaction);
+  }
+
+  private static Stream<PoolTransaction> transactionsIn(JsonNode envelope) {
+    return envelope
+        .at("/executionPayload/transactions")
+        .valueStream()
+        .map(raw -> new PoolTransaction(Bytes.fromHex(raw.asString())));
+  }
+
+  private static Payload payloadOf(BuildResult result) {
+    if (result instanceof BuildResult.Built(var payload)) {
+      return payload;
+    }
+    throw new UnavailableException("the client builds no block: " + result);
+  }
+
+  /** A zero hash stands for the first block: op-node has no safe or final block yet. */
+  private Header header(Hash32 hash) {
+    var known = headers.get(hash);
+    if (known != null) {
+      return known;
+    }
+    var block =
+        hash.equals(Hash32.ZERO)
+            ? client.read("eth_getBlockByNumber", "earliest", false)
+            : client.read("eth_getBlockByHash", hash.toString(), false);
+    if (!block.isObject()) {
+      throw new UnavailableException("the client does not know op-node's block " + hash);
+    }
+    var header =
+        new Header(
+            new BlockRef(
+                new BlockNumber(Hex.quantity(block.path("number"))),
+                Hash32.fromHex(block.path("hash").asString())),
+            Hash32.fromHex(block.path("parentHash").asString()),
+            Instant.ofEpochSecond(Hex.quantity(block.path("timestamp"))));
+    headers.put(hash, header);
+    return header;
+  }
+}

@@ -1,0 +1,191 @@
+package network.superblock.sequencer.proxy;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
+import network.superblock.protocol.sequencer.PayloadAnswer;
+import network.superblock.protocol.sequencer.SequencerAlert;
+import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.sequencer.BlockSource;
+import network.superblock.sequencer.proxy.ForkChoice.Job;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.OutageLog;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects op-node to one run of the sequencer, in the mode {@code on}. It turns op-node's calls
+ * into inputs, and the sequencer's decisions into answers. Safe for many threads.
+ */
+final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(OpNodeSequencer.class);
+
+  /** The events of a run that change what must run next. */
+  enum Event {
+    BEGUN,
+    MAY_LEAVE,
+    REPLACED,
+    FAILED
+  }
+
+  private final EngineProxy proxy;
+  private final OpBlocks blocks;
+  private final InstantSource clock;
+  private final BiConsumer<OpNodeSequencer, Event> events;
+  private final Map<Long, CompletableFuture<PayloadAnswer>> requests = new ConcurrentHashMap<>();
+  private final AtomicLong lastRequest = new AtomicLong();
+  private final NewestTask feeder = new NewestTask("op-node-events");
+  private final OutageLog outage = new OutageLog(log, "the sequencer follows op-node again");
+  private final CompletableFuture<BiConsumer<Instant, SequencerInput>> inputs =
+      new CompletableFuture<>();
+  private final AtomicBoolean isLeaving = new AtomicBoolean();
+  private volatile boolean isEnded;
+  private Optional<ForkChoice> fed = Optional.empty();
+
+  OpNodeSequencer(
+      EngineProxy proxy,
+      OpBlocks blocks,
+      InstantSource clock,
+      BiConsumer<OpNodeSequencer, Event> events) {
+    this.proxy = proxy;
+    this.blocks = blocks;
+    this.clock = clock;
+    this.events = events;
+  }
+
+  /** Asks the sequencer to finish what it owes and take no further xT, or takes that back. */
+  void setLeaving(boolean leaving) {
+    if (isLeaving.getAndSet(leaving) != leaving) {
+      var _ = inputs.thenRun(() -> feed(new SequencerInput.LeavingChanged(isLeaving.get())));
+    }
+  }
+
+  /** Reading the headers takes a call to the client, which op-node need not wait for. */
+  @Override
+  public void forkChosen() {
+    feeder.run(() -> {
+      try {
+        feedForkChoice();
+        outage.worked();
+      } catch (UnavailableException | JsonRpcException e) {
+        outage.failed("the sequencer cannot follow op-node: " + Failures.describe(e));
+      }
+    });
+  }
+
+  @Override
+  public EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
+      throws InterruptedException {
+    try {
+      feedForkChoice();
+      var attributes = job.map(blocks::attributes);
+      return switch (decide(attributes)) {
+        case PayloadAnswer.Untouched _ -> forward.get();
+        case PayloadAnswer.ClientsOwn(var withheld) ->
+            attributes
+                .map(it -> blocks.without(withheld, it, call, forward.get()))
+                .orElseGet(forward);
+        case PayloadAnswer.Block(var block) -> EngineAnswer.result(call, OpBlocks.envelope(block));
+        case PayloadAnswer.UnknownPayload _ ->
+            EngineAnswer.error(call, EngineAnswer.UNKNOWN_PAYLOAD, "Unknown payload");
+      };
+    } catch (UnavailableException | JsonRpcException e) {
+      var why = "the sequencer cannot answer getPayload: " + Failures.describe(e);
+      outage.failed(why);
+      return EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, why);
+    }
+  }
+
+  private PayloadAnswer decide(Optional<BlockAttributes> job) throws InterruptedException {
+    var number = lastRequest.incrementAndGet();
+    var answer = new CompletableFuture<PayloadAnswer>();
+    requests.put(number, answer);
+    try {
+      if (isEnded) {
+        return new PayloadAnswer.UnknownPayload();
+      }
+      feed(new SequencerInput.PayloadRequested(number, job));
+      return answer.get(EngineProxy.ABANDONED.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException _) {
+      return new PayloadAnswer.UnknownPayload();
+    } finally {
+      requests.remove(number);
+    }
+  }
+
+  /** Feeds only the newest fork choice, so that nothing piles up while op-node syncs. */
+  private synchronized void feedForkChoice() {
+    var newest = proxy.forkChoice();
+    if (newest.isEmpty() || newest.equals(fed)) {
+      return;
+    }
+    var choice = newest.get();
+    var chosen = blocks.headChosen(choice);
+    var planned = choice.job().filter(_ -> !choice.job().equals(fed.flatMap(ForkChoice::job)));
+    var attributes = planned.map(blocks::attributes);
+    feed(chosen);
+    attributes.ifPresent(it -> feed(new SequencerInput.NextBlockPlanned(it)));
+    fed = newest;
+  }
+
+  private void feed(SequencerInput input) {
+    inputs.join().accept(clock.instant(), input);
+  }
+
+  @Override
+  public void begin(HeadIs head, BiConsumer<Instant, SequencerInput> sequencer) {
+    inputs.complete(sequencer);
+    events.accept(this, Event.BEGUN);
+  }
+
+  /** The proxy measures the delay of blocks itself, because it must do so in every mode. */
+  @Override
+  public void headMoved(BlockRef head, Instant timestamp, Instant now) {}
+
+  @Override
+  public void answer(long request, PayloadAnswer answer) {
+    Optional.ofNullable(requests.get(request)).ifPresent(open -> open.complete(answer));
+  }
+
+  @Override
+  public void mayLeave() {
+    events.accept(this, Event.MAY_LEAVE);
+  }
+
+  /** Under op-conductor this is an ordinary change of the leader, so it raises no alarm. */
+  @Override
+  public void replaced(SequencerAlert.Replaced alarm) {
+    log.info("{}", alarm.text());
+    events.accept(this, Event.REPLACED);
+  }
+
+  @Override
+  public void failed(String what, Throwable cause) {
+    log.error("{}: op-node gets the client's own blocks until it has started again", what, cause);
+    events.accept(this, Event.FAILED);
+  }
+
+  /** Refuses the open requests and all later ones, so op-node starts its job again. */
+  @Override
+  public void close() {
+    isEnded = true;
+    requests.values().forEach(open -> open.complete(new PayloadAnswer.UnknownPayload()));
+    feeder.close();
+  }
+}

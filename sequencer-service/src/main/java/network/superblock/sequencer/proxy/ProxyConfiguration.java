@@ -1,0 +1,36 @@
+package network.superblock.sequencer.proxy;
+
+import static java.util.Objects.requireNonNull;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.opstack.OpClient;
+import network.superblock.sequencer.SequencerProperties;
+import network.superblock.sequencer.SequencerStarter;
+import network.superblock.sequencer.building.CoordinatorAccount;
+import network.superblock.sequencer.status.SequencerMonitor;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Connects the proxy, which runs already, to the rest of the service. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProperty(OpStackProperties.PORT)
+class ProxyConfiguration {
+
+  @Bean
+  ModeSwitch modeSwitch(
+      EngineProxy proxy,
+      SequencerProperties settings,
+      SequencerStarter starter,
+      ExecutionClient client,
+      CoordinatorAccount coordinator,
+      SequencerMonitor monitor,
+      MeterRegistry meters,
+      InstantSource clock) {
+    var blocks = new OpBlocks((OpClient) client, coordinator);
+    var opStack = requireNonNull(settings.opStack());
+    return new ModeSwitch(proxy, opStack, starter, blocks, monitor, meters, clock);
+  }
+}

@@ -1,0 +1,164 @@
+package network.superblock.sequencer;
+
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.opstack.OpChain;
+import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.testkit.TestNetwork;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.http.MediaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A real OP Stack chain with history gets the sequencer, and goes through its modes in order. */
+@Tag("acceptance")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class OpModesTest {
+
+  private static final String MODE = "/api/v1/sequencer/mode";
+  private static final String MAX_DELAY = "superblock.sequencer.op-stack.max-block-delay";
+
+  private final Port port = Port.findFree();
+  private final List<BlockRef> heads = new ArrayList<>();
+  private TestNetwork network;
+  private OpChain chain;
+  private TestRollup rollup;
+  private RunningSequencer sequencer;
+  private Path modeFile;
+
+  @BeforeAll
+  void startAChainWithoutUs(@TempDir Path folder) {
+    modeFile = folder.resolve("mode");
+    network = TestNetwork.start().inRealTime(ScriptedPublisher.longSlots());
+    chain =
+        network.closing(
+            OpChain.start(network.closing(OpChain.startL1()), OpChainOptions.of(71_901)));
+    rollup = TestRollup.on(chain);
+    sequencer = start(Map.of("spring.kafka.bootstrap-servers", "127.0.0.1:1", MAX_DELAY, "1s"));
+  }
+
+  @AfterAll
+  void stop() {
+    network.close();
+  }
+
+  @AfterEach
+  void hasReplacedNoBlock() {
+    heads.add(rollup.client().head().ref());
+    assertThat(heads).allMatch(rollup::holds);
+  }
+
+  @Test
+  @Order(1)
+  void observesWithoutKafkaAndFindsNoDifference() {
+    chain.node().pointAt(port.http());
+
+    await()
+        .atMost(PATIENCE)
+        .until(() -> {
+          pay();
+          return sequencer.get(MODE).at("/observed/same").asLong() >= 2;
+        });
+
+    var report = sequencer.get(MODE);
+    assertThat(report.path("mode").asString()).isEqualTo("observe");
+    assertThat(report.at("/observed/differences")).isEmpty();
+    assertThat(report.path("addedTime")).allMatch(times -> times.path("count").asLong() > 0);
+    assertThat(sequencer.get("/actuator/health/progress").path("status").asString())
+        .isEqualTo("UP");
+    sequencer.awaitMetric("superblock_sequencer_block_delay_seconds_count\\S* [1-9]");
+  }
+
+  @Test
+  @Order(2)
+  void makesBlocksInTheModeOnWithoutKafkaAndLeavesOnlyByForce() {
+    assertThat(ask("{\"mode\":\"fast\"}").path("detail").asString())
+        .contains("off, observe and on");
+    ask("{\"mode\":\"on\"}");
+    sequencer.awaitMetric("superblock_sequencer_mode\\{mode=\"on\"\\S* 1");
+    rollup.awaitBlocks(1);
+    pay();
+
+    assertThat(ask("{\"mode\":\"off\"}").path("switchingTo").asString()).isEqualTo("off");
+    rollup.awaitBlocks(1);
+    assertThat(modeFile).hasContent("on");
+
+    assertThat(ask("{\"mode\":\"off\",\"force\":true}").path("mode").asString()).isEqualTo("off");
+    assertThat(modeFile).hasContent("off");
+  }
+
+  @Test
+  @Order(3)
+  void keepsItsModeOverARestart() {
+    sequencer.close();
+    sequencer = start(Map.of());
+
+    assertThat(sequencer.get(MODE).path("mode").asString()).isEqualTo("off");
+    pay();
+  }
+
+  @Test
+  @Order(4)
+  void leavesTheModeOnOnlyWhenTheCommittedXtIsInABlock() {
+    var publisher = ScriptedPublisher.start(network);
+    publisher.open(rollup);
+    ask("{\"mode\":\"on\"}");
+    sequencer.awaitInStep();
+    var xt = PingPongXts.next(rollup);
+    var vote = publisher.startAndAwaitVote(xt, rollup);
+
+    assertThat(ask("{\"mode\":\"observe\"}").path("mode").asString()).isEqualTo("on");
+    publisher.commit(xt, vote);
+
+    await().atMost(PATIENCE).until(() -> !sequencer.get(MODE).has("switchingTo"));
+    assertThat(publisher.acceptedOf(rollup)).anyMatch(it -> it.xts().contains(vote.instance()));
+    assertThat(modeFile).hasContent("observe");
+    assertThat(sequencer.alarms()).isEmpty();
+    assertThat(chain.isDerivedFromL1(rollup.client().head().ref())).isTrue();
+  }
+
+  private RunningSequencer start(Map<String, ?> different) {
+    var settings = new HashMap<String, Object>(different);
+    settings.put("superblock.sequencer.op-stack.port", port.number());
+    settings.put("superblock.sequencer.op-stack.mode-file", modeFile);
+    // A busy machine must not make the test's own decision late.
+    settings.putIfAbsent(MAX_DELAY, "unlimited");
+    return RunningSequencer.start(network, rollup, settings);
+  }
+
+  private void pay() {
+    var payment = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.ALICE.address()));
+    await().atMost(PATIENCE).until(() -> sequencer.isMined(payment));
+  }
+
+  private JsonNode ask(String request) {
+    var answer =
+        sequencer
+            .http()
+            .post()
+            .uri(MODE)
+            .contentType(MediaType.APPLICATION_JSON)
+            .bodyValue(request)
+            .exchangeToMono(response -> response.bodyToMono(String.class));
+    return JsonMapper.shared().readTree(answer.blockOptional().orElseThrow());
+  }
+}

@@ -1,0 +1,318 @@
+package network.superblock.sequencer.proxy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.embedded.Port;
+import network.superblock.ethereum.Hash32;
+import network.superblock.jsonrpc.CallGuard;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.service.clock.WallClock;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The test plays op-node and the client, because the real ones never make most of these calls. */
+class EngineProxyTest {
+
+  private static final Hash32 SECRET = Hash32.fromHex("11".repeat(32));
+  private static final String FIRST = "0x" + "aa".repeat(32);
+  private static final String SECOND = "0x" + "bb".repeat(32);
+  private static final String VALID =
+      "{\"id\":1,\"result\":{\"payloadStatus\":{\"status\":\"VALID\"},\"payloadId\":\"0x01\"}}";
+  private static final String GET_PAYLOAD =
+      "{\"id\":\"seven\",\"method\":\"engine_getPayloadV5\",\"params\":[\"0x01\"]}";
+
+  @TempDir Path folder;
+
+  private final WallClock clock = new WallClock();
+  private final EngineToken token = new EngineToken(SECRET, clock);
+  private final List<String> received = new CopyOnWriteArrayList<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final HttpClient opNode =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final int port = Port.findFree().number();
+  private volatile UnaryOperator<String> answers = _ -> VALID;
+  private volatile int status = 200;
+  private HttpServer client;
+  private EngineProxy proxy;
+
+  @BeforeEach
+  void startClientAndProxy() throws IOException {
+    client = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    client.setExecutor(threads);
+    client.createContext(
+        "/",
+        exchange -> {
+          var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+          received.add(request);
+          var refusal = token.refusal(exchange.getRequestHeaders().getFirst("Authorization"));
+          var answer = refusal.orElseGet(() -> answers.apply(request)).getBytes(UTF_8);
+          exchange.sendResponseHeaders(status, answer.length);
+          exchange.getResponseBody().write(answer);
+          exchange.close();
+        });
+    client.start();
+    proxy = open("3s");
+  }
+
+  @AfterEach
+  void stop() {
+    proxy.close();
+    client.stop(0);
+    threads.shutdownNow();
+    opNode.shutdownNow();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { "method":"engine_newThingV9", "x":1.50e400 }           | 200 | { "result": 1.10 , "new":[] }
+          {"id":3,"method":"engine_getPayloadV5","params":["0x9"]} | 200 | {"error":{"code":-38001,"data":{}}}
+          {"method":"engine_forkchoiceUpdatedV4","params":7}       | 200 | {"result":{"payloadStatus":3}}
+          {"method":"engine_forkchoiceUpdatedV3","params":[{       | 400 | no JSON
+          [{"method":"eth_chainId"},{"method":"eth_syncing"}]      | 200 | [{"result":"0x1"},{"result":false}]
+          no JSON                                                  | 503 | busy
+          """)
+  void forwardsCallsAndErrorsAsBytes(String request, int clientStatus, String answer) {
+    status = clientStatus;
+    answers = _ -> answer;
+
+    var response = call(request);
+
+    assertThat(received).containsExactly(request);
+    assertThat(response.body()).isEqualTo(answer);
+    assertThat(response.statusCode()).isEqualTo(clientStatus);
+  }
+
+  /** A string of this size is above the limit of the JSON parser too. */
+  @Test
+  void passesAPayloadOfThirtyMegabytesBothWays() {
+    var request =
+        "{\"params\":[\"%s\"],\"method\":\"engine_newPayloadV4\"}".formatted("f".repeat(30 << 20));
+    answers = UnaryOperator.identity();
+
+    assertThat(call(request).body().equals(request)).isTrue();
+  }
+
+  @Test
+  void refusesCallersWithoutAFreshTokenOfTheClientsSecret() {
+    var now = clock.instant().getEpochSecond();
+    var good = bearer(SECRET, "{\"iat\":%d}".formatted(now));
+    var bad =
+        List.of(
+            "Basic YTpi",
+            good.substring(0, good.lastIndexOf('.') + 1),
+            bearer(Hash32.ZERO, "{\"iat\":%d}".formatted(now)),
+            bearer(SECRET, "{\"iat\":%d}".formatted(now - 61)),
+            bearer(SECRET, "{\"iat\":%d}".formatted(now + 3600)),
+            bearer(SECRET, "{\"iat\":%d,\"exp\":%d}".formatted(now, now - 1)),
+            bearer(SECRET, "{}"),
+            bearer(SECRET, "no JSON"));
+
+    for (var authorization : bad) {
+      assertThat(call("{}", authorization).statusCode()).as(authorization).isEqualTo(401);
+    }
+    assertThat(received).isEmpty();
+    assertThat(call("{}", good).statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void refusesAStrangerBeforeItsBodyHasCome() throws IOException {
+    try (var stranger = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      var head = "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 1000000000\r\n\r\n";
+      stranger.getOutputStream().write(head.getBytes(UTF_8));
+
+      assertThat(new String(stranger.getInputStream().readAllBytes(), UTF_8))
+          .startsWith("HTTP/1.1 401");
+    }
+  }
+
+  @Test
+  void saysSoIfTheClientIsAway() {
+    client.stop(0);
+
+    var response = call(forkChoice(FIRST, "null"));
+
+    assertThat(response.statusCode()).isEqualTo(502);
+    assertThat(response.body()).contains("the execution client does not answer");
+  }
+
+  @Test
+  void dropsOurForkChoiceUnlessItNamesTheHeadOfOpNode() {
+    assertDropped(FIRST);
+    call(forkChoice(FIRST, "null"));
+    buildOn(FIRST);
+    call(forkChoice(SECOND, "null"));
+    assertDropped(FIRST);
+    buildOn(SECOND);
+
+    answers = _ -> VALID.replace("VALID", "SYNCING");
+    call(forkChoice(FIRST, "null"));
+    assertDropped(FIRST);
+    assertDropped(SECOND);
+  }
+
+  @Test
+  void letsNoForkChoiceOfOursOvertakeOneOfOpNode() {
+    call(forkChoice(FIRST, "null"));
+    var release = new CompletableFuture<String>();
+    answers = request -> request.contains(SECOND) ? release.join() : VALID;
+    var moving = CompletableFuture.runAsync(() -> call(forkChoice(SECOND, "null")), threads);
+    await().atMost(PATIENCE).until(() -> received.size() == 2);
+
+    var ours = new FutureTask<>(() -> assertDropped(FIRST), true);
+    var waiting = Thread.ofPlatform().start(ours);
+    await().atMost(PATIENCE).until(() -> waiting.getState() == Thread.State.WAITING);
+    assertThat(call("{\"method\":\"eth_chainId\"}").statusCode()).isEqualTo(200);
+    release.complete(VALID);
+
+    moving.join();
+    assertThat(ours).succeedsWithin(PATIENCE);
+  }
+
+  @Test
+  void keepsTheJobWhileOnlyTheSafeBlockMoves() {
+    call(forkChoice(FIRST, "{\"timestamp\":\"0x2\"}"));
+    call(forkChoice(FIRST, "null"));
+    assertThat(proxy.forkChoice().flatMap(ForkChoice::job)).isPresent();
+
+    call(forkChoice(SECOND, "null"));
+    assertThat(proxy.forkChoice().flatMap(ForkChoice::job)).isEmpty();
+  }
+
+  @Test
+  void holdsGetPayloadForTheSequencerWhenItStartsInTheModeOn() throws IOException {
+    restartOn("unlimited");
+    call(forkChoice(FIRST, "{\"noTxPool\":true}"));
+    assertThat(call(GET_PAYLOAD).body()).isEqualTo(VALID);
+    call(forkChoice(FIRST, "{}"));
+    received.clear();
+
+    var held = CompletableFuture.supplyAsync(() -> call(GET_PAYLOAD), threads);
+    await().atMost(PATIENCE).until(EngineProxyTest::isACallHeld);
+    proxy.leadWith((call, job, _) -> EngineAnswer.error(call, 1, job.orElseThrow().id()));
+
+    assertThat(held.join().body())
+        .isEqualTo(
+            "{\"jsonrpc\":\"2.0\",\"id\":\"seven\",\"error\":{\"code\":1,\"message\":\"0x01\"}}");
+    assertThat(received).isEmpty();
+  }
+
+  @Test
+  void letsTheChainGoOnIfTheSequencerDoesNotStartInTime() throws IOException {
+    restartOn("1ms");
+
+    assertThat(call(GET_PAYLOAD).body()).isEqualTo(VALID);
+  }
+
+  @Test
+  void startsInObserveWithoutAFileAndNotAtAllWithAMalformedOne() throws IOException {
+    assertThat(proxy.firstMode()).isEqualTo(Mode.OBSERVE);
+
+    Files.writeString(folder.resolve("mode"), "of");
+    assertThatThrownBy(() -> open("3s")).hasMessageContaining("must hold off, observe or on");
+  }
+
+  private static boolean isACallHeld() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Stream::of)
+        .anyMatch(frame -> frame.getClassName().equals(StartingSequencer.class.getName()));
+  }
+
+  private void restartOn(String maxBlockDelay) throws IOException {
+    proxy.close();
+    new ModeFile(folder.resolve("mode")).write(Mode.ON);
+    proxy = open(maxBlockDelay);
+  }
+
+  private EngineProxy open(String maxBlockDelay) {
+    var any = Duration.ofMinutes(1);
+    var settings =
+        new OpStackProperties(port, folder.resolve("mode"), maxBlockDelay, any, any, any);
+    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    return new EngineProxy(address, engine(), token, settings);
+  }
+
+  private URI engine() {
+    return URI.create("http://127.0.0.1:" + client.getAddress().getPort());
+  }
+
+  private void assertDropped(String parent) {
+    assertThatThrownBy(() -> buildOn(parent)).hasMessageContaining("op-node has another head");
+  }
+
+  private void buildOn(String parent) {
+    new JsonRpcClient(engine(), PATIENCE, 1 << 20, CallGuard.NONE, token, proxy.turns())
+        .call("engine_forkchoiceUpdatedV3", Map.of("headBlockHash", parent), Map.of());
+  }
+
+  private static String forkChoice(String head, String attributes) {
+    return "{\"method\":\"engine_forkchoiceUpdatedV3\",\"params\":[{\"headBlockHash\":\"%s\"},%s]}"
+        .formatted(head, attributes);
+  }
+
+  private HttpResponse<String> call(String body) {
+    return call(body, bearer(SECRET, "{\"iat\":%d}".formatted(clock.instant().getEpochSecond())));
+  }
+
+  private HttpResponse<String> call(String body, String authorization) {
+    var request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port))
+            .header("Authorization", authorization)
+            .POST(HttpRequest.BodyPublishers.ofString(body));
+    return opNode.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+  }
+
+  private static String bearer(Hash32 secret, String claims) {
+    var base64 = Base64.getUrlEncoder().withoutPadding();
+    var content =
+        base64.encodeToString("{\"typ\":\"JWT\",\"alg\":\"HS256\"}".getBytes(UTF_8))
+            + "."
+            + base64.encodeToString(claims.getBytes(UTF_8));
+    try {
+      var mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(secret.toArray(), "HmacSHA256"));
+      return "Bearer "
+          + content
+          + "."
+          + base64.encodeToString(mac.doFinal(content.getBytes(UTF_8)));
+    } catch (GeneralSecurityException e) {
+      throw new AssertionError(e);
+    }
+  }
+}
