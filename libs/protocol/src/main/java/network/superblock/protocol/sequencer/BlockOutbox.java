@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
@@ -59,6 +60,23 @@ final class BlockOutbox {
     return sent;
   }
 
+  BlockRef accepted() {
+    return accepted;
+  }
+
+  /** Lists the blocks that are sent and have no verdict yet, in order. */
+  List<L2Block> unjudged() {
+    return List.copyOf(unjudged.values());
+  }
+
+  /** Returns the block if it still waits here. */
+  Optional<L2Block> held(BlockRef block) {
+    return Stream.of(unsent, unjudged, disputed)
+        .flatMap(blocks -> Stream.ofNullable(blocks.get(block.number())))
+        .filter(it -> it.ref().equals(block))
+        .findFirst();
+  }
+
   /** How many blocks up to the head are not sent. */
   long countUnsent(BlockRef head) {
     return Math.max(0, head.number().value() - sent.number().value());
@@ -86,6 +104,7 @@ final class BlockOutbox {
   void start(BlockRef block) {
     if (block.number().compareTo(accepted.number()) >= 0) {
       accepted = block;
+      unjudged.headMap(block.number(), true).clear();
     }
   }
 
@@ -123,7 +142,7 @@ final class BlockOutbox {
     if (block.number().compareTo(sent.number()) <= 0) {
       return;
     }
-    if (!fillsWindow(unsent) || !block.includedXts().isEmpty()) {
+    if (!fillsWindow(unsent) || concernsXts(block)) {
       unsent.put(block.number(), block);
     }
   }
@@ -225,7 +244,7 @@ final class BlockOutbox {
   }
 
   private void dispute(L2Block block) {
-    if (!block.includedXts().isEmpty()) {
+    if (concernsXts(block)) {
       disputed.put(block.number(), block);
     }
   }
@@ -241,5 +260,19 @@ final class BlockOutbox {
     disputed.clear();
     rejection = Optional.empty();
     sent = block;
+  }
+
+  /** Takes back the sent blocks above {@code common}. Their heights are sent again. */
+  void rewind(BlockRef common) {
+    if (common.number().compareTo(accepted.number()) < 0) {
+      accepted = common;
+    }
+    unjudged.tailMap(common.number(), false).clear();
+    rejection = Optional.empty();
+    sent = common;
+  }
+
+  private static boolean concernsXts(L2Block block) {
+    return !block.includedXts().isEmpty() || !block.broken().isEmpty();
   }
 }

@@ -87,10 +87,12 @@ public sealed interface ClientOrder {
   /** The transactions around the top of a {@link Repeat}. */
   sealed interface Around {
 
-    record Nothing() implements Around {}
-
-    /** The pool part of the first block comes after the top. */
-    record OldPool() implements Around {}
+    /** The pool part of the first block comes after the top, and then those of {@code later}. */
+    record OldPools(List<L2Block> later) implements Around {
+      public OldPools {
+        later = List.copyOf(later);
+      }
+    }
 
     /** All transactions of this block, which has the same attributes, come before the top. */
     record Behind(L2Block block) implements Around {}

@@ -6,14 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.message.BlockRequest;
-import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.VoteRefusal;
-import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
 import network.superblock.protocol.sequencer.BundleParticipation.Unvoted;
-import network.superblock.protocol.sequencer.BundleParticipation.Voted;
-import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
 import network.superblock.protocol.sequencer.ClientAnswer.Built;
 import network.superblock.protocol.sequencer.ClientAnswer.Failed;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
@@ -35,39 +29,21 @@ import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
  */
 final class ClientScheduler {
 
-  private final ChainId chain;
   private final RollupBlocks blocks;
-  private final Consumer<ProtocolMessage> topics;
   private final Consumer<SequencerEffect> effects;
   private final CurrentOrder current = new CurrentOrder();
   private final HeavyLegs heavyLegs = new HeavyLegs();
   private boolean hasTrialFailed;
 
-  ClientScheduler(
-      ChainId chain,
-      RollupBlocks blocks,
-      Consumer<ProtocolMessage> topics,
-      Consumer<SequencerEffect> effects) {
-    this.chain = chain;
+  ClientScheduler(RollupBlocks blocks, Consumer<SequencerEffect> effects) {
     this.blocks = blocks;
-    this.topics = topics;
     this.effects = effects;
   }
 
   /** Takes the blocks as far as {@code state} allows, and gives the most urgent order. */
-  void advance(SequencerState state, OutstandingXts outstanding, Instant now) {
-    // Q6: an open vote may still add to the draft.
-    if (blocks.next().mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
-      blocks.next().startBuilding(state.withheld(), now);
-    }
-    blocks.next().expire(now);
-    blocks.include(outstanding);
-    if (maySend(state)) {
-      blocks.send(topics::accept);
-    }
-    blocks.request(now).ifPresent(block -> topics.accept(new BlockRequest(chain, block)));
-    var wanted =
-        blocks.order(mayAdopt(state, now), maySend(state)).or(() -> trial(state, outstanding, now));
+  void advance(SequencerState state, Instant now) {
+    blocks.advance(state, now);
+    var wanted = blocks.order(state, now).or(() -> trial(state, now));
     current.give(wanted, now).ifPresent(effects);
   }
 
@@ -77,9 +53,7 @@ final class ClientScheduler {
     return current
         .answered(answered)
         .flatMap(order ->
-            order instanceof Build build
-                    && !blocks.next().isBuilding(build)
-                    && !(answer instanceof HeadIs)
+            order instanceof Build build && !blocks.isBuilding(build) && !(answer instanceof HeadIs)
                 ? Optional.of(trialAnswered(build, answer, now))
                 : blockAnswered(order, answer, now));
   }
@@ -89,21 +63,11 @@ final class ClientScheduler {
     return Stream.concat(blocks.alarms(), Stream.of(current.pausedUntil()));
   }
 
-  /** Q8: during an unanswered withdrawal, the candidate block may yet replace a block. */
-  boolean maySend(SequencerState state) {
-    return blocks.isJoined() && !(state instanceof BuildingLocked(Unanswered _));
-  }
-
-  /** Q7: a due block waits a moment for the answer to the withdrawal. */
-  private static boolean mayAdopt(SequencerState state, Instant now) {
-    return !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
-  }
-
   /** Q2: returns the trial that the running bundle needs, if it fits before the next block. */
-  private Optional<Build> trial(SequencerState state, OutstandingXts outstanding, Instant now) {
+  private Optional<Build> trial(SequencerState state, Instant now) {
     if (!(state instanceof BuildingLocked(Unvoted(var legs, _)))
         || !legs.needExecution()
-        || !blocks.canVote(outstanding)) {
+        || !blocks.canVote()) {
       return Optional.empty();
     }
     return blocks

@@ -47,4 +47,11 @@ final class EarlierVotes {
                 xt.getValue(),
                 votes.getOrDefault(xt.getKey(), VoteNumber.NONE).next()));
   }
+
+  /** Forgets earlier slots, because a process under op-conductor may only read for weeks. */
+  void open(Slot slot) {
+    started.keySet().removeIf(instance -> slot.isAfter(instance.slot()));
+    votes.keySet().removeIf(instance -> slot.isAfter(instance.slot()));
+    decided.removeIf(instance -> slot.isAfter(instance.slot()));
+  }
 }

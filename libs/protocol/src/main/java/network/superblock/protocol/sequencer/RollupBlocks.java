@@ -3,302 +3,96 @@ package network.superblock.protocol.sequencer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.SortedSet;
 import java.util.stream.Stream;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
-import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
-import network.superblock.protocol.sequencer.ClientAnswer.Built;
-import network.superblock.protocol.sequencer.ClientAnswer.Failed;
-import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
-import network.superblock.protocol.sequencer.ClientAnswer.NoBlock;
-import network.superblock.protocol.sequencer.ClientAnswer.ParentMissing;
-import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
-import network.superblock.protocol.sequencer.ClientAnswer.Traced;
-import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
-import network.superblock.protocol.sequencer.ClientOrder.Adopt;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
 import network.superblock.protocol.sequencer.ClientOrder.Build;
-import network.superblock.protocol.sequencer.ClientOrder.GoBack;
-import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
-import network.superblock.protocol.sequencer.OutstandingXts.Outstanding;
+import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 
-/** Keeps the rollup's chain: it makes the next block, restores lost ones and sends adopted ones. */
-final class RollupBlocks {
+/**
+ * Keeps the rollup's chain: it makes the next block and sends those that the client has adopted.
+ * Our own clock or op-node decides when a block is due and which one becomes the head.
+ */
+sealed interface RollupBlocks permits ClockBlocks, OpBlocks {
 
-  private final SequencerRules rules;
-  private final KnownBlocks known = new KnownBlocks();
-  private final BlockRestorer restoration = new BlockRestorer(known);
-  private final BlockProduction production;
-  private final BlockOutbox outbox;
+  NextBlock next();
 
-  private boolean isJoined;
+  BlockOutbox outbox();
 
-  RollupBlocks(SequencerRules rules, BlockRef head, Instant timestamp) {
-    this.rules = rules;
-    this.production = new BlockProduction(rules, head, timestamp);
-    this.outbox = new BlockOutbox(head);
-  }
-
-  BlockProduction next() {
-    return production;
-  }
-
-  BlockRef head() {
-    return production.head();
+  default BlockRef head() {
+    return next().head();
   }
 
   /** Says whether a slot has ever named the rollup. Until then, it sends no blocks. */
-  boolean isJoined() {
-    return isJoined;
-  }
+  boolean isJoined();
+
+  /** Says why the chain can take no xT for longer than a block or two, if that is so. */
+  Optional<WaitReason> objection(Instant now);
 
   /** A vote needs a head that was sent, and a draft with all committed xTs. */
-  boolean canVote(OutstandingXts outstanding) {
-    return restoration.isIdle() && outbox.sent().equals(head()) && missing(outstanding).isEmpty();
-  }
+  boolean canVote();
 
-  long countKeptBack() {
-    return outbox.countUnsent(head());
-  }
+  /** Says whether the next block can still take a bundle that commits after its withdrawal. */
+  boolean takesLate(Decided commit);
 
-  int countUnjudged() {
-    return outbox.countUnjudged();
-  }
+  /** Keeps a block or candidate block of the rollup that may be needed again. */
+  void know(L2Block block);
 
-  /** Returns the verdict that keeps the rollup's blocks back, if there is one (Q9). */
-  Optional<Rejected> rejection() {
-    return outbox.rejection();
-  }
+  /** Keeps the block with which this process or an earlier one has voted. */
+  void votedWith(CandidateBlock candidate);
 
-  /** A block or candidate block of the rollup that may be needed again. */
-  void know(L2Block block) {
-    known.add(block);
-  }
-
-  /** A process before this one has sent the block. */
-  void inherit(L2Block block) {
-    known.add(block);
-    outbox.inherit(block);
-  }
+  /** Notes a block that a process before this one has sent. */
+  void inherit(L2Block block);
 
   /** Begins to send the blocks after the last sent or accepted one. */
-  void join(BlockRef accepted) {
-    isJoined = true;
-    outbox.join(accepted);
-    restoration.hold(outbox.sent());
-  }
+  void join(BlockRef accepted);
 
-  /** Takes a slot's accepted block, and restores it or resends lost blocks as needed (Q10). */
-  void hold(BlockRef accepted, Consumer<L2Block> topic) {
-    accept(accepted, topic);
-    if (outbox.holds(accepted)) {
-      outbox.probe().ifPresent(topic);
-    } else if (restoration.isIdle()) {
-      restoration.hold(accepted);
-    }
-  }
+  /** Takes a slot's accepted block, and catches up with it or resends lost blocks (Q1, Q10). */
+  void hold(BlockRef accepted);
 
-  void noteGap() {
-    outbox.noteGap();
-  }
+  void accept(BlockRef block);
 
-  void accept(BlockRef block, Consumer<L2Block> topic) {
-    if (isJoined) {
-      outbox.accept(block).forEach(topic);
-    } else {
-      outbox.start(block);
-    }
-  }
+  /** Takes the rejection of a block or candidate block (Q9). */
+  void reject(Rejected verdict);
 
-  /**
-   * Replaces a block that breaks an xT by the candidate block of the xTs that it must hold, or else
-   * by a block without the mempool. After any other rejection, or if that sibling is rejected too,
-   * the rollup keeps its chain and an operator must act (Q9).
-   */
-  void reject(Rejected verdict, OutstandingXts outstanding) {
-    var costsTheBlock = BlockFault.costsTheBlock(verdict.reason());
-    if (costsTheBlock) {
-      outstanding.reject(verdict.block());
-    }
-    if (!isJoined) {
-      outbox.disown(verdict.block());
-      return;
-    }
-    var parent = outbox.parentOfRejected(verdict.block());
-    if (parent.isEmpty()) {
-      return;
-    }
-    var sibling = parent.get().number().next();
-    var holdsXts = outstanding.owedAfter(parent.get().number()).isPresent();
-    if (!costsTheBlock || (!holdsXts && production.isPlain(sibling))) {
-      outbox.keepBack(verdict);
-      // A client that lacks the rejected blocks must not get them back: they may be invalid.
-      if (!restoration.isIdle()) {
-        restoration.hold(parent.get());
-      }
-      return;
-    }
-    outbox.restartAfter(parent.get());
-    if (holdsXts) {
-      return;
-    }
-    production.makePlain(sibling);
-    restoration.goBack(parent.get());
-  }
+  /** The block store has dropped the blocks above this one. Only OP rollups rewind. */
+  default void rewound(BlockRef accepted) {}
 
-  /**
-   * Adopts the candidate block of the owed xTs when it is due, if neither the draft nor an adopted
-   * block holds them.
-   */
-  void include(OutstandingXts outstanding) {
-    if (isJoined && restoration.isIdle()) {
-      missing(outstanding)
-          .filter(owed -> production.isDue(owed.candidate().number()))
-          .ifPresent(owed -> restoration.adopt(owed.candidate()));
-    }
-  }
+  /** The block store has given these xTs up. Only OP rollups lose xTs. */
+  default void broken(List<XtId> xts) {}
 
-  /** Returns the last xT that the next block owes, unless the draft or a block holds it. */
-  private Optional<Outstanding> missing(OutstandingXts outstanding) {
-    return outstanding
-        .owedAfter(outbox.sent().number())
-        .filter(owed -> !production.drafts(owed.xts().getLast()) && !isAdopted(owed));
-  }
+  /** Marks the next block as due. Its pool part holds none of {@code withheld}. */
+  void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now);
 
-  private boolean isAdopted(Outstanding owed) {
-    var number = owed.candidate().number();
-    return number.compareTo(head().number()) <= 0 && outbox.hasUnsent(number, owed.xts().getLast());
-  }
-
-  /** Hands over the blocks that can be sent now, in order. */
-  void send(Consumer<L2Block> topic) {
-    while (restoration.isIdle()) {
-      var block = outbox.next(head()).flatMap(outbox::find);
-      if (block.isEmpty()) {
-        return;
-      }
-      if (!block.get().parentHash().equals(outbox.sent().hash())) {
-        outbox.forgetUnsent();
-        restoration.hold(outbox.sent());
-        return;
-      }
-      topic.accept(block.get());
-      known.add(block.get());
-      outbox.send(block.get());
-    }
-  }
-
-  /** The block to ask the block store for, if one is missing. */
-  Optional<BlockRef> request(Instant now) {
-    return restoration.request(now);
-  }
+  /** Takes the blocks as far as the state and the time allow, and sends those that may go. */
+  void advance(SequencerState state, Instant now);
 
   /** Returns the client's most urgent order. */
-  Optional<ClientOrder> order(boolean mayAdopt, boolean maySend) {
-    return restoration
-        .order()
-        .or(() -> production.order(mayAdopt))
-        .or(() ->
-            maySend && restoration.isIdle()
-                ? outbox.next(head()).map(ReadBlock::new)
-                : Optional.empty());
-  }
+  Optional<ClientOrder> order(SequencerState state, Instant now);
 
-  Stream<Instant> alarms() {
-    return Stream.concat(restoration.wakeAt().stream(), production.alarms());
-  }
+  /** Whether {@code order} builds the next block, as opposed to a trial. */
+  boolean isBuilding(Build order);
 
   /**
    * Goes on with the client's answer to an order for the chain.
    *
    * @return why the order failed; empty if it succeeded
    */
-  Optional<String> answered(ClientOrder order, ClientAnswer answer, Instant now) {
-    return switch (answer) {
-      case Built a -> {
-        production.build(a, now);
-        yield Optional.empty();
-      }
-      case TopRefused a -> {
-        production.dropPool();
-        yield Optional.of(a.refusal().detail());
-      }
-      case HeadIs a when order instanceof Adopt(var block) -> adopted(block, a);
-      case HeadIs a -> {
-        if (order instanceof GoBack) {
-          restoration.wentBack(a.head());
-        }
-        moveTo(a.head(), a.timestamp());
-        yield Optional.empty();
-      }
-      case ParentMissing a when order instanceof Adopt(var block) -> parentMissing(block, a);
-      case BlockRead a -> {
-        read(a.block());
-        yield Optional.empty();
-      }
-      case NoBlock _ -> {
-        bringBack(restoration.checking().orElse(outbox.sent()));
-        yield Optional.empty();
-      }
-      case Failed a -> {
-        if (order instanceof Build) {
-          production.dropPool();
-        }
-        yield Optional.of(a.detail());
-      }
-      case ParentMissing _, Unrepeatable _, Traced _ ->
-          throw new IllegalArgumentException(answer + " to " + order);
-    };
-  }
+  Optional<String> answered(ClientOrder order, ClientAnswer answer, Instant now);
 
-  private Optional<String> adopted(L2Block block, HeadIs answer) {
-    if (!answer.head().equals(block.ref())) {
-      return Optional.of("its head is %s and not %s".formatted(answer.head(), block.ref()));
-    }
-    production.moveTo(answer.head(), answer.timestamp());
-    outbox.add(block);
-    restoration.adopted(answer.head());
-    return Optional.empty();
-  }
+  /** The times at which {@link #advance} may have something new to do. Some may have passed. */
+  Stream<Instant> alarms();
 
-  private Optional<String> parentMissing(L2Block block, ParentMissing answer) {
-    if (!answer.head().equals(head())) {
-      moveTo(answer.head(), answer.timestamp());
-    } else if (!restoration.isAdopting(block.ref())) {
-      return Optional.of("the client is syncing, or lacks the parent of block " + block.ref());
-    }
-    restoration.parentMissing(block);
-    return Optional.empty();
-  }
-
-  /** The client has lost blocks, so those that were sent must be restored. */
-  private void moveTo(BlockRef head, Instant timestamp) {
-    production.moveTo(head, timestamp);
-    outbox.forgetUnsent();
-    if (isJoined && restoration.isIdle()) {
-      restoration.hold(outbox.sent());
-    }
-  }
-
-  private void read(BuiltBlock block) {
-    var checked = restoration.checking();
-    if (checked.isEmpty()) {
-      outbox.fill(rules.block(block, List.of()));
-    } else if (checked.get().equals(block.ref())) {
-      restoration.found();
-      // Blocks up to a new anchor get no verdict, so they must not fill the outbox's window.
-      if (!outbox.holds(block.ref())) {
-        outbox.restartAfter(block.ref());
-      }
-    } else {
-      bringBack(checked.get());
-    }
-  }
-
-  private void bringBack(BlockRef block) {
-    outbox.restartAfter(block);
-    restoration.adopt(block);
+  /** Q8: during an unanswered withdrawal, the next accepted block may yet have to hold the xT. */
+  default boolean maySend(SequencerState state) {
+    return isJoined() && !(state instanceof BuildingLocked(Unanswered _));
   }
 }

@@ -8,8 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.sequencer.BundleParticipation.Taken;
+import network.superblock.protocol.sequencer.BundleParticipation.Unanswered;
 import network.superblock.protocol.sequencer.SequencerEffect.Report;
 import network.superblock.protocol.sequencer.SequencerEffect.Send;
+import network.superblock.protocol.sequencer.SequencerEvent.NewHead;
 import network.superblock.protocol.sequencer.SequencerInput.BlockDue;
 import network.superblock.protocol.sequencer.SequencerInput.BlockFetched;
 import network.superblock.protocol.sequencer.SequencerInput.CircReceived;
@@ -50,6 +53,8 @@ public final class Sequencer {
   private final ClientScheduler client;
   private final IdleReporter idle;
   private final List<SequencerEffect> effects = new ArrayList<>();
+  private boolean hasReadHistory;
+  private boolean hasClaimed;
   private Instant heardAt = Instant.MIN;
   private Optional<Instant> wakeAt = Optional.empty();
 
@@ -59,11 +64,14 @@ public final class Sequencer {
    */
   public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp) {
     this.rules = rules;
-    this.blocks = new RollupBlocks(rules, head, timestamp);
     this.outstanding = new OutstandingXts(rules.chain());
+    this.blocks =
+        rules.op().isPresent()
+            ? new OpBlocks(rules, head, timestamp, outstanding, this::send, effects::add)
+            : new ClockBlocks(rules, head, timestamp, outstanding, this::send);
     this.recovery = new SequencerRecovery(rules, blocks, outstanding, effects::add);
     this.table = new SequencerTable(rules, blocks, outstanding, this::send, this::report);
-    this.client = new ClientScheduler(rules.chain(), blocks, this::send, effects::add);
+    this.client = new ClientScheduler(blocks, effects::add);
     this.idle = new IdleReporter(rules.chain(), this::send);
   }
 
@@ -84,11 +92,19 @@ public final class Sequencer {
     return wakeAt;
   }
 
-  /** Says whether no vote is open and accepted blocks hold all committed xTs. */
+  /**
+   * Says whether an OP rollup may leave the mode {@code on}: no vote is open, and accepted blocks
+   * hold all committed xTs. A process that has not claimed the rollup has cast no vote, and only
+   * needs to have read that no earlier one owes anything.
+   */
   public boolean mayLeave() {
-    return !recovery.isReading()
-        && !(table.state() instanceof BuildingLocked)
-        && outstanding.ids().isEmpty();
+    if (recovery.isReading()) {
+      return history() == OpBlocks.History.KNOWN && opBlocks().owesNothing();
+    }
+    return !(table.state() instanceof BuildingLocked(Taken _))
+        && !(table.state() instanceof BuildingLocked(Unanswered _))
+        && outstanding.ids().isEmpty()
+        && opBlocks().owesNothing();
   }
 
   public SequencerStatus status(Instant now) {
@@ -98,9 +114,10 @@ public final class Sequencer {
         blocks.next().timestamp(),
         outOfStep(now),
         outstanding.ids(),
-        blocks.countKeptBack(),
-        blocks.countUnjudged(),
-        blocks.rejection());
+        blocks.outbox().countUnsent(blocks.head()),
+        blocks.outbox().countUnjudged(),
+        blocks.outbox().rejection(),
+        blocks instanceof OpBlocks op ? op.waiting() : List.of());
   }
 
   private void dispatch(SequencerInput input, Instant now) {
@@ -110,7 +127,7 @@ public final class Sequencer {
     switch (input) {
       case SlotRecordRead(var record) when recovery.isReading() -> recovery.read(record);
       case OwnRecordRead e -> recovery.read(e);
-      case HistoryRead _ -> recovery.claim(now);
+      case HistoryRead _ -> hasReadHistory = true;
       case ClaimRead e -> recovery.read(e, now).ifPresent(event -> table.on(event, now));
 
       case SlotRecordRead e -> table.on(e, now);
@@ -118,23 +135,61 @@ public final class Sequencer {
       case VerdictRead e -> table.on(e, now);
       case BlockDue e -> table.on(e, now);
 
+      case NextBlockPlanned(var attributes) when blocks instanceof OpBlocks op ->
+          op.plan(attributes);
       case NextBlockPlanned(var attributes) -> blocks.next().plan(attributes);
       case BlockFetched(var block) -> blocks.know(block);
       case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
       case LeavingChanged e -> table.on(e, now);
-      case HeadChosen _, PayloadRequested _, Ticked _ -> {}
+      case HeadChosen e -> opBlocks().choose(e);
+      case PayloadRequested e -> opBlocks().request(e, now);
+      case Ticked _ -> {}
     }
   }
 
   /** Does what the state and the time ask for, after any input. Returns when to do so again. */
   private Optional<Instant> advance(Instant now) {
+    // Under op-conductor several processes read, and only the one whose op-node leads may claim.
+    if (hasReadHistory && !hasClaimed && !(blocks instanceof OpBlocks op && !op.isSequencing())) {
+      hasClaimed = true;
+      recovery.claim(now);
+    }
+    if (blocks instanceof OpBlocks op) {
+      raiseEvents(op, now);
+    }
     table.on(new Ticked(), now);
-    client.advance(table.state(), outstanding, now);
+    client.advance(table.state(), now);
     idle.advance(table.state(), now);
     return Stream.of(table.alarms(), client.alarms(), idle.alarms())
         .flatMap(alarms -> alarms)
         .filter(alarm -> alarm.isAfter(now))
         .min(Instant::compareTo);
+  }
+
+  /** op-node's calls lead to the events that the clock and the client give to other rollups. */
+  private void raiseEvents(OpBlocks op, Instant now) {
+    if (op.next().takeMove()) {
+      table.on(new NewHead(), now);
+    }
+    op.due(now).ifPresent(block -> table.on(new BlockDue(block), now));
+    op.learn(history());
+  }
+
+  /** Readers refuse the claim of a rollup that no slot names, so its blocks do not wait for it. */
+  private OpBlocks.History history() {
+    if (!hasReadHistory) {
+      return OpBlocks.History.UNREAD;
+    }
+    var awaitsClaim =
+        recovery.isReading() && recovery.isNamed() && (hasClaimed || recovery.mayOweXts());
+    return awaitsClaim ? OpBlocks.History.UNCLAIMED : OpBlocks.History.KNOWN;
+  }
+
+  private OpBlocks opBlocks() {
+    if (blocks instanceof OpBlocks op) {
+      return op;
+    }
+    throw new IllegalStateException("a rollup on our own clock has no op-node");
   }
 
   private Optional<String> outOfStep(Instant now) {

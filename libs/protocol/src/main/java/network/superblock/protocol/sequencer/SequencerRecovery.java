@@ -61,6 +61,17 @@ final class SequencerRecovery {
     return election.isLost();
   }
 
+  /** Says whether the last opening that was read names the rollup. */
+  boolean isNamed() {
+    return opening.flatMap(slot -> slot.headOf(chain)).isPresent();
+  }
+
+  /** Says whether the log that was read shows an open instance or an outstanding xT. */
+  boolean mayOweXts() {
+    return !outstanding.ids().isEmpty()
+        || opening.flatMap(slot -> votes.running(slot.slot())).isPresent();
+  }
+
   /** The term under which this process writes. */
   Term term() {
     return election.term();
@@ -72,6 +83,7 @@ final class SequencerRecovery {
       case Opens r -> {
         opening = Optional.of(r.opening());
         outstanding.read(r.opening());
+        votes.open(r.slot());
         if (r.opening().headOf(chain).isPresent()) {
           election.repeat().ifPresent(effects);
         }
@@ -101,7 +113,7 @@ final class SequencerRecovery {
         votes.vote(vote.instance(), vote.number());
       }
       case VoteWithdrawn withdrawal -> votes.vote(withdrawal.instance(), withdrawal.number());
-      case CandidateBlock candidate -> blocks.know(candidate.block());
+      case CandidateBlock candidate -> blocks.votedWith(candidate);
       case L2Block block when election.countsBlocksOf(own.term()) -> blocks.inherit(block);
       default -> {}
     }

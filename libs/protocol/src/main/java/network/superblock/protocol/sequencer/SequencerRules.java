@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SlotSchedule;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.message.L2Block;
 
@@ -43,13 +44,17 @@ public record SequencerRules(
 
   /** The message for a block with these xTs in its top. */
   L2Block block(BuiltBlock built, List<TopXt> top) {
+    return blockWith(built, top.stream().map(xt -> xt.leg().xt()).toList());
+  }
+
+  L2Block blockWith(BuiltBlock built, List<XtId> xts) {
     return new L2Block(
         schedule.slotAt(built.timestamp()),
         chain,
         built.ref().number(),
         built.ref().hash(),
         built.parentHash(),
-        top.stream().map(xt -> xt.leg().xt()).toList(),
+        xts,
         built.rlp(),
         built.requests(),
         built.evidence());

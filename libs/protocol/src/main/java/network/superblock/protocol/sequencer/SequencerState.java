@@ -30,7 +30,11 @@ public sealed interface SequencerState {
     NOT_JOINED("no slot has named the rollup so far"),
     NOT_NAMED("the slot does not name the rollup"),
     OUTDATED("the publisher speaks a newer protocol"),
-    REJECTED("the block store rejects one of the rollup's blocks");
+    REJECTED("the block store rejects one of the rollup's blocks"),
+    LEAVING("the rollup is leaving the mode on"),
+    RESTORING("it puts back xTs that the chain has lost"),
+    SAFE_HEAD_LAGS("the safe head lags, so the batcher is down or throttled"),
+    PAUSED("it pauses its votes, because a block had to wait for the publisher");
 
     private final String text;
 

@@ -3,6 +3,8 @@ package network.superblock.protocol.sequencer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
@@ -17,6 +19,7 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  * @param keptBack blocks that the client has adopted and that are not sent, for whatever reason
  * @param unjudged blocks that are sent and have no verdict yet
  * @param rejection the verdict that keeps the blocks back until an operator mends its cause (Q9)
+ * @param waiting local transactions that stay in the mempool while a vote is in doubt
  */
 public record SequencerStatus(
     SequencerState state,
@@ -26,9 +29,18 @@ public record SequencerStatus(
     List<XtId> outstanding,
     long keptBack,
     int unjudged,
-    Optional<Rejected> rejection) {
+    Optional<Rejected> rejection,
+    List<WaitingTransaction> waiting) {
+
+  /**
+   * A transaction that could change the run of the xT in doubt.
+   *
+   * @param account the contract or sender that it shares with the xT
+   */
+  public record WaitingTransaction(Hash32 hash, Address account) {}
 
   public SequencerStatus {
     outstanding = List.copyOf(outstanding);
+    waiting = List.copyOf(waiting);
   }
 }

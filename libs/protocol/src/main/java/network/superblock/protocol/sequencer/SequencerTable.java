@@ -7,17 +7,14 @@ import static network.superblock.protocol.message.VoteRefusal.Cause.RECOVERING;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.block.BlockFault;
-import network.superblock.protocol.message.BlockVerdict.Accepted;
-import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotOpening;
@@ -48,10 +45,8 @@ import network.superblock.protocol.sequencer.SequencerInput.LeavingChanged;
 import network.superblock.protocol.sequencer.SequencerInput.SlotRecordRead;
 import network.superblock.protocol.sequencer.SequencerInput.Ticked;
 import network.superblock.protocol.sequencer.SequencerInput.VerdictRead;
-import network.superblock.protocol.sequencer.SequencerState.BuildingFree;
 import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
 import network.superblock.protocol.sequencer.SequencerState.Ready;
-import network.superblock.protocol.sequencer.SequencerState.Submission;
 import network.superblock.protocol.sequencer.SequencerState.WaitReason;
 import network.superblock.protocol.sequencer.SequencerState.Waiting;
 
@@ -66,13 +61,13 @@ final class SequencerTable {
   private final SequencerRules rules;
   private final RollupBlocks blocks;
   private final OutstandingXts outstanding;
-  private final Consumer<ProtocolMessage> topics;
   private final Consumer<SequencerAlert> alerts;
   private final XtVoting voting;
+  private final Readiness readiness;
+  private final VerdictApplier verdicts;
   private final EarlyMessages early = new EarlyMessages();
   private final VoteMargin margin = new VoteMargin();
   private SequencerState state = new Waiting(WaitReason.READING);
-  private Optional<SlotOpening> opening = Optional.empty();
 
   SequencerTable(
       SequencerRules rules,
@@ -83,8 +78,9 @@ final class SequencerTable {
     this.rules = rules;
     this.blocks = blocks;
     this.outstanding = outstanding;
-    this.topics = topics;
     this.alerts = alerts;
+    this.readiness = new Readiness(rules.chain(), blocks, outstanding);
+    this.verdicts = new VerdictApplier(blocks, outstanding, alerts);
     this.voting = new XtVoting(rules.chain(), topics);
   }
 
@@ -108,12 +104,13 @@ final class SequencerTable {
   private SequencerState next(SequencerEvent event, Instant now) {
     return switch (new When(state, event)) {
       // After a restart
-      case When(_, Recovered e) -> resume(e);
+      case When(_, Recovered e) -> resume(e, now);
       case When(BuildingLocked(Inherited p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
           refuseInherited(p);
 
       // Q1, Q1b
-      case When(_, SlotRecordRead(Opens r)) when isLater(r.slot()) -> open(r.opening());
+      case When(_, SlotRecordRead(Opens r)) when readiness.isLater(r.slot()) ->
+          open(r.opening(), now);
 
       // Q2
       case When(Ready _, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) -> start(r, now);
@@ -135,6 +132,8 @@ final class SequencerTable {
       case When(BuildingLocked(Unvoted p), TrialRefused(_, var a)) ->
           blameClient(p, "it refuses an xT that has committed");
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
+      case When(BuildingLocked(Unvoted p), Ticked _) when readiness.objection(now).isPresent() ->
+          refuseForNow(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
           blameBarred(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) -> blameOverdue(p, now);
@@ -143,8 +142,11 @@ final class SequencerTable {
       case When(BuildingLocked(Voted p), SlotRecordRead(Decided r))
           when isOf(p, r.instance()) && r.decision().isCommit() ->
           addToDraft(p, r, now);
+      case When(BuildingLocked(Withdrawn p), SlotRecordRead(Decided r))
+          when isOf(p, r.instance()) && blocks.takesLate(r) ->
+          addToDraft(p, r, now);
       case When(BuildingLocked(var p), SlotRecordRead(Decided r)) when isOf(p, r.instance()) ->
-          end(r);
+          end(r, now);
       case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) -> owe(r);
 
       // Q7
@@ -162,13 +164,15 @@ final class SequencerTable {
 
       // Submission
       case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
-      case When(_, VerdictRead(Accepted v)) -> accept(v);
 
-      // Q10
-      case When(_, VerdictRead(Rejected v)) when isWrongParent(v) -> noteGap();
+      // Q9, Q10. A verdict changes the blocks, and the next tick then finds the state.
+      case When(_, VerdictRead(var verdict)) -> read(verdict);
 
-      // Q9
-      case When(_, VerdictRead(Rejected v)) -> reject(v);
+      // Q1b, Q9, and the reasons for which an OP rollup takes no xT
+      case When(_, LeavingChanged(var isLeaving)) -> leave(isLeaving);
+      case When(Ready _, Ticked _) -> readiness.idle(now);
+      case When(Waiting(var reason), Ticked _) when reason != WaitReason.READING ->
+          readiness.idle(now);
 
       // Late, repeated and foreign events change nothing.
       case When(_, SlotRecordRead(LeaderClaim _)),
@@ -178,10 +182,8 @@ final class SequencerTable {
           When(_, SlotRecordRead(Decided _)),
           When(_, SlotRecordRead(AdoptCandidate _)),
           When(_, SlotRecordRead(SlotClosed _)),
-          When(_, VerdictRead _),
           When(_, CircReceived _),
           When(_, BlockDue _),
-          When(_, LeavingChanged _),
           When(_, NewHead _),
           When(_, TrialExecuted _),
           When(_, TrialRefused _),
@@ -192,10 +194,6 @@ final class SequencerTable {
   }
 
   // The rows' conditions
-
-  private boolean isLater(Slot slot) {
-    return opening.isEmpty() || slot.isAfter(opening.get().slot());
-  }
 
   private static boolean isOf(BundleParticipation participation, InstanceId instance) {
     return participation.instance().equals(instance);
@@ -219,17 +217,12 @@ final class SequencerTable {
     return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
   }
 
-  /** An earlier block is lost or was rejected, so this verdict says nothing of the block itself. */
-  private static boolean isWrongParent(Rejected verdict) {
-    return verdict.reason().equals(BlockFault.WRONG_PARENT.label());
-  }
-
   // The rows' actions, in the order of the rows. Each returns the next state.
 
-  private SequencerState resume(Recovered recovered) {
-    opening = recovered.opening();
+  private SequencerState resume(Recovered recovered, Instant now) {
+    recovered.opening().ifPresent(readiness::open);
     if (recovered.instance().isEmpty()) {
-      return idle();
+      return readiness.idle(now);
     }
     var inherited = recovered.instance().get();
     voting.withdraw(inherited.instance(), inherited.number());
@@ -242,11 +235,11 @@ final class SequencerTable {
         voting.refuse(inherited.instance(), inherited.xt(), inherited.number(), why));
   }
 
-  private SequencerState open(SlotOpening slot) {
-    opening = Optional.of(slot);
+  private SequencerState open(SlotOpening slot, Instant now) {
+    readiness.open(slot);
     var accepted = slot.headOf(rules.chain());
     if (accepted.isPresent() && blocks.isJoined()) {
-      blocks.hold(accepted.get(), topics::accept);
+      blocks.hold(accepted.get());
     } else if (accepted.isPresent()) {
       outstanding.read(slot);
       blocks.join(accepted.get());
@@ -254,7 +247,7 @@ final class SequencerTable {
     if (slot.version() > SlotOpening.VERSION) {
       alerts.accept(new SequencerAlert.Outdated(slot.version()));
     }
-    return idle();
+    return readiness.idle(now);
   }
 
   private SequencerState start(StartSc start, Instant now) {
@@ -290,7 +283,7 @@ final class SequencerTable {
       return new BuildingLocked(done);
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
-    blocks.know(candidate);
+    blocks.votedWith(new CandidateBlock(done.instance(), done.number().next(), candidate));
     margin.voted(legs, now);
     return new BuildingLocked(voting.vote(done, digests.get(), candidate));
   }
@@ -298,6 +291,11 @@ final class SequencerTable {
   private SequencerState awaitNextBlock() {
     blocks.next().noteFull();
     return state;
+  }
+
+  private SequencerState refuseForNow(Unvoted unvoted, Instant now) {
+    var why = new VoteRefusal(RECOVERING, readiness.objection(now).orElseThrow().text());
+    return new BuildingLocked(voting.refuse(unvoted, why, List.of()));
   }
 
   private SequencerState blameBarred(Unvoted unvoted, Instant now) {
@@ -321,16 +319,16 @@ final class SequencerTable {
     return new BuildingLocked(voting.refuse(unvoted, why, overdue));
   }
 
-  private SequencerState addToDraft(Voted voted, Decided decided, Instant now) {
+  private SequencerState addToDraft(Taken voted, Decided decided, Instant now) {
     margin.committed(now);
     blocks.next().commit(voted.legs().top());
-    return end(decided);
+    return end(decided, now);
   }
 
   /** If the xTs have committed and are not in the draft, their candidate block is adopted. */
-  private SequencerState end(Decided decided) {
+  private SequencerState end(Decided decided, Instant now) {
     outstanding.read(decided);
-    return idle();
+    return readiness.idle(now);
   }
 
   private SequencerState owe(Decided commit) {
@@ -339,12 +337,12 @@ final class SequencerTable {
   }
 
   private SequencerState withdrawForBlock(Voted voted, BlockAttributes block, Instant now) {
-    blocks.next().start(block, state.withheld(), now);
+    blocks.start(block, state.withheld(), now);
     return new BuildingLocked(voting.withdraw(voted, now.plus(SequencerRules.ANSWER_PATIENCE)));
   }
 
   private SequencerState build(BlockAttributes block, Instant now) {
-    blocks.next().start(block, state.withheld(), now);
+    blocks.start(block, state.withheld(), now);
     return state;
   }
 
@@ -354,48 +352,16 @@ final class SequencerTable {
 
   private SequencerState seal(RequestSeal seal) {
     outstanding.seal(seal.slot());
-    return afterOutstandingChanged();
-  }
-
-  private SequencerState accept(Accepted verdict) {
-    blocks.accept(verdict.head().ref(), topics::accept);
-    outstanding.accept(verdict.xts());
-    return afterOutstandingChanged();
-  }
-
-  private SequencerState noteGap() {
-    blocks.noteGap();
     return state;
   }
 
-  private SequencerState reject(Rejected verdict) {
-    alerts.accept(new SequencerAlert.BlockRejected(verdict));
-    blocks.reject(verdict, outstanding);
-    return afterOutstandingChanged();
+  private SequencerState read(BlockVerdict verdict) {
+    verdicts.apply(verdict);
+    return state;
   }
 
-  /** Changes between Building-Free, Submission, and Waiting for a rejected block. */
-  private SequencerState afterOutstandingChanged() {
-    return state instanceof Ready || state.equals(new Waiting(WaitReason.REJECTED))
-        ? idle()
-        : state;
-  }
-
-  /** The state in which no xT of the rollup is running. */
-  private SequencerState idle() {
-    if (!blocks.isJoined()) {
-      return new Waiting(WaitReason.NOT_JOINED);
-    }
-    var slot = opening.orElseThrow();
-    if (slot.headOf(rules.chain()).isEmpty()) {
-      return new Waiting(WaitReason.NOT_NAMED);
-    }
-    if (slot.version() > SlotOpening.VERSION) {
-      return new Waiting(WaitReason.OUTDATED);
-    }
-    if (blocks.rejection().isPresent()) {
-      return new Waiting(WaitReason.REJECTED);
-    }
-    return outstanding.areOverdue() ? new Submission() : new BuildingFree();
+  private SequencerState leave(boolean isLeaving) {
+    readiness.leave(isLeaving);
+    return state;
   }
 }

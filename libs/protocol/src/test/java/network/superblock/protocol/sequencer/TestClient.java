@@ -5,17 +5,24 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockEvidence;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
@@ -34,6 +41,17 @@ final class TestClient {
   private BuiltBlock head;
 
   Function<TopXt, SimulationResult> execution = _ -> SUCCESS;
+
+  /** Says whether a leg runs as before in a block of this number, behind these transactions. */
+  BiPredicate<BlockNumber, List<String>> repeats = (_, _) -> true;
+
+  /** These legs fail in every block but their first one. */
+  final Set<String> unrepeatable = new HashSet<>();
+
+  /** The contract that a transaction or leg reads and changes; by default one of its own. */
+  final Map<String, String> contracts = new HashMap<>();
+
+  private final Map<String, XtId> legs = new HashMap<>();
 
   TestClient(Instant genesis) {
     head = block(new BlockRef(new BlockNumber(0), Hash32.ZERO), 0, genesis, "");
@@ -83,7 +101,8 @@ final class TestClient {
         yield headIs();
       }
       case ClientOrder.ReadBlock(var number) -> read(number);
-      case ClientOrder.Repeat _, ClientOrder.Trace _ -> throw new AssertionError(order);
+      case ClientOrder.Repeat repeat -> repeat(repeat);
+      case ClientOrder.Trace(var block) -> trace(block);
     };
   }
 
@@ -95,6 +114,10 @@ final class TestClient {
     var parts = new ArrayList<String>();
     for (var xt : build.top()) {
       parts.add(nameOf(xt.leg().transactions().getFirst()));
+      legs.put(parts.getLast(), xt.leg().xt());
+    }
+    if (build.pool() instanceof Pool.Listed(var listed)) {
+      listed.forEach(transaction -> parts.add(nameOf(transaction)));
     }
     if (build.pool() instanceof Pool.Mempool(var withheld)) {
       for (var transaction : mempool) {
@@ -103,14 +126,78 @@ final class TestClient {
         }
       }
     }
-    var attributes = build.attributes();
     return new ClientAnswer.Built(
-        block(
-            attributes.parent(),
-            attributes.number().value(),
-            attributes.timestamp(),
-            String.join(" ", parts)),
+        block(build.attributes(), String.join(" ", parts)),
         build.top().stream().map(execution).toList());
+  }
+
+  private ClientAnswer repeat(ClientOrder.Repeat order) {
+    var attributes = order.attributes();
+    var parts = new ArrayList<String>();
+    if (order.around() instanceof ClientOrder.Around.Behind(var block)) {
+      parts.addAll(partsOf(block.block()));
+    }
+    for (var leg : partsOf(order.first().block())) {
+      var xt = legs.get(leg);
+      if (xt != null && order.xts().contains(xt)) {
+        if (unrepeatable.contains(leg) || !repeats.test(attributes.number(), parts)) {
+          return new ClientAnswer.Unrepeatable(xt, leg + " fails");
+        }
+        parts.add(leg);
+      }
+    }
+    if (order.around() instanceof ClientOrder.Around.OldPools(var later)) {
+      Stream.concat(Stream.of(order.first()), later.stream())
+          .flatMap(block -> partsOf(block.block()).stream())
+          .filter(part -> !legs.containsKey(part))
+          .forEach(parts::add);
+    }
+    return new ClientAnswer.Built(block(attributes, String.join(" ", parts)), List.of());
+  }
+
+  private ClientAnswer trace(L2Block block) {
+    var footprints = new ArrayList<Footprint>();
+    for (var part : partsOf(block.block())) {
+      var state =
+          Set.of(
+              new Footprint.Key(addressOf(contracts.getOrDefault(part, part)), Optional.empty()));
+      footprints.add(
+          new Footprint(
+              bytes(part), addressOf(part), Optional.ofNullable(legs.get(part)), state, state));
+    }
+    return new ClientAnswer.Traced(footprints);
+  }
+
+  static Address addressOf(String name) {
+    return Address.of(Arrays.copyOf(name.getBytes(UTF_8), 20));
+  }
+
+  private static List<String> partsOf(Bytes content) {
+    return Stream.of(nameOf(content).split(" ")).filter(part -> !part.isEmpty()).toList();
+  }
+
+  /** Takes op-node's fork choice. */
+  void choose(BuiltBlock block) {
+    blocks.put(block.ref().hash(), block);
+    head = block;
+  }
+
+  /** op-node's attributes change the hash too, as another L1 origin does. */
+  BuiltBlock block(BlockAttributes attributes, String content) {
+    var number = attributes.number();
+    var plain = block(attributes.parent(), number.value(), attributes.timestamp(), content);
+    var hash =
+        attributes
+            .op()
+            .map(op -> Keccak256.hash(plain.ref().hash().bytes().concat(op.json())))
+            .orElse(plain.ref().hash());
+    return new BuiltBlock(
+        new BlockRef(number, hash),
+        plain.parentHash(),
+        plain.timestamp(),
+        plain.rlp(),
+        plain.requests(),
+        plain.evidence());
   }
 
   private BuiltBlock parentOf(BuiltBlock block) {
@@ -144,7 +231,8 @@ final class TestClient {
     while (!block.ref().number().equals(number)) {
       block = parentOf(block);
     }
-    return new ClientAnswer.BlockRead(block);
+    return new ClientAnswer.BlockRead(
+        block, partsOf(block.rlp()).stream().filter(legs::containsKey).map(legs::get).toList());
   }
 
   private BuiltBlock block(BlockRef parent, long number, Instant time, String content) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
@@ -42,7 +43,9 @@ import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SequencerClaim;
@@ -101,7 +104,17 @@ final class TestRollup {
   private Optional<SequencerEffect.GiveOrder> order = Optional.empty();
   Instant now = GENESIS;
 
+  /** The answers to op-node's getPayload, by request. */
+  final Map<Long, PayloadAnswer> payloads = new HashMap<>();
+
+  private final Optional<OpRules> op;
+
   private TestRollup() {
+    this(Optional.empty());
+  }
+
+  TestRollup(Optional<OpRules> op) {
+    this.op = op;
     sequencer = process();
     plan();
   }
@@ -121,7 +134,7 @@ final class TestRollup {
 
   private Sequencer process() {
     return new Sequencer(
-        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true, this::bindingOf),
+        new SequencerRules(US, "process-" + ++processes, SCHEDULE, true, this::bindingOf, op),
         client.head().ref(),
         client.head().timestamp());
   }
@@ -136,6 +149,9 @@ final class TestRollup {
   }
 
   private void plan() {
+    if (op.isPresent()) {
+      return;
+    }
     next = Optional.of(CLOCK.after(client.head().ref(), client.head().timestamp(), now));
     on(new SequencerInput.NextBlockPlanned(next.get()));
     if (!next.get().timestamp().isAfter(now)) {
@@ -366,6 +382,23 @@ final class TestRollup {
             new BlockVerdict.Accepted(US, head, block.parentHash(), xts, CheckedBy.EVIDENCE)));
   }
 
+  /** Applies the last rewind report. */
+  void dropBlocks() {
+    var common = lastSent(RewindReport.class).common();
+    var lost = new TreeMap<InstanceId, LostBundle>();
+    while (accepted.number().compareTo(common.number()) > 0) {
+      var block = requireNonNull(store.get(accepted.hash()));
+      block
+          .includedXts()
+          .forEach(xt -> lost.put(instances.get(xt), new LostBundle(block.ref(), List.of(xt))));
+      accepted = new BlockRef(new BlockNumber(block.number().value() - 1), block.parentHash());
+    }
+    var head = new ChainHead(common.number(), common.hash(), acceptedAt, MailboxRoots.EMPTY);
+    own(
+        new SequencerInput.VerdictRead(
+            new BlockVerdict.Rewound(US, head, 1, lost, new TreeSet<>())));
+  }
+
   /** Takes the candidate block of an xT for the block that does not come. */
   void acceptCandidate(String name) {
     accept(
@@ -400,6 +433,14 @@ final class TestRollup {
 
   SequencerStatus status() {
     return sequencer.status(now);
+  }
+
+  boolean mayLeave() {
+    return sequencer.mayLeave();
+  }
+
+  boolean hasClaimed() {
+    return ownTopics.stream().anyMatch(ClaimRead.class::isInstance);
   }
 
   List<L2Block> blocksSent() {
@@ -457,7 +498,8 @@ final class TestRollup {
       case SequencerEffect.Claim(var topic, var claim) -> own(new ClaimRead(topic, claim));
       case SequencerEffect.Send(var term, var message) -> send(term, message);
       case SequencerEffect.HeadMoved _ -> plan();
-      case SequencerEffect.AnswerPayload _ -> throw new AssertionError(effect);
+      case SequencerEffect.AnswerPayload(var request, var answer) ->
+          assertThat(payloads.put(request, answer)).isNull();
       case SequencerEffect.Report(var alarm) -> alarms.add(alarm);
     }
   }

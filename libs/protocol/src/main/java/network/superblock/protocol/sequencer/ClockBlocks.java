@@ -1,0 +1,349 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.BlockFault;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.protocol.sequencer.BundleParticipation.Voted;
+import network.superblock.protocol.sequencer.BundleParticipation.Withdrawn;
+import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
+import network.superblock.protocol.sequencer.ClientAnswer.Built;
+import network.superblock.protocol.sequencer.ClientAnswer.Failed;
+import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
+import network.superblock.protocol.sequencer.ClientAnswer.NoBlock;
+import network.superblock.protocol.sequencer.ClientAnswer.ParentMissing;
+import network.superblock.protocol.sequencer.ClientAnswer.TopRefused;
+import network.superblock.protocol.sequencer.ClientAnswer.Traced;
+import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
+import network.superblock.protocol.sequencer.ClientOrder.Adopt;
+import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.ClientOrder.GoBack;
+import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
+import network.superblock.protocol.sequencer.OutstandingXts.Outstanding;
+import network.superblock.protocol.sequencer.SequencerState.BuildingLocked;
+import network.superblock.protocol.sequencer.SequencerState.WaitReason;
+
+/** The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. */
+final class ClockBlocks implements RollupBlocks {
+
+  private final SequencerRules rules;
+  private final OutstandingXts outstanding;
+  private final Consumer<ProtocolMessage> topics;
+  private final KnownBlocks known = new KnownBlocks();
+  private final BlockRestorer restoration = new BlockRestorer(known);
+  private final NextBlock next;
+  private final BlockProduction production;
+  private final BlockOutbox outbox;
+  private boolean isJoined;
+
+  ClockBlocks(
+      SequencerRules rules,
+      BlockRef head,
+      Instant timestamp,
+      OutstandingXts outstanding,
+      Consumer<ProtocolMessage> topics) {
+    this.rules = rules;
+    this.outstanding = outstanding;
+    this.topics = topics;
+    this.next = new NextBlock(head, timestamp, Duration.ZERO);
+    this.production = new BlockProduction(rules, next);
+    this.outbox = new BlockOutbox(head);
+  }
+
+  @Override
+  public NextBlock next() {
+    return next;
+  }
+
+  @Override
+  public BlockOutbox outbox() {
+    return outbox;
+  }
+
+  @Override
+  public boolean isJoined() {
+    return isJoined;
+  }
+
+  @Override
+  public Optional<WaitReason> objection(Instant now) {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean canVote() {
+    return restoration.isIdle() && outbox.sent().equals(head()) && missing().isEmpty();
+  }
+
+  /** The block is due and must not wait, so the candidate block takes its place. */
+  @Override
+  public boolean takesLate(Decided commit) {
+    return false;
+  }
+
+  @Override
+  public void know(L2Block block) {
+    known.add(block);
+  }
+
+  @Override
+  public void votedWith(CandidateBlock candidate) {
+    known.add(candidate.block());
+  }
+
+  @Override
+  public void inherit(L2Block block) {
+    known.add(block);
+    outbox.inherit(block);
+  }
+
+  @Override
+  public void join(BlockRef accepted) {
+    isJoined = true;
+    outbox.join(accepted);
+    restoration.hold(outbox.sent());
+  }
+
+  @Override
+  public void hold(BlockRef accepted) {
+    accept(accepted);
+    if (outbox.holds(accepted)) {
+      outbox.probe().ifPresent(topics);
+    } else if (restoration.isIdle()) {
+      restoration.hold(accepted);
+    }
+  }
+
+  @Override
+  public void accept(BlockRef block) {
+    if (isJoined) {
+      outbox.accept(block).forEach(topics);
+    } else {
+      outbox.start(block);
+    }
+  }
+
+  /**
+   * Replaces a block that breaks an xT by the candidate block of the xTs that it must hold, or else
+   * by a block without the mempool. After any other rejection, or if that sibling is rejected too,
+   * the rollup keeps its chain and an operator must act (Q9).
+   */
+  @Override
+  public void reject(Rejected verdict) {
+    var costsTheBlock = BlockFault.costsTheBlock(verdict.reason());
+    if (costsTheBlock) {
+      outstanding.reject(verdict.block());
+    }
+    if (!isJoined) {
+      outbox.disown(verdict.block());
+      return;
+    }
+    var parent = outbox.parentOfRejected(verdict.block());
+    if (parent.isEmpty()) {
+      return;
+    }
+    var sibling = parent.get().number().next();
+    var holdsXts = outstanding.owedAfter(parent.get().number()).isPresent();
+    if (!costsTheBlock || (!holdsXts && production.isPlain(sibling))) {
+      outbox.keepBack(verdict);
+      // A client that lacks the rejected blocks must not get them back: they may be invalid.
+      if (!restoration.isIdle()) {
+        restoration.hold(parent.get());
+      }
+      return;
+    }
+    outbox.restartAfter(parent.get());
+    if (holdsXts) {
+      return;
+    }
+    production.makePlain(sibling);
+    restoration.goBack(parent.get());
+  }
+
+  @Override
+  public void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now) {
+    next.markDue(block, now);
+    production.startBuilding(withheld, now);
+  }
+
+  @Override
+  public void advance(SequencerState state, Instant now) {
+    // Q6: an open vote may still add to the draft.
+    if (production.mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
+      production.startBuilding(state.withheld(), now);
+    }
+    production.expire(now);
+    include();
+    if (maySend(state)) {
+      send();
+    }
+    restoration
+        .request(now)
+        .ifPresent(block -> topics.accept(new BlockRequest(rules.chain(), block)));
+  }
+
+  /**
+   * Adopts the candidate block of the owed xTs when it is due, if neither the draft nor an adopted
+   * block holds them.
+   */
+  private void include() {
+    if (isJoined && restoration.isIdle()) {
+      missing()
+          .filter(owed -> production.isDue(owed.candidate().number()))
+          .ifPresent(owed -> restoration.adopt(owed.candidate()));
+    }
+  }
+
+  /** Returns the last xT that the next block owes, unless the draft or a block holds it. */
+  private Optional<Outstanding> missing() {
+    return outstanding
+        .owedAfter(outbox.sent().number())
+        .filter(owed -> !next.drafts(owed.xts().getLast()) && !isAdopted(owed));
+  }
+
+  private boolean isAdopted(Outstanding owed) {
+    var number = owed.candidate().number();
+    return number.compareTo(head().number()) <= 0 && outbox.hasUnsent(number, owed.xts().getLast());
+  }
+
+  /** Hands over the blocks that can be sent now, in order. */
+  private void send() {
+    while (restoration.isIdle()) {
+      var block = outbox.next(head()).flatMap(outbox::find);
+      if (block.isEmpty()) {
+        return;
+      }
+      if (!block.get().parentHash().equals(outbox.sent().hash())) {
+        outbox.forgetUnsent();
+        restoration.hold(outbox.sent());
+        return;
+      }
+      topics.accept(block.get());
+      known.add(block.get());
+      outbox.send(block.get());
+    }
+  }
+
+  @Override
+  public Optional<ClientOrder> order(SequencerState state, Instant now) {
+    // Q7: a due block waits a moment for the answer to the withdrawal.
+    var mayAdopt = !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
+    return restoration
+        .order()
+        .or(() -> production.order(mayAdopt))
+        .or(() ->
+            maySend(state) && restoration.isIdle()
+                ? outbox.next(head()).map(ReadBlock::new)
+                : Optional.empty());
+  }
+
+  @Override
+  public boolean isBuilding(Build order) {
+    return production.isBuilding(order);
+  }
+
+  @Override
+  public Stream<Instant> alarms() {
+    return Stream.concat(restoration.wakeAt().stream(), production.alarms());
+  }
+
+  @Override
+  public Optional<String> answered(ClientOrder order, ClientAnswer answer, Instant now) {
+    return switch (answer) {
+      case Built a -> {
+        production.build(a, now);
+        yield Optional.empty();
+      }
+      case TopRefused a -> {
+        production.dropPool();
+        yield Optional.of(a.refusal().detail());
+      }
+      case HeadIs a when order instanceof Adopt(var block) -> adopted(block, a);
+      case HeadIs a -> {
+        if (order instanceof GoBack) {
+          restoration.wentBack(a.head());
+        }
+        moveTo(a.head(), a.timestamp());
+        yield Optional.empty();
+      }
+      case ParentMissing a when order instanceof Adopt(var block) -> parentMissing(block, a);
+      case BlockRead a -> {
+        read(a.block());
+        yield Optional.empty();
+      }
+      case NoBlock _ -> {
+        bringBack(restoration.checking().orElse(outbox.sent()));
+        yield Optional.empty();
+      }
+      case Failed a -> {
+        if (order instanceof Build) {
+          production.dropPool();
+        }
+        yield Optional.of(a.detail());
+      }
+      case ParentMissing _, Unrepeatable _, Traced _ ->
+          throw new IllegalArgumentException(answer + " to " + order);
+    };
+  }
+
+  private Optional<String> adopted(L2Block block, HeadIs answer) {
+    if (!answer.head().equals(block.ref())) {
+      return Optional.of("its head is %s and not %s".formatted(answer.head(), block.ref()));
+    }
+    production.moveTo(answer.head(), answer.timestamp());
+    outbox.add(block);
+    restoration.adopted(answer.head());
+    return Optional.empty();
+  }
+
+  private Optional<String> parentMissing(L2Block block, ParentMissing answer) {
+    if (!answer.head().equals(head())) {
+      moveTo(answer.head(), answer.timestamp());
+    } else if (!restoration.isAdopting(block.ref())) {
+      return Optional.of("the client is syncing, or lacks the parent of block " + block.ref());
+    }
+    restoration.parentMissing(block);
+    return Optional.empty();
+  }
+
+  /** The client has lost blocks, so those that were sent must be restored. */
+  private void moveTo(BlockRef head, Instant timestamp) {
+    production.moveTo(head, timestamp);
+    outbox.forgetUnsent();
+    if (isJoined && restoration.isIdle()) {
+      restoration.hold(outbox.sent());
+    }
+  }
+
+  private void read(BuiltBlock block) {
+    var checked = restoration.checking();
+    if (checked.isEmpty()) {
+      outbox.fill(rules.block(block, List.of()));
+    } else if (checked.get().equals(block.ref())) {
+      restoration.found();
+      // Blocks up to a new anchor get no verdict, so they must not fill the outbox's window.
+      if (!outbox.holds(block.ref())) {
+        outbox.restartAfter(block.ref());
+      }
+    } else {
+      bringBack(checked.get());
+    }
+  }
+
+  private void bringBack(BlockRef block) {
+    outbox.restartAfter(block);
+    restoration.adopt(block);
+  }
+}

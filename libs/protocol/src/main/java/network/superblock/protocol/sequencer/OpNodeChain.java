@@ -1,0 +1,306 @@
+package network.superblock.protocol.sequencer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.FinalityReport;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
+import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
+import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
+import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.SequencerInput.HeadChosen;
+
+/**
+ * An OP rollup's chain as op-node chooses it. It sends each block, reports rewinds and finality,
+ * and knows which xTs the chain lacks. It never moves the client's head.
+ */
+final class OpNodeChain {
+
+  private static final Duration FETCH_PATIENCE = Duration.ofSeconds(1);
+
+  private final SequencerRules rules;
+  private final Consumer<ProtocolMessage> topics;
+  private final Consumer<SequencerAlert> alerts;
+  private final KnownBlocks known = new KnownBlocks();
+  private final BlockOutbox outbox;
+  private final FollowedChain followed;
+  private final OwedXts owed;
+
+  /** A long doubt must not push the candidate blocks out, so they are kept apart. */
+  private final KnownBlocks candidates = new KnownBlocks();
+
+  /** The block store may not have these, because it has accepted no block since. */
+  private final Deque<RewindReport> reports = new ArrayDeque<>();
+
+  private boolean isJoined;
+
+  /** A verdict has dropped blocks, so the opening may name one that is no longer accepted. */
+  private boolean hasStoreRewound;
+
+  private BlockNumber highestSent = new BlockNumber(0);
+
+  /** The tip from which the search for the last common block began. */
+  private Optional<BlockRef> abandoned = Optional.empty();
+
+  private Optional<BlockRef> finalized = Optional.empty();
+  private BlockNumber reportedFinal = new BlockNumber(0);
+  private Optional<BlockRef> fetching = Optional.empty();
+  private Instant fetchAgainAt = Instant.MIN;
+
+  OpNodeChain(
+      SequencerRules rules,
+      BlockRef head,
+      OutstandingXts outstanding,
+      Consumer<ProtocolMessage> topics,
+      Consumer<SequencerAlert> alerts) {
+    this.rules = rules;
+    this.topics = topics;
+    this.alerts = alerts;
+    this.outbox = new BlockOutbox(head);
+    this.followed = new FollowedChain(head);
+    this.owed = new OwedXts(outstanding, followed, this::find);
+  }
+
+  BlockOutbox outbox() {
+    return outbox;
+  }
+
+  OwedXts owed() {
+    return owed;
+  }
+
+  boolean isJoined() {
+    return isJoined;
+  }
+
+  /** Says whether all blocks up to the head are read. */
+  boolean isRead() {
+    return followed.isAtHead();
+  }
+
+  /** Says whether it is certain that the blocks read so far are still in the chain. */
+  boolean isChecked() {
+    return followed.isTipInChain();
+  }
+
+  /** Says whether the search for the last common block waits for the block store. */
+  boolean isRewinding() {
+    return isJoined && followed.isTipDropped();
+  }
+
+  Optional<L2Block> find(BlockRef block) {
+    return candidates.find(block).or(() -> known.find(block));
+  }
+
+  void know(L2Block block) {
+    known.add(block);
+  }
+
+  /** Keeps a block whose xTs may have to be put back, and which the block store may lack. */
+  void keep(L2Block block) {
+    candidates.add(block);
+  }
+
+  void inherit(L2Block block) {
+    know(block);
+    outbox.inherit(block);
+  }
+
+  void join(BlockRef named) {
+    isJoined = true;
+    outbox.join(hasStoreRewound ? outbox.accepted() : named);
+    followed.startAt(outbox.accepted());
+    outbox.unjudged().forEach(followed::append);
+    highestSent = Collections.max(List.of(named.number(), outbox.sent().number()));
+  }
+
+  /** Takes a slot's accepted block. Only a new anchor can lie above all that we have sent. */
+  void hold(BlockRef accepted) {
+    accept(accepted);
+    if (accepted.number().compareTo(highestSent) > 0) {
+      outbox.restartAfter(accepted);
+      followed.startAt(accepted);
+      highestSent = accepted.number();
+      reports.clear();
+      return;
+    }
+    outbox
+        .probe()
+        .ifPresent(block -> {
+          reports.forEach(topics);
+          topics.accept(block);
+        });
+  }
+
+  void accept(BlockRef block) {
+    if (!isJoined) {
+      outbox.start(block);
+      return;
+    }
+    var before = outbox.accepted();
+    outbox.accept(block).forEach(topics);
+    if (!outbox.accepted().equals(before)) {
+      reports.removeIf(report -> report.common().number().compareTo(block.number()) < 0);
+      followed.forgetOlderThan(block);
+    }
+  }
+
+  /** The block store's last accepted block is now this earlier one. */
+  void rewound(BlockRef block) {
+    hasStoreRewound = true;
+    if (!isJoined) {
+      outbox.rewind(block);
+      outbox.start(block);
+    } else if (block.number().compareTo(outbox.accepted().number()) < 0) {
+      outbox.rewind(block);
+    }
+  }
+
+  /** Q9: op-node has gossiped the block, so the rollup keeps it whatever the reason is. */
+  void reject(Rejected verdict) {
+    if (!isJoined) {
+      outbox.disown(verdict.block());
+    } else if (outbox.parentOfRejected(verdict.block()).isPresent()) {
+      outbox.keepBack(verdict);
+    }
+  }
+
+  /**
+   * Takes op-node's new head.
+   *
+   * @param ours the head, if it is a block with which we answered getPayload
+   * @param repeat the order that built that block, if it puts xTs back
+   */
+  void moveTo(HeadChosen choice, Optional<L2Block> ours, Optional<Repeat> repeat) {
+    followed.moveTo(choice.head(), choice.parentHash());
+    if (isJoined && ours.isPresent() && choice.parentHash().equals(followed.tip().hash())) {
+      append(ours.get(), repeat);
+    }
+  }
+
+  void finalized(BlockRef block) {
+    finalized = Optional.of(block);
+  }
+
+  /** Steps back over dropped blocks, and sends what the block store must learn. */
+  void advance(boolean maySend, Instant now) {
+    if (!isJoined) {
+      return;
+    }
+    while (followed.isTipDropped() && stepBack()) {}
+    fetch(followed.isTipDropped() ? Optional.of(followed.tip()) : owed.missing(), now);
+    if (!followed.isTipInChain()) {
+      return;
+    }
+    endRewind();
+    if (maySend) {
+      send();
+    }
+  }
+
+  /** Returns false if the dropped tip is not at hand. */
+  private boolean stepBack() {
+    var tip = followed.tip();
+    abandoned = abandoned.or(() -> Optional.of(tip));
+    outbox.held(tip).filter(block -> !block.includedXts().isEmpty()).ifPresent(this::keep);
+    var link = followed.last().or(() -> find(tip).map(FollowedChain.Link::of));
+    link.ifPresent(last -> {
+      followed.stepBack(last);
+      owed.drop(tip, last.held());
+    });
+    return link.isPresent();
+  }
+
+  /** The tip is the last common block, if a rewind was under way. */
+  private void endRewind() {
+    if (abandoned.isEmpty()) {
+      return;
+    }
+    var common = followed.tip();
+    alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.get(), common));
+    abandoned = Optional.empty();
+    if (outbox.sent().number().compareTo(common.number()) > 0) {
+      var report = new RewindReport(rules.chain(), common, outbox.sent().hash());
+      reports.add(report);
+      topics.accept(report);
+      outbox.rewind(common);
+    }
+  }
+
+  private void fetch(Optional<BlockRef> missing, Instant now) {
+    if (missing.isPresent() && (!missing.equals(fetching) || !now.isBefore(fetchAgainAt))) {
+      topics.accept(new BlockRequest(rules.chain(), missing.get()));
+      fetchAgainAt = now.plus(FETCH_PATIENCE);
+    }
+    fetching = missing;
+  }
+
+  private void send() {
+    for (var block = unsent(); block.isPresent(); block = unsent()) {
+      topics.accept(block.get());
+      outbox.send(block.get());
+      highestSent = Collections.max(List.of(highestSent, block.get().number()));
+    }
+    finalized
+        .filter(block -> block.number().compareTo(reportedFinal) > 0)
+        .filter(block -> block.number().compareTo(outbox.accepted().number()) <= 0)
+        .ifPresent(block -> {
+          topics.accept(new FinalityReport(rules.chain(), block));
+          reportedFinal = block.number();
+        });
+  }
+
+  private Optional<L2Block> unsent() {
+    return outbox.next(followed.tip()).flatMap(outbox::find);
+  }
+
+  /** Returns the block that the client must hand out next. */
+  Optional<ReadBlock> order(boolean maySend) {
+    if (!isJoined) {
+      return Optional.empty();
+    }
+    return followed
+        .toRead()
+        .or(() -> maySend && followed.isAtHead() ? outbox.next(followed.tip()) : Optional.empty())
+        .map(ReadBlock::new);
+  }
+
+  /** Takes a block of the client's chain. Returns false if that chain has moved on meanwhile. */
+  boolean read(BlockRead answer, BlockRef head) {
+    var block = rules.blockWith(answer.block(), answer.xts());
+    if (followed.contradicts(block.ref())
+        || (block.number().equals(head.number()) && !block.ref().equals(head))) {
+      return false;
+    }
+    if (block.number().compareTo(followed.tip().number()) <= 0) {
+      outbox.fill(block);
+    } else if (followed.leadsTo(block.parentHash())) {
+      append(block, Optional.empty());
+    }
+    return true;
+  }
+
+  private void append(L2Block read, Optional<Repeat> repeat) {
+    endRewind();
+    var block = owed.pass(read, repeat);
+    followed.append(block);
+    know(block);
+    outbox.add(block);
+  }
+
+  Stream<Instant> alarms() {
+    return fetching.map(_ -> fetchAgainAt).stream();
+  }
+}
