@@ -13,10 +13,12 @@ CREATE TABLE chain (
     since         bigint,
     head          bytea,
     next_slot     bigint,
-    next_sequence bigint
+    next_sequence bigint,
+    finalized     bigint
 );
 COMMENT ON COLUMN chain.term IS 'that of its last sequencer''s claim';
 COMMENT ON COLUMN chain.since IS 'the head from which this store follows the rollup';
+COMMENT ON COLUMN chain.finalized IS 'no rewind goes below this block';
 COMMENT ON COLUMN chain.head IS 'the last accepted block as a verdict, with all mailbox roots; null until a slot names the rollup';
 COMMENT ON COLUMN chain.next_sequence IS 'with next_slot: the first instance that the log may still start';
 
@@ -84,6 +86,32 @@ COMMENT ON COLUMN block.message IS 'the L2Block as in Kafka: RLP, receipts and p
 -- It is compressed already.
 ALTER TABLE block ALTER COLUMN message SET STORAGE EXTERNAL;
 
+-- The effect of an OP block on the mailbox, until the rollup has finalized the block. The row at
+-- place 0 is about the block, and each later one about a bundle in it.
+CREATE TABLE placement (
+    chain_id bigint  NOT NULL,
+    number   bigint  NOT NULL,
+    place    integer NOT NULL,
+    xts      integer NOT NULL,
+    start    bytea,
+    verdict  bytea   NOT NULL,
+    PRIMARY KEY (chain_id, number, place)
+);
+COMMENT ON COLUMN placement.start IS 'the StartSC with those of the bundle''s xTs that the block holds';
+COMMENT ON COLUMN placement.verdict IS 'at place 0 the parent''s mailbox roots and the resets; else the xTs'' messages';
+
+-- A block that was accepted, and that a rewind has dropped. A sequencer reads its lost xTs here.
+CREATE TABLE dropped_block (
+    chain_id   bigint      NOT NULL,
+    hash       bytea       NOT NULL,
+    base       bigint      NOT NULL,
+    message    bytea       NOT NULL,
+    dropped_at timestamptz NOT NULL,
+    PRIMARY KEY (chain_id, hash)
+);
+COMMENT ON COLUMN dropped_block.base IS 'the number of the highest block that stayed';
+ALTER TABLE dropped_block ALTER COLUMN message SET STORAGE EXTERNAL;
+
 -- Up to which of its blocks a rollup is settled by a superblock. Void superblocks are gone.
 CREATE TABLE settled (
     chain_id     bigint NOT NULL,
@@ -133,7 +161,7 @@ SELECT b.chain_id, b.number, b.hash, b.parent_hash, b.slot, b.sealed_at, b.state
   LEFT JOIN LATERAL (SELECT superblock, finalized_at
                        FROM settled
                       WHERE settled.chain_id = b.chain_id AND settled.number >= b.number
-                      ORDER BY settled.number
+                      ORDER BY settled.number, superblock
                       LIMIT 1) s ON true;
 
 -- The slot topic's last records, for the day that Kafka loses them.

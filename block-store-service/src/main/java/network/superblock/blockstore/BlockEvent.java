@@ -36,6 +36,9 @@ public record BlockEvent(
     /** The block is valid and stored. */
     ACCEPTED,
     REJECTED,
+
+    /** An OP rollup has rewound to an earlier block, so this one is no longer in its chain. */
+    DROPPED,
     /** A superblock settles it. */
     INCLUDED,
     /** A rollback voided its superblock. A later superblock settles it again. */

@@ -1,10 +1,13 @@
 package network.superblock.blockstore;
 
+import java.util.Optional;
 import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.clients.l1.RegistryReader;
+import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockJudge;
 import network.superblock.protocol.block.BlockValidation;
@@ -46,7 +49,15 @@ final class BlockJudgeFactory {
 
   BlockJudge of(ChainId chain) {
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
-    return new BlockJudge(new ChainRules(this::check, checkedBy, settings.clockTolerance()));
+    return new BlockJudge(
+        new ChainRules(this::check, checkedBy, settings.clockTolerance(), kindOf(chain)));
+  }
+
+  /**
+   * The check of a block fails as long as the registry lacks its rollup, whatever kind this says.
+   */
+  private RollupKind kindOf(ChainId chain) {
+    return registered(chain).map(RegisteredRollup::kind).orElse(RollupKind.OWN_CLOCK);
   }
 
   private BlockValidity check(ExpectedBlock expected, L2Block block) {
@@ -56,12 +67,16 @@ final class BlockJudgeFactory {
     return metrics.timed(() -> validation.check(expected, block));
   }
 
-  private Address mailboxOf(ChainId chain) {
+  private Optional<RegisteredRollup> registered(ChainId chain) {
     // The publisher may have read more of L1 than this service.
     if (registry.finalized().rollup(chain).isEmpty()) {
       registry.refresh();
     }
-    var rollup = registry.finalized().rollup(chain);
+    return registry.finalized().rollup(chain);
+  }
+
+  private Address mailboxOf(ChainId chain) {
+    var rollup = registered(chain);
     if (rollup.isEmpty()) {
       throw new UnavailableException("L1 does not know chain " + chain + " yet");
     }

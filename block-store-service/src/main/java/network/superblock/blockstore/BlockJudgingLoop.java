@@ -3,7 +3,9 @@ package network.superblock.blockstore;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import network.superblock.blockstore.execution.TrustedNodes;
 import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.blockstore.postgres.ChainStore;
@@ -19,8 +21,11 @@ import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.block.ChainEffect.ReadToEnd;
 import network.superblock.protocol.block.ChainInput;
 import network.superblock.protocol.block.ChainInput.ReadUpTo;
+import network.superblock.protocol.block.RewindHistory;
 import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.InputOffsets;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.service.inbox.InboxOptions;
 import network.superblock.service.kafka.ReadFrom;
@@ -59,10 +64,14 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   /** The block store acts on the record once it has read the block topic up to {@code end}. */
   private record AwaitingTopicEnd(AdoptCandidate record, InputOffsets end) implements Input {}
 
+  /** A trusted node has named its finalized block. */
+  private record NodeAnswered(FinalityReport report) implements Input {}
+
   private record Ticked() implements Input {}
 
   private final TopicClients topics;
   private final VerifyingClients clients;
+  private final TrustedNodes nodes;
   private final BlockRequestResponder responder;
   private final BlockArchive archive;
   private final BlockMetrics metrics;
@@ -82,6 +91,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       VerdictSender sender,
       BlockRequestResponder responder,
       VerifyingClients clients,
+      TrustedNodes nodes,
       BlockJudgeFactory judges,
       BlockMetrics metrics,
       BlockStoreProperties settings,
@@ -92,6 +102,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     this.topics = topics;
     this.responder = responder;
     this.clients = clients;
+    this.nodes = nodes;
     this.metrics = metrics;
     this.retention = settings.retention();
     this.clock = clock;
@@ -121,6 +132,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
           }
         };
     onClose(topics.readSlots("slots", start.slot(), slots)::close);
+    onClose(nodes.watch(report -> inbox().at(clock.instant(), new NodeAnswered(report)))::dispose);
     inbox().at(clock.instant(), new Ticked());
   }
 
@@ -146,7 +158,14 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     for (var input : inputs) {
       switch (input) {
         case SlotRead(var entry) -> batch.slot(entry);
-        case TopicRead(var record) -> batch.topic(record);
+        case TopicRead(var record) when batch.position().isPast(record) -> {}
+        case TopicRead(var record) -> {
+          var answer = lookedUp(batch, record);
+          batch.topic(record);
+          answer.ifPresent(each -> batch.of(each.chain(), each.answer()));
+        }
+        case NodeAnswered(var report) ->
+            finality(batch, report).ifPresent(each -> batch.of(each.chain(), each.answer()));
         case Answered(var chain, var answer) -> batch.of(chain, answer);
         // The records that were read by now are in the inbox ahead of the answer.
         case AwaitingTopicEnd(var record, var end) when hasRead(end) ->
@@ -159,9 +178,55 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         }
       }
     }
+    finish(batch);
+  }
+
+  /** Turns a sequencer's report into its judge's input, with the stored facts that this needs. */
+  private Optional<Answered> lookedUp(InputRouter batch, ReceivedRecord record)
+      throws InterruptedException {
+    if (record.message() instanceof FinalityReport report
+        && !nodes.has(report.chain())
+        && record.term().compareTo(chains.of(report.chain()).term()) >= 0) {
+      return finality(batch, report);
+    }
+    if (!(record.message() instanceof RewindReport report)) {
+      return Optional.empty();
+    }
+    store(batch);
+    var history =
+        archive.history(report, RewindHistory.Query.of(chains.of(report.chain()), report));
+    return Optional.of(
+        new Answered(report.chain(), new ChainInput.RewindRead(record.term(), report, history)));
+  }
+
+  /** Finality goes by hash: a block of the same number may be one that the rollup has abandoned. */
+  private Optional<Answered> finality(InputRouter batch, FinalityReport report)
+      throws InterruptedException {
+    var block = report.block();
+    if (chains
+        .of(report.chain())
+        .asKnown()
+        .filter(chain -> block.number().compareTo(chain.finalized()) <= 0)
+        .isPresent()) {
+      return Optional.empty();
+    }
+    store(batch);
+    return archive.isAccepted(report.chain(), block)
+        ? Optional.of(new Answered(report.chain(), new ChainInput.FinalizedRead(block)))
+        : Optional.empty();
+  }
+
+  /** Judges and stores the batch so far, so that the database shows all earlier verdicts. */
+  private void store(InputRouter batch) throws InterruptedException {
+    finish(batch);
+    outbox.flush(chains, position, clock.instant());
+  }
+
+  private void finish(InputRouter batch) throws InterruptedException {
     position = batch.position();
     batch.settlements().forEach(outbox::add);
     finish(chains.judge(batch.inputs()), batch.requests());
+    batch.clear();
   }
 
   /** Continues the work of the previous leader. */
@@ -189,6 +254,8 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     switch (effect) {
       case PublishVerdict(var block, var verdict) ->
           outbox.add(new BlockWithVerdict(block, verdict));
+      case ChainEffect.Announce(var verdict) -> outbox.add(verdict);
+      case ChainEffect.Keep(var placement) -> outbox.add(placement);
       case Execute(var block) -> clients.execute(block, result -> answer(chain, result));
       case Adopt(var block) -> {
         // One fork choice adopts all earlier blocks too, so catching up needs only a few.

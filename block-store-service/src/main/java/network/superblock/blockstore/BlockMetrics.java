@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Supplier;
 import network.superblock.protocol.block.ChainEffect.PublishVerdict;
 import network.superblock.protocol.message.BlockVerdict;
@@ -42,6 +43,10 @@ final class BlockMetrics {
         Counter.builder("superblock.blocks.stored").baseUnit("bytes").register(meters);
     this.recovered = meters.counter("superblock.blocks.recovered", "found", "true");
     this.unrecoverable = meters.counter("superblock.blocks.recovered", "found", "false");
+    // Prometheus sees no increase in a counter that starts at 1.
+    for (var rare : List.of("rewound", "broken")) {
+      meters.counter("superblock.blocks.verdicts", "verdict", rare, "reason", "none").increment(0);
+    }
     this.pruned = meters.counter("superblock.blocks.pruned");
     Gauge.builder("superblock.blocks.leads", () -> election.isLeader() ? 1 : 0)
         .description("1 at the replica that judges blocks")
@@ -63,8 +68,8 @@ final class BlockMetrics {
     }
   }
 
-  void judged(BlockWithVerdict judgement) {
-    switch (judgement.verdict()) {
+  void judged(BlockVerdict judged) {
+    switch (judged) {
       case Accepted _ -> verdict("accepted", "none");
       case CandidateAccepted _ -> verdict("candidate_accepted", "none");
       case Rejected rejected -> verdict("rejected", rejected.reason());
@@ -72,6 +77,9 @@ final class BlockMetrics {
       case BlockVerdict.Broken _ -> verdict("broken", "none");
       case BlockVerdict.Finalized _ -> verdict("finalized", "none");
     }
+  }
+
+  void stored(BlockWithVerdict judgement) {
     if (!(judgement.verdict() instanceof Rejected)) {
       storedBytes.increment(judgement.block().block().size());
     }

@@ -21,16 +21,20 @@ import org.springframework.validation.annotation.Validated;
  * @param clockTolerance how long before its timestamp a block may be sent. A candidate block is
  *     sent up to a block time before, so no rollup may have a longer one
  * @param verifyingClients the second execution client of each rollup that has one, by chain id
+ * @param trustedNodes the JSON-RPC address of a node of each OP rollup that has one, by chain id.
+ *     It says which block the rollup has finalized. Without one the sequencer's word counts
  */
 @Validated
 @ConfigurationProperties("block-store")
 public record BlockStoreProperties(
     @DefaultValue("7d") @DurationMin(nanos = 0) Duration retention,
     @DefaultValue("30s") @DurationMin(nanos = 0) Duration clockTolerance,
-    @DefaultValue Map<Long, @Valid VerifyingClientProperties> verifyingClients) {
+    @DefaultValue Map<Long, @Valid VerifyingClientProperties> verifyingClients,
+    @DefaultValue Map<Long, URI> trustedNodes) {
 
   public BlockStoreProperties {
     verifyingClients = Collections.unmodifiableSortedMap(new TreeMap<>(verifyingClients));
+    trustedNodes = Collections.unmodifiableSortedMap(new TreeMap<>(trustedNodes));
   }
 
   /**

@@ -30,13 +30,17 @@ final class ChainStates {
     return states.keySet();
   }
 
+  ChainState of(ChainId chain) {
+    return states.getOrDefault(chain, ChainState.unknown(chain));
+  }
+
   Collection<ChainState> all() {
     return states.values();
   }
 
   /** Says whether the rollup's verifying client is executing a block, not a candidate block. */
   boolean isCatchingUp(ChainId chain) {
-    return states.get(chain) instanceof ChainState.Executing(_, ChainInput.BlockSent _, _);
+    return states.get(chain) instanceof ChainState.Executing(_, ChainInput.BlockSent _, _, _);
   }
 
   /** Continues what the previous leader's judges had begun. */
@@ -58,7 +62,7 @@ final class ChainStates {
 
   private ChainStep step(ChainId chain, List<ChainInput> inputs) {
     var judge = judges.of(chain);
-    var before = states.getOrDefault(chain, ChainState.unknown(chain));
+    var before = of(chain);
     var step = Step.<ChainState, ChainEffect>to(before);
     for (var input : inputs) {
       step = step.then(state -> judge.on(state, input));

@@ -34,7 +34,7 @@ import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SuperblockStatus;
 
-/** Routes a batch of records to the rollups that they concern. Used once, by one thread. */
+/** Routes a batch of records to the rollups that they concern. Confined to one thread. */
 final class InputRouter {
 
   private final Collection<ChainId> known;
@@ -66,6 +66,13 @@ final class InputRouter {
 
   LogPosition position() {
     return position;
+  }
+
+  /** Forgets what was routed so far, and keeps the position. */
+  void clear() {
+    inputs.clear();
+    settlements.clear();
+    requests.clear();
   }
 
   void of(ChainId chain, ChainInput input) {

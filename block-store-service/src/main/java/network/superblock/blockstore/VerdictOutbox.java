@@ -14,6 +14,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.block.Placement;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
@@ -41,6 +42,8 @@ final class VerdictOutbox {
   private final BlockMetrics metrics;
   private final Map<ChainId, ChainState> stored;
   private final List<BlockWithVerdict> unstored = new ArrayList<>();
+  private final List<BlockVerdict> verdicts = new ArrayList<>();
+  private final List<Placement> placements = new ArrayList<>();
   private final List<BlockVerdict> repeated = new ArrayList<>();
   private final List<SettlementChange> settlements = new ArrayList<>();
   private boolean isStoringDue;
@@ -68,7 +71,21 @@ final class VerdictOutbox {
 
   void add(BlockWithVerdict judgement) {
     acceptedBefore(judgement.verdict())
-        .ifPresentOrElse(repeated::add, () -> unstored.add(judgement));
+        .ifPresentOrElse(
+            repeated::add,
+            () -> {
+              unstored.add(judgement);
+              verdicts.add(judgement.verdict());
+            });
+  }
+
+  /** Adds a verdict that judges no new block. */
+  void add(BlockVerdict verdict) {
+    verdicts.add(verdict);
+  }
+
+  void add(Placement placement) {
+    placements.add(placement);
   }
 
   void add(SettlementChange settlement) {
@@ -88,6 +105,7 @@ final class VerdictOutbox {
     return !isStoringDue
         && repeated.isEmpty()
         && settlements.isEmpty()
+        && verdicts.size() == unstored.size()
         && unstored.size() < VERDICTS_PER_TRANSACTION
         && unstored.stream()
             .allMatch(each ->
@@ -96,22 +114,28 @@ final class VerdictOutbox {
 
   /** Stores what was added, in one transaction, and then sends the verdicts. */
   void flush(ChainStates chains, LogPosition position, Instant now) throws InterruptedException {
-    if (isStoringDue || !unstored.isEmpty() || !settlements.isEmpty()) {
+    if (isStoringDue || !verdicts.isEmpty() || !settlements.isEmpty()) {
       store.save(
-          lease, position, new ChainChanges(stored, chains.all()), unstored, settlements, now);
+          lease,
+          position,
+          new ChainChanges(stored, chains.all()),
+          new Judgements(verdicts, unstored, placements),
+          settlements,
+          now);
       chains.all().forEach(state -> stored.put(state.chain(), state));
     }
     if (!unstored.isEmpty()) {
       Failpoints.reach("block-store.verdict-recorded");
     }
-    unstored.forEach(this::report);
-    sender.send(
-        Stream.concat(unstored.stream().map(BlockWithVerdict::verdict), repeated.stream())
-            .toList());
+    unstored.forEach(metrics::stored);
+    verdicts.forEach(this::report);
+    sender.send(Stream.concat(verdicts.stream(), repeated.stream()).toList());
     if (!unstored.isEmpty()) {
       Failpoints.reach("block-store.verdict-sent");
     }
     unstored.clear();
+    verdicts.clear();
+    placements.clear();
     repeated.clear();
     settlements.clear();
     isStoringDue = false;
@@ -133,22 +157,21 @@ final class VerdictOutbox {
     return archive.acceptanceOf(rejected.chain(), rejected.hash());
   }
 
-  private void report(BlockWithVerdict judgement) {
-    var block = judgement.block();
-    metrics.judged(judgement);
-    switch (judgement.verdict()) {
+  private void report(BlockVerdict verdict) {
+    metrics.judged(verdict);
+    switch (verdict) {
       case Accepted accepted ->
           log.atLevel(accepted.xts().isEmpty() ? Level.DEBUG : Level.INFO)
               .log(
                   "chain {}: block {} accepted, with xTs {}",
-                  block.chain(),
-                  block.number(),
+                  accepted.chain(),
+                  accepted.head().number(),
                   accepted.xts());
       case CandidateAccepted accepted ->
           log.info(
               "chain {}: candidate block {} for {} accepted",
-              block.chain(),
-              block.number(),
+              accepted.chain(),
+              accepted.hash(),
               accepted.instance());
       case BlockVerdict.Rewound rewound ->
           log.warn(
@@ -158,21 +181,22 @@ final class VerdictOutbox {
               rewound.lost().size());
       case BlockVerdict.Broken broken ->
           log.error(
-              "chain {}: xTs of {} are broken, so chains {} stop trading. They ran first in block {}: {}",
+              "chain {}: xTs of {} are broken, so chains {} stop trading. They ran in block {}. The first of {} is {}",
               broken.chain(),
               broken.instance(),
               broken.participants(),
               broken.hash(),
-              broken.xts());
+              broken.xts().size(),
+              broken.xts().getFirst());
       case BlockVerdict.Finalized finalized ->
           log.debug(
               "chain {}: block {} is finalized", finalized.chain(), finalized.block().number());
       case Rejected rejected ->
           log.warn(
               "chain {}: block {} {} rejected, {}: {}",
-              block.chain(),
-              block.number(),
-              block.hash(),
+              rejected.chain(),
+              rejected.block().number(),
+              rejected.hash(),
               rejected.reason(),
               rejected.detail());
     }

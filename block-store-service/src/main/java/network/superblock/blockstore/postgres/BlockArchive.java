@@ -4,13 +4,20 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import network.superblock.blockstore.postgres.BlockQueries.BlockBody;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.RewindHistory;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.RewindReport;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -21,20 +28,26 @@ public final class BlockArchive {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
 
+  // The judge holds the lost xTs of a rollup in memory.
+  private static final long MAX_LOST_BYTES = 64L << 20;
+
   private final BlockQueries queries;
   private final BlockRepository blocks;
   private final ChainRepository chains;
   private final SlotLogRepository slotLog;
+  private final RewindRepository rewinds;
 
   BlockArchive(
       BlockQueries queries,
       BlockRepository blocks,
       ChainRepository chains,
-      SlotLogRepository slotLog) {
+      SlotLogRepository slotLog,
+      RewindRepository rewinds) {
     this.queries = queries;
     this.blocks = blocks;
     this.chains = chains;
     this.slotLog = slotLog;
+    this.rewinds = rewinds;
   }
 
   /** Finds the verdict that accepted a block. */
@@ -42,7 +55,49 @@ public final class BlockArchive {
     return queries.body(chain, hash).map(BlockBody::verdict).blockOptional(TIMEOUT);
   }
 
-  /** Finds an accepted block, or an accepted candidate block whose xT no block holds yet. */
+  /** Says whether the block is in the rollup's accepted chain. */
+  public boolean isAccepted(ChainId chain, BlockRef block) {
+    return requireNonNull(rewinds.isAccepted(chain, block.number(), block.hash()).block(TIMEOUT));
+  }
+
+  /** Looks up what the judge needs for a rewind. */
+  public RewindHistory history(RewindReport report, RewindHistory.Query query) {
+    var chain = report.chain();
+    var isRepeated = requireNonNull(rewinds.isDropped(chain, report.dropped()).block(TIMEOUT));
+    var base =
+        rewinds
+            .base(chain, query.base())
+            .map(row ->
+                new ChainHead(
+                    query.base(),
+                    row.hash(),
+                    Objects.requireNonNullElse(row.sealedAt(), Instant.EPOCH),
+                    MailboxRoots.EMPTY))
+            .blockOptional(TIMEOUT);
+    // A report that drops nothing costs its sender nothing, so it must not load any xT.
+    if (isRepeated
+        || base.filter(head ->
+                head.ref().equals(report.common())
+                    || !head.number().equals(report.common().number()))
+            .isEmpty()) {
+      return new RewindHistory(isRepeated, base, List.of(), true);
+    }
+    var placements =
+        requireNonNull(
+            rewinds
+                .above(chain, query.base(), query.maxXts(), MAX_LOST_BYTES)
+                .bufferUntilChanged(PlacementRow::number)
+                .map(PlacementRow::placement)
+                .collectList()
+                .block(TIMEOUT));
+    var isComplete =
+        placements.isEmpty()
+            || !requireNonNull(
+                rewinds.hasAbove(chain, placements.getLast().block().number()).block(TIMEOUT));
+    return new RewindHistory(false, base, placements, isComplete);
+  }
+
+  /** Finds an accepted or dropped block, or an accepted candidate block whose xT is still owed. */
   public Optional<L2Block> find(ChainId chain, Hash32 hash) {
     var candidates =
         chains
@@ -52,6 +107,7 @@ public final class BlockArchive {
     return queries
         .body(chain, hash)
         .map(BlockBody::message)
+        .switchIfEmpty(rewinds.dropped(chain, hash).map(RewindRepository.DroppedRow::message))
         .switchIfEmpty(candidates.filter(block -> block.hash().equals(hash)).next())
         .blockOptional(TIMEOUT);
   }

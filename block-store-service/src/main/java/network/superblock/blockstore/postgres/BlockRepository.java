@@ -31,10 +31,17 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
       """)
   Mono<Void> add(JsonRows rows);
 
+  /** A superblock whose head was dropped settles only the blocks that have stayed. */
   @Query(
       """
       WITH changed AS (
-        INSERT INTO settled SELECT * FROM jsonb_populate_recordset(NULL::settled, :heads)
+        INSERT INTO settled
+        SELECT chain_id, superblock, coalesce((
+          SELECT base FROM dropped_block d WHERE (d.chain_id, d.hash) = (h.chain_id, h.hash)
+          AND NOT EXISTS (SELECT FROM block b WHERE (b.chain_id, b.hash) = (h.chain_id, h.hash))),
+          number)
+        FROM jsonb_to_recordset(:heads)
+          AS h(chain_id bigint, superblock bigint, number bigint, hash bytea)
         ON CONFLICT (chain_id, superblock)
         DO UPDATE SET number = excluded.number, finalized_at = NULL
         RETURNING *, 'INCLUDED' AS kind)
@@ -73,6 +80,9 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
         DELETE FROM settled s USING old
         WHERE s.chain_id = old.chain_id AND s.superblock < old.superblock
       ),
+      placements AS (
+        DELETE FROM placement p USING old WHERE p.chain_id = old.chain_id AND p.number < old.number),
+      dropped AS (DELETE FROM dropped_block WHERE dropped_at <= :before),
       events AS (DELETE FROM event WHERE at <= :before RETURNING id)
       UPDATE store SET pruned_event = greatest(pruned_event, (SELECT max(id) FROM events))
       RETURNING (SELECT count(*) FROM blocks)

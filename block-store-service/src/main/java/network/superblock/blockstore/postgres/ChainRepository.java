@@ -33,7 +33,7 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
         INSERT INTO chain SELECT * FROM jsonb_populate_recordset(NULL::chain, :chains)
         ON CONFLICT (chain_id) DO UPDATE SET term = excluded.term, since = excluded.since,
           head = excluded.head, next_slot = excluded.next_slot,
-          next_sequence = excluded.next_sequence
+          next_sequence = excluded.next_sequence, finalized = excluded.finalized
       ), ended AS (
         DELETE FROM instance WHERE (chain_id, slot, sequence) IN (
           SELECT chain_id, slot, sequence
@@ -60,7 +60,7 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
       """
       INSERT INTO instance SELECT * FROM jsonb_populate_recordset(NULL::instance, :rows)
       ON CONFLICT (chain_id, slot, sequence) DO UPDATE SET
-        released = excluded.released, committed = excluded.committed,
+        start = excluded.start, released = excluded.released, committed = excluded.committed,
         candidate = excluded.candidate,
         candidate_term = excluded.candidate_term, candidate_at = excluded.candidate_at,
         verdict = excluded.verdict

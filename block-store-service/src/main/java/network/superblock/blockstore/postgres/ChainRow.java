@@ -18,6 +18,7 @@ import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.PairChanges;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,22 +32,30 @@ record ChainRow(
     @Nullable BlockNumber since,
     BlockVerdict.@Nullable Accepted head,
     @Nullable Slot nextSlot,
-    @Nullable SequenceNumber nextSequence) {
+    @Nullable SequenceNumber nextSequence,
+    @Nullable BlockNumber finalized) {
 
   static ChainRow of(ChainState state) {
     if (!(state instanceof Known known)) {
-      return new ChainRow(state.chain(), state.term(), null, null, null, null);
+      return new ChainRow(state.chain(), state.term(), null, null, null, null, null);
     }
     var head =
         new BlockVerdict.Accepted(
-            known.chain(), known.head(), Hash32.ZERO, List.of(), CheckedBy.EVIDENCE);
+            known.chain(),
+            known.head(),
+            Hash32.ZERO,
+            List.of(),
+            CheckedBy.EVIDENCE,
+            known.rewinds(),
+            PairChanges.NONE);
     return new ChainRow(
         known.chain(),
         known.term(),
         known.since(),
         head,
         known.next().slot(),
-        known.next().sequence());
+        known.next().sequence(),
+        known.finalized());
   }
 
   ChainState state(Collection<InstanceRow> instances, Collection<WaitingBlockRow> blocks) {
@@ -59,6 +68,15 @@ record ChainRow(
       xts.put(row.start().instance(), row.progress());
     }
     var next = new InstanceId(requireNonNull(nextSlot), requireNonNull(nextSequence));
-    return new Known(chainId, term, requireNonNull(since), head.head(), next, xts, waiting);
+    return new Known(
+        chainId,
+        term,
+        requireNonNull(since),
+        head.head(),
+        next,
+        xts,
+        waiting,
+        requireNonNull(finalized),
+        head.rewinds());
   }
 }

@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.blockstore.BlockEvent;
 import network.superblock.blockstore.BlockWithVerdict;
+import network.superblock.blockstore.Judgements;
 import network.superblock.blockstore.SettlementChange;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.block.ChainState;
@@ -39,20 +41,24 @@ public final class ChainStore {
   // A block may take 18 MiB as hex, and a jsonb value holds at most 256 MiB.
   private static final int BLOCKS_PER_STATEMENT = 4;
 
-  private record SettledRow(ChainId chainId, SuperblockNumber superblock, BlockNumber number) {}
+  private record SettledRow(
+      ChainId chainId, SuperblockNumber superblock, BlockNumber number, Hash32 hash) {}
 
   private final ChainRepository rows;
   private final BlockRepository blocks;
+  private final RewindRepository rewinds;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
 
   ChainStore(
       ChainRepository rows,
       BlockRepository blocks,
+      RewindRepository rewinds,
       TopicPositions positions,
       TransactionalOperator transactions) {
     this.rows = rows;
     this.blocks = blocks;
+    this.rewinds = rewinds;
     this.positions = positions;
     this.transactions = transactions;
   }
@@ -82,18 +88,19 @@ public final class ChainStore {
 
   /**
    * Stores the effects of some records and the position after them, in one transaction. The
-   * verdicts of the previous call must be in Kafka by now.
+   * verdicts of the previous call must be in Kafka by now. A rewind must not drop a block of the
+   * same call.
    */
   public void save(
       Lease lease,
       LogPosition position,
       ChainChanges changes,
-      List<BlockWithVerdict> judgements,
+      Judgements judgements,
       List<SettlementChange> settlements,
       Instant now) {
     var accepted = new ArrayList<BlockRow>();
     var events = new ArrayList<BlockEvent>();
-    for (var each : judgements) {
+    for (var each : judgements.blocks()) {
       if (each.verdict() instanceof Accepted verdict) {
         accepted.add(BlockRow.of(each.block(), verdict, now));
       }
@@ -102,18 +109,28 @@ public final class ChainStore {
         events.add(event(each, now));
       }
     }
+    var verdicts = Flux.fromIterable(judgements.verdicts());
+    var placements =
+        judgements.placements().stream().flatMap(each -> PlacementRow.of(each).stream()).toList();
     var work =
         Flux.concat(
             positions.save(lease, position),
+            verdicts
+                .ofType(BlockVerdict.Rewound.class)
+                .concatMap(each -> rewinds.drop(each.chain(), each.head().number(), now)),
             rows.save(
                 new JsonRows(changes.chains),
                 new JsonRows(changes.endedInstances),
                 new JsonRows(changes.judged),
-                JsonRows.of(judgements, BlockWithVerdict::verdict),
+                new JsonRows(judgements.verdicts()),
                 new JsonRows(events)),
             chunks(changes.instances).concatMap(rows::saveInstances),
             chunks(changes.waiting).concatMap(rows::addWaiting),
             chunks(accepted).concatMap(blocks::add),
+            chunks(placements).concatMap(rewinds::add),
+            verdicts
+                .ofType(BlockVerdict.Finalized.class)
+                .concatMap(each -> rewinds.forget(each.chain(), each.block().number())),
             Flux.fromIterable(settlements).concatMap(change -> apply(change, now)));
     transactions.transactional(work).blockLast(TIMEOUT);
   }
@@ -124,7 +141,12 @@ public final class ChainStore {
           blocks.settle(
               JsonRows.of(
                   heads.entrySet(),
-                  head -> new SettledRow(head.getKey(), superblock, head.getValue().number())),
+                  head ->
+                      new SettledRow(
+                          head.getKey(),
+                          superblock,
+                          head.getValue().number(),
+                          head.getValue().hash())),
               now);
       case SettlementChange.RolledBack(var lastValid) -> blocks.rollBack(lastValid, now);
       case SettlementChange.Finalized(var superblock) -> blocks.markFinal(superblock, now);

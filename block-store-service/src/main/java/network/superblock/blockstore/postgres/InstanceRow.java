@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of the table {@code instance}: how far one instance has come on one rollup.
  *
- * @param verdict carries only the digests of the xT's messages
+ * @param verdict carries only the digests of the xT's messages, and the dropped block of a lost one
  */
 record InstanceRow(
     ChainId chainId,
@@ -40,7 +40,7 @@ record InstanceRow(
         switch (progress) {
           case BundleProgress.VotedOn voted -> voted.candidate();
           case BundleProgress.Committed committed -> committed.candidate();
-          case BundleProgress.Started _, BundleProgress.Inherited _ -> null;
+          case BundleProgress.Started _, BundleProgress.Inherited _, BundleProgress.Lost _ -> null;
         };
     var digests =
         switch (progress) {
@@ -61,7 +61,12 @@ record InstanceRow(
         digests == null
             ? null
             : new CandidateAccepted(
-                chain, instance, new VoteNumber(1), Hash32.ZERO, digests, CheckedBy.EVIDENCE));
+                chain,
+                instance,
+                new VoteNumber(1),
+                progress instanceof BundleProgress.Lost lost ? lost.ranIn() : Hash32.ZERO,
+                digests,
+                CheckedBy.EVIDENCE));
   }
 
   BundleProgress progress() {
@@ -70,7 +75,9 @@ record InstanceRow(
       return new BundleProgress.Started(bundle, new VoteNumber(released));
     }
     if (candidate == null) {
-      return new BundleProgress.Inherited(bundle, verdict.digests());
+      return verdict.hash().equals(Hash32.ZERO)
+          ? new BundleProgress.Inherited(bundle, verdict.digests())
+          : new BundleProgress.Lost(bundle, verdict.digests(), verdict.hash());
     }
     var sent =
         new CandidateSent(requireNonNull(candidateTerm), candidate, requireNonNull(candidateAt));

@@ -8,8 +8,10 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import network.superblock.blockstore.Judgements;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
@@ -56,6 +58,7 @@ class ChainStoreTest {
       new ChainStore(
           database.of(ChainRepository.class),
           database.of(BlockRepository.class),
+          database.of(RewindRepository.class),
           database.positions(),
           database.transactions());
 
@@ -102,7 +105,7 @@ class ChainStoreTest {
         lease,
         LogPosition.START,
         new ChainChanges(Map.of(CHAIN, before), List.of(after)),
-        List.of(),
+        new Judgements(List.of(), List.of(), List.of()),
         List.of(),
         AT);
   }
@@ -138,7 +141,16 @@ class ChainStoreTest {
             instances -> {
               var xts = new TreeMap<InstanceId, BundleProgress>();
               instances.forEach(progress -> xts.put(instance, progress));
-              return new Known(CHAIN, term, anchor.number(), anchor, next, xts, List.of(waits));
+              return new Known(
+                  CHAIN,
+                  term,
+                  anchor.number(),
+                  anchor,
+                  next,
+                  xts,
+                  List.of(waits),
+                  anchor.number().next(),
+                  2);
             };
     var committed = known.apply(List.of(new BundleProgress.Committed(bundle, voted)));
     return List.of(
@@ -148,7 +160,12 @@ class ChainStoreTest {
         known.apply(List.of(new BundleProgress.VotedOn(bundle, voted))),
         committed,
         known.apply(List.of(new BundleProgress.Inherited(bundle, voted.digests()))),
-        new Executing(idle(committed), waits, new Valid(anchor, Collections.emptySortedMap())),
+        known.apply(List.of(new BundleProgress.Lost(bundle, voted.digests(), voted.hash()))),
+        new Executing(
+            idle(committed),
+            waits,
+            new Valid(anchor, Collections.emptySortedMap()),
+            Optional.empty()),
         known.apply(List.of()));
   }
 
@@ -160,6 +177,8 @@ class ChainStoreTest {
         known.head(),
         known.next(),
         known.xts(),
-        List.of());
+        List.of(),
+        known.finalized(),
+        known.rewinds());
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -50,7 +51,7 @@ final class LedgerCodec {
             .setSealedSlot(ledger.sealed().value())
             .setClosedSlot(ledger.closed().value())
             .setRollBacks(ledger.rollBacks());
-    ledger.rollups().forEach((chain, rollup) -> out.addRollups(toWire(chain, rollup, ledger)));
+    ledger.rollups().forEach((chain, rollup) -> out.addRollups(toWire(chain, rollup)));
     ledger
         .suspended()
         .forEach((pair, reset) ->
@@ -76,6 +77,10 @@ final class LedgerCodec {
             rollup
                 .outstanding()
                 .forEach((instance, candidate) -> {
+                  if (!ledger.unsettled().containsKey(instance)
+                      && !rollup.rewinds().lost().containsKey(instance)) {
+                    throw new IllegalArgumentException(instance + " is outstanding and settled");
+                  }
                   byXt.computeIfAbsent(instance, _ -> new ArrayList<>())
                       .add(
                           RollupV1.CommittedXt.Outstanding.newBuilder()
@@ -118,7 +123,7 @@ final class LedgerCodec {
         RewindCodec.suspended(in.getSuspendedList()));
   }
 
-  private static RollupV1.RollupLedger toWire(ChainId chain, RollupLedger rollup, Ledger ledger) {
+  private static RollupV1.RollupLedger toWire(ChainId chain, RollupLedger rollup) {
     var out =
         RollupV1.RollupLedger.newBuilder()
             .setAnchorNumber(rollup.anchor().number().value())
@@ -130,14 +135,7 @@ final class LedgerCodec {
             .setRewinds(rollup.rewinds().count())
             .setRewoundSlot(rollup.rewinds().last().value())
             .addAllLost(RewindCodec.writeLost(rollup.rewinds().lost()));
-    rollup
-        .outstanding()
-        .forEach((instance, candidate) -> {
-          if (!ledger.unsettled().containsKey(instance)
-              && !rollup.rewinds().lost().containsKey(instance)) {
-            out.addOwedBuilder().setInstance(write(instance)).setCandidate(write(candidate));
-          }
-        });
+
     rollup
         .accepted()
         .forEach((slot, head) ->
@@ -149,13 +147,7 @@ final class LedgerCodec {
       RollupV1.RollupLedger in, Map<ChainId, SortedMap<InstanceId, Hash32>> outstanding) {
     var chain = chainId(in.getSettled().getChainId(), "chain_id");
     var lost = RewindCodec.lost(in.getLostList());
-    var owed =
-        Scalars.map(
-            in.getOwedList(),
-            MAX_XTS,
-            "owed",
-            each -> instance(each.getInstance()),
-            each -> hash(each.getCandidate(), "candidate"));
+    var owed = new TreeMap<InstanceId, Hash32>();
     lost.forEach((instance, bundle) -> owed.put(instance, bundle.block().hash()));
     owed.putAll(outstanding.getOrDefault(chain, Collections.emptySortedMap()));
     return new RollupLedger(
@@ -185,6 +177,7 @@ final class LedgerCodec {
     return RollupV1.CommittedXt.newBuilder()
         .setInstance(write(instance))
         .setXtId(write(xt.ids().getFirst()))
+        .addAllBrokenXtIds(Scalars.writeXts(xt.broken()))
         .addAllMoreXtIds(Scalars.writeXts(Scalars.allButFirst(xt.ids())))
         .addAllParticipantChainIds(Scalars.writeChains(xt.participants()));
   }
@@ -198,7 +191,8 @@ final class LedgerCodec {
         xt ->
             new CommittedBundle(
                 Scalars.bundleIds(xt.getXtId(), xt.getMoreXtIdsList()),
-                Scalars.chainIds(xt.getParticipantChainIdsList(), "participant_chain_ids")));
+                Scalars.chainIds(xt.getParticipantChainIdsList(), "participant_chain_ids"),
+                new TreeSet<>(Scalars.xtIds(xt.getBrokenXtIdsList(), "broken_xt_ids"))));
   }
 
   static RollupV1.ChainHead toWire(ChainId chain, ChainHead head) {

@@ -22,6 +22,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.Ledger;
@@ -67,15 +68,12 @@ final class RewindSamples {
         "start_slot-rewound", new SlotRecord.StartSlot(opening()));
   }
 
-  /** Neither of the two outstanding instances is among the unsettled ones. */
+  /** One outstanding instance has settled and is lost. The other broke on another rollup. */
   private static SlotOpening opening() {
-    var outstanding =
-        sorted(
-            Map.of(
-                Samples.INSTANCE,
-                HEAD_OF_A.hash(),
-                new InstanceId(SLOT, new SequenceNumber(4)),
-                hash(0x0d)));
+    var later = new InstanceId(SLOT, new SequenceNumber(4));
+    var broken =
+        new CommittedBundle(List.of(XT.id()), chains(A, B), new TreeSet<>(List.of(XT.id())));
+    var outstanding = sorted(Map.of(Samples.INSTANCE, HEAD_OF_A.hash(), later, hash(0x0d)));
     var rollup =
         new RollupLedger(
             HEAD_OF_A,
@@ -93,7 +91,7 @@ final class RewindSamples {
             SLOT,
             SLOT,
             sorted(Map.of(A, rollup)),
-            new TreeMap<>(),
+            sorted(Map.of(later, broken)),
             0,
             sorted(Map.of(ChainPair.of(A, B), chains(B))));
     return new SlotOpening(

@@ -2,6 +2,7 @@ package network.superblock.slot.http;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
+import java.util.SortedSet;
 import network.superblock.clients.l1.RegistryReader;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.Address;
@@ -76,5 +77,22 @@ class RollupController {
     return new Registry(
         view.at(),
         view.rollups().values().stream().map(rollup -> RollupReport.of(rollup, current)).toList());
+  }
+
+  /**
+   * Two rollups that run no xT with each other.
+   *
+   * @param resetBy those of the two whose admin has resumed the pair already
+   */
+  record SuspendedPair(List<ChainId> chainIds, SortedSet<ChainId> resetBy) {}
+
+  @GetMapping("/suspended-pairs")
+  @Operation(summary = "The suspended pairs of rollups, as of the start of the slot")
+  List<SuspendedPair> suspendedPairs() {
+    return reports.suspended().entrySet().stream()
+        .map(each ->
+            new SuspendedPair(
+                List.of(each.getKey().first(), each.getKey().second()), each.getValue()))
+        .toList();
   }
 }

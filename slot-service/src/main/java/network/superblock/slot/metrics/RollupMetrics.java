@@ -20,6 +20,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.leadership.LeadershipState;
 import network.superblock.protocol.message.Ledger;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -47,6 +48,7 @@ final class RollupMetrics implements SlotObserver {
   private final Map<InstanceId, Voting> votings = new HashMap<>();
   private final MultiGauge outstanding;
   private final MultiGauge headAges;
+  private final MultiGauge suspended;
   private boolean caughtUp;
 
   /** An instance that is being voted on, and when the last vote so far came. */
@@ -58,6 +60,10 @@ final class RollupMetrics implements SlotObserver {
     this.outstanding =
         MultiGauge.builder("superblock.xts.outstanding")
             .description("Committed xTs of sealed slots that no accepted block of the rollup holds")
+            .register(meters);
+    this.suspended =
+        MultiGauge.builder("superblock.pair.suspended")
+            .description("1 for each pair of rollups that runs no xT until both admins resume it")
             .register(meters);
     this.headAges = MultiGauge.builder("superblock.rollup.head.age.seconds").register(meters);
   }
@@ -117,10 +123,25 @@ final class RollupMetrics implements SlotObserver {
                 MultiGauge.Row.of(
                     Tags.of("chain", chain.toString()),
                     rollup.outstanding().keySet().stream()
-                        .map(instance -> requireNonNull(ledger.unsettled().get(instance)))
-                        .mapToInt(bundle -> bundle.ids().size())
+                        .mapToInt(instance -> countXts(ledger, rollup, instance))
                         .sum())));
     outstanding.register(rows, true);
+    suspended.register(
+        ledger.suspended().keySet().stream()
+            .<MultiGauge.Row<?>>map(pair ->
+                MultiGauge.Row.of(
+                    Tags.of("chain", pair.first().toString(), "peer", pair.second().toString()), 1))
+            .toList(),
+        true);
+  }
+
+  /** A lost bundle may have settled already. */
+  private static int countXts(Ledger ledger, RollupLedger rollup, InstanceId instance) {
+    var lost = rollup.rewinds().lost().get(instance);
+    if (lost != null) {
+      return lost.xts().size();
+    }
+    return requireNonNull(ledger.unsettled().get(instance)).ids().size();
   }
 
   private void voted(Vote vote, Instant now) {

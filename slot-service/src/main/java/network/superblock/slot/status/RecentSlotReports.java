@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.LeadershipState;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -77,6 +80,13 @@ public final class RecentSlotReports implements SlotObserver {
         .limit(limit)
         .map(this::report)
         .toList();
+  }
+
+  /** Lists the suspended pairs as of the last slot's start, each with those who have reset. */
+  public synchronized SortedMap<ChainPair, SortedSet<ChainId>> suspended() {
+    return sheets.isEmpty()
+        ? new TreeMap<>()
+        : sheets.lastEntry().getValue().opening.ledger().suspended();
   }
 
   public synchronized LeaderClaim leader() {

@@ -224,7 +224,7 @@ class PlantedFaultsTest {
           new ExpectedBlock(
               expected.chain(), expected.parent(), new TreeMap<>(), expected.latest());
       return validity instanceof Invalid
-              && check.check(nothing, block) instanceof Valid(var head, var _)
+              && check.check(nothing, block) instanceof Valid(var head, var _, var _)
           ? new Valid(head, digests)
           : validity;
     };

@@ -1,10 +1,6 @@
 package network.superblock.protocol.block;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.block.BundleProgress.Owed;
 import network.superblock.protocol.block.BundleProgress.Started;
 import network.superblock.protocol.block.BundleProgress.VotedOn;
@@ -12,25 +8,13 @@ import network.superblock.protocol.block.ChainInput.BlockSent;
 import network.superblock.protocol.block.ChainInput.CandidateSent;
 import network.superblock.protocol.block.ChainInput.Sent;
 import network.superblock.protocol.block.ChainState.Known;
-import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.L2Block;
 
 /** Says whether a block's parent and number let it become the rollup's next block. */
 sealed interface BlockEligibility {
 
-  /** The block is next, and must hold exactly these xTs. */
-  record Due(SortedMap<InstanceId, Bundle> xts) implements BlockEligibility {
-
-    public Due {
-      xts = Collections.unmodifiableSortedMap(new TreeMap<>(xts));
-    }
-
-    private Due with(InstanceId instance, Bundle bundle) {
-      var more = new TreeMap<>(xts);
-      more.put(instance, bundle);
-      return new Due(more);
-    }
-  }
+  /** The block is next. */
+  record Due() implements BlockEligibility {}
 
   /** The block must wait for an earlier block, or for a record that was not read yet. */
   record Early() implements BlockEligibility {}
@@ -55,10 +39,8 @@ sealed interface BlockEligibility {
       return new Early();
     }
     return switch (chain.xts().get(instance)) {
-      case Started progress when vote.isAfter(progress.released()) -> {
-        var place = onHead(sent.block(), before, chain);
-        yield place instanceof Due due ? due.with(instance, progress.bundle()) : place;
-      }
+      case Started progress when vote.isAfter(progress.released()) ->
+          onHead(sent.block(), before, chain);
       case VotedOn progress when vote.isAfter(progress.candidate().vote()) -> new Early();
       case null -> new Past();
       case Started _, VotedOn _, Owed _ -> new Past();
@@ -83,9 +65,7 @@ sealed interface BlockEligibility {
     if (chain.hasOpenVote()) {
       return new Early();
     }
-    var xts = new TreeMap<InstanceId, Bundle>();
-    chain.owed().forEach((instance, progress) -> xts.put(instance, progress.bundle()));
-    return new Due(xts);
+    return new Due();
   }
 
   private static boolean hasParentAmong(List<Sent> before, L2Block child) {

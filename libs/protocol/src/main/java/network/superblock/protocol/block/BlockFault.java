@@ -52,7 +52,13 @@ public enum BlockFault {
   /** The mailbox folded other messages than those of the xTs. */
   WRONG_MAILBOX,
   /** The verifying client executed the block and got a different result. */
-  INVALID_EXECUTION;
+  INVALID_EXECUTION,
+  /** A rewind names a common block below the rollup's finalized block. */
+  BELOW_FINALIZED,
+  /**
+   * A rewind comes from a rollup on our own clock, or names no accepted block as the common one.
+   */
+  INVALID_REWIND;
 
   /**
    * Says whether a rejection with this label makes the sequencer replace its block: the block
@@ -64,7 +70,7 @@ public enum BlockFault {
         .anyMatch(fault -> fault.label().equals(label) && fault.costsTheBlock());
   }
 
-  private boolean costsTheBlock() {
+  boolean costsTheBlock() {
     return switch (this) {
       case HEIGHT_TAKEN,
           NOT_DECIDED,
@@ -90,7 +96,9 @@ public enum BlockFault {
           WRONG_RECEIPTS_ROOT,
           WRONG_PROOFS,
           INVALID_PROOF,
-          INVALID_EXECUTION ->
+          INVALID_EXECUTION,
+          BELOW_FINALIZED,
+          INVALID_REWIND ->
           false;
     };
   }

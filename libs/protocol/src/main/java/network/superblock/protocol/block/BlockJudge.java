@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
+import java.util.TreeSet;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.block.BlockValidity.Invalid;
@@ -30,7 +31,7 @@ import network.superblock.protocol.block.ChainState.Executing;
 import network.superblock.protocol.block.ChainState.Known;
 import network.superblock.protocol.block.ChainState.Unknown;
 import network.superblock.protocol.message.BlockVerdict;
-import network.superblock.protocol.message.Bundle;
+import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.protocol.message.SlotRecord.Opens;
 
@@ -62,12 +63,16 @@ public final class BlockJudge {
 
       case When(var s, LogRead(Opens record))
           when ChainLogApplier.startsAnew(s, record.opening()) ->
-          judge(ChainLogApplier.start(s, record.opening()));
+          start(ChainLogApplier.start(s, record.opening())).then(this::judge);
       case When(Known s, LogRead(AdoptCandidate record)) when record.chain().equals(s.chain()) ->
           Step.to(s, new ReadToEnd(record));
       case When(Known s, LogRead(var record)) -> judge(ChainLogApplier.fold(s, record));
       case When(Executing s, LogRead(var record)) ->
           Step.to(during(s, ChainLogApplier.fold(s.known(), record)));
+      case When(Known s, ReadUpTo(var record)) when isOp() -> giveUp(s, record);
+      case When(var s, ChainInput.RewindRead read) when read.term().compareTo(s.term()) >= 0 ->
+          rewind(s, read);
+      case When(var s, ChainInput.FinalizedRead(var block)) when isOp() -> finalizeAt(s, block);
       case When(Known s, ReadUpTo(var record)) -> judge(adopting(s, record));
 
       case When(Executing s, FoundValid(var block)) when s.isOn(block) -> executed(s);
@@ -77,6 +82,8 @@ public final class BlockJudge {
       case When(_, SequencerClaimed _),
           When(Unknown _, LogRead _),
           When(_, ReadUpTo _),
+          When(_, ChainInput.RewindRead _),
+          When(_, ChainInput.FinalizedRead _),
           When(_, FoundValid _),
           When(_, FoundInvalid _) ->
           Step.to(state);
@@ -86,6 +93,65 @@ public final class BlockJudge {
   /** Continues from the stored state after a restart. */
   public Step<ChainState, ChainEffect> resume(ChainState kept) {
     return judge(kept instanceof Executing executing ? executing.interrupted() : kept);
+  }
+
+  private boolean isOp() {
+    return rules.kind() == RollupKind.OP_STACK;
+  }
+
+  /** The first finalized block tells the readers that the rollup's later blocks may be dropped. */
+  private Step<ChainState, ChainEffect> start(ChainState state) {
+    return isOp() && state instanceof Known chain
+        ? Step.to(state, finality(chain, chain.head().ref()))
+        : Step.to(state);
+  }
+
+  private Step<ChainState, ChainEffect> rewind(ChainState state, ChainInput.RewindRead read) {
+    var report = read.report();
+    if (!isOp()) {
+      return Step.to(
+          state,
+          ChainRewinder.refusal(report, BlockFault.INVALID_REWIND, "only an OP rollup rewinds"));
+    }
+    return state
+        .asKnown()
+        .map(chain -> ChainRewinder.rewind(chain, report, read.history()).then(this::judge))
+        .orElseGet(() ->
+            Step.to(
+                new Unknown(
+                    state.chain(),
+                    state.term(),
+                    ChainRewinder.waitingUpTo(state, report.common().number()))));
+  }
+
+  private static Step<ChainState, ChainEffect> finalizeAt(ChainState state, BlockRef block) {
+    return switch (state) {
+      case Executing s ->
+          finalizeAt(s.known(), block).then(known -> Step.to(during(s, (Known) known)));
+      case Known s
+          when block.number().compareTo(s.finalized()) > 0
+              && block.number().compareTo(s.head().number()) <= 0 ->
+          Step.to(s.finalizedAt(block.number()), finality(s, block));
+      case Known _, Unknown _ -> Step.to(state);
+    };
+  }
+
+  private static ChainEffect finality(Known chain, BlockRef block) {
+    return new ChainEffect.Announce(new BlockVerdict.Finalized(chain.chain(), block));
+  }
+
+  /**
+   * An OP rollup cannot be made to adopt a block, so its overdue xTs break, unless some are near.
+   */
+  private static Step<ChainState, ChainEffect> giveUp(Known chain, AdoptCandidate record) {
+    if (chain.waiting().stream()
+        .anyMatch(sent -> sent instanceof BlockSent && !sent.block().includedXts().isEmpty())) {
+      return Step.to(chain);
+    }
+    var overdue = Delivery.overdue(chain, record.instance());
+    return new Step<>(
+        chain.without(overdue.ended()),
+        overdue.broken().stream().<ChainEffect>map(ChainEffect.Announce::new).toList());
   }
 
   /** Gives every verdict that can be given now. */
@@ -123,32 +189,59 @@ public final class BlockJudge {
 
   private Step<ChainState, ChainEffect> take(Known chain, Sent sent, BlockEligibility place) {
     return switch (place) {
-      case BlockEligibility.Due(var xts) -> check(chain, sent, xts);
+      case BlockEligibility.Due _ -> check(chain, sent);
       case BlockEligibility.Refused(var fault, var detail) -> reject(chain, sent, fault, detail);
       case BlockEligibility.Past _, BlockEligibility.Early _ -> Step.to(chain);
     };
   }
 
-  private Step<ChainState, ChainEffect> check(
-      Known chain, Sent sent, SortedMap<InstanceId, Bundle> xts) {
-    var latest = sent.at().plus(rules.clockTolerance());
-    var expected = new ExpectedBlock(chain.chain(), chain.head(), xts, latest);
-    return switch (rules.check().check(expected, sent.block())) {
-      case Invalid(var fault, var detail) -> reject(chain, sent, fault, detail);
-      case Valid valid when !hasMessagesVotedOn(chain, valid) ->
-          reject(chain, sent, BlockFault.WRONG_MESSAGES, "an xT was voted on with other messages");
-      case Valid valid ->
-          switch (rules.checkedBy()) {
-            case EVIDENCE -> accept(chain, sent, valid);
-            case VERIFYING_CLIENT ->
-                Step.to(new Executing(chain, sent, valid), new Execute(sent.block()));
+  private Step<ChainState, ChainEffect> check(Known chain, Sent sent) {
+    var delivery = delivery(chain, sent, Optional.empty());
+    var expected = expected(chain, sent, delivery);
+    var validity = rules.check().check(expected, sent.block());
+    if (validity instanceof Valid valid && !delivery.hasMessagesVotedOn(valid)) {
+      validity = new Invalid(BlockFault.WRONG_MESSAGES, "an xT was voted on with other messages");
+    }
+    return switch (validity) {
+      case Valid valid -> verify(new Executing(chain, sent, valid, Optional.empty()));
+      // Nobody can replace an OP block, so a rejection would shut the rollup out for good.
+      case Invalid invalid
+          when isOp() && sent instanceof BlockSent && invalid.fault().costsTheBlock() ->
+          switch (rules.check().checkWithoutXts(expected, sent.block())) {
+            case Valid valid when valid.digests().isEmpty() ->
+                verify(new Executing(chain, sent, valid, Optional.of(invalid)));
+            case Valid _ -> reject(chain, sent, invalid.fault(), invalid.detail());
+            case Invalid(var fault, var detail) -> reject(chain, sent, fault, detail);
           };
+      case Invalid(var fault, var detail) -> reject(chain, sent, fault, detail);
     };
   }
 
-  private static boolean hasMessagesVotedOn(Known chain, Valid valid) {
-    return chain.owed().entrySet().stream()
-        .allMatch(xt -> xt.getValue().digests().equals(valid.digests().get(xt.getKey())));
+  private Delivery delivery(Known chain, Sent sent, Optional<Invalid> fault) {
+    if (!isOp() || sent instanceof CandidateSent) {
+      return Delivery.ofAll(chain, sent.block());
+    }
+    return fault
+        .map(invalid -> Delivery.failed(chain, sent.block(), invalid))
+        .orElseGet(() -> Delivery.asNamed(chain, sent.block()));
+  }
+
+  private ExpectedBlock expected(Known chain, Sent sent, Delivery delivery) {
+    var xts = delivery.bundles();
+    var committed = new TreeSet<>(isOp() ? xts.keySet() : Set.of());
+    if (sent instanceof CandidateSent(_, var candidate, _)) {
+      var instance = candidate.instance();
+      xts.put(instance, Objects.requireNonNull(chain.xts().get(instance)).bundle());
+    }
+    var latest = sent.at().plus(rules.clockTolerance());
+    return new ExpectedBlock(chain.chain(), chain.head(), xts, latest, rules.kind(), committed);
+  }
+
+  private Step<ChainState, ChainEffect> verify(Executing s) {
+    return switch (rules.checkedBy()) {
+      case EVIDENCE -> accept(s);
+      case VERIFYING_CLIENT -> Step.to(s, new Execute(s.sent().block()));
+    };
   }
 
   private Step<ChainState, ChainEffect> executed(Executing s) {
@@ -156,27 +249,46 @@ public final class BlockJudge {
     var place = BlockEligibility.of(s.sent(), List.of(), s.known());
     var step =
         place instanceof BlockEligibility.Due
-            ? accept(s.known(), s.sent(), s.validity())
+            ? accept(s)
             : Step.<ChainState, ChainEffect>to(s.interrupted());
     return step.then(this::judge);
   }
 
-  private Step<ChainState, ChainEffect> accept(Known chain, Sent sent, Valid valid) {
-    return switch (sent) {
-      case BlockSent(var _, var block, var _) -> {
-        var xts = List.copyOf(chain.owed().keySet());
-        var verdict =
-            new BlockVerdict.Accepted(
-                chain.chain(), valid.head(), block.parentHash(), xts, rules.checkedBy());
-        var tell = new PublishVerdict(block, verdict);
-        var longer = chain.extendedBy(valid.head());
-        yield switch (rules.checkedBy()) {
-          case EVIDENCE -> Step.to(longer, tell);
-          case VERIFYING_CLIENT -> Step.to(longer, tell, new Adopt(block));
-        };
-      }
-      case CandidateSent candidate -> acceptCandidate(chain, candidate, valid);
+  private Step<ChainState, ChainEffect> accept(Executing s) {
+    return switch (s.sent()) {
+      case BlockSent sent ->
+          acceptBlock(s.known(), sent.block(), s.validity(), delivery(s.known(), sent, s.fault()));
+      case CandidateSent candidate -> acceptCandidate(s.known(), candidate, s.validity());
     };
+  }
+
+  /** The broken xTs come first, so that their pairs are suspended before the block can settle. */
+  private Step<ChainState, ChainEffect> acceptBlock(
+      Known chain, L2Block block, Valid valid, Delivery delivery) {
+    var effects = new ArrayList<ChainEffect>();
+    delivery.broken().forEach(each -> effects.add(new ChainEffect.Announce(each)));
+    var xts = List.copyOf(delivery.held().keySet());
+    var verdict =
+        new BlockVerdict.Accepted(
+            chain.chain(),
+            valid.head(),
+            block.parentHash(),
+            xts,
+            rules.checkedBy(),
+            chain.rewinds(),
+            valid.pairs());
+    effects.add(new PublishVerdict(block, verdict));
+    var reset = valid.pairs().reset();
+    if (isOp() && !(xts.isEmpty() && reset.isEmpty())) {
+      effects.add(
+          new ChainEffect.Keep(
+              new Placement(
+                  chain.chain(), block.ref(), chain.head().mailbox(), delivery.held(), reset)));
+    }
+    if (rules.checkedBy() == BlockVerdict.CheckedBy.VERIFYING_CLIENT) {
+      effects.add(new Adopt(block));
+    }
+    return new Step<>(chain.without(delivery.ended()).extendedBy(valid.head()), effects);
   }
 
   private Step<ChainState, ChainEffect> acceptCandidate(
@@ -233,7 +345,7 @@ public final class BlockJudge {
   }
 
   private static Executing during(Executing s, Known known) {
-    return new Executing(known, s.sent(), s.validity());
+    return new Executing(known, s.sent(), s.validity(), s.fault());
   }
 
   private static ChainState withTerm(ChainState state, Term term) {

@@ -96,6 +96,10 @@ final class BlockTop {
         }
         accesses.add(access);
       }
+      require(
+          transaction.resets().isEmpty(),
+          BlockFault.STRAY_COORDINATOR_CALL,
+          "xT " + id + " resets roots");
       next++;
     }
     return accesses;
@@ -111,6 +115,9 @@ final class BlockTop {
           !legs.contains(other.signed()),
           BlockFault.STRAY_XT_TRANSACTION,
           "a transaction of an xT is in the wrong place");
+      for (var peer : other.resets()) {
+        messages.reset(peer);
+      }
       for (var event : other.events()) {
         if (!(event instanceof MailboxAccess)) {
           throw strayCall(event);

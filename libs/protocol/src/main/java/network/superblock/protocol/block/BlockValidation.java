@@ -7,6 +7,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -15,11 +18,15 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.trie.OrderedRoot;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.block.BlockValidity.Valid;
+import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxEvent;
+import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.XtRequest;
 
 /**
@@ -51,12 +58,80 @@ public final class BlockValidation implements BlockCheck {
           mayHideBegin(expected, block, ethereum)
               ? OptionalInt.of(expected.xts().size())
               : OptionalInt.empty();
-      MailboxProofs.requireState(roots, begins, mailbox, ethereum.header(), block.evidence());
+      var proven = toProve(expected, messages);
+      var evidence =
+          expected.kind() == RollupKind.OP_STACK
+              ? MailboxProofs.reduced(block.evidence(), proven, begins)
+              : block.evidence();
+      MailboxProofs.requireState(proven, begins, mailbox, ethereum.header(), evidence);
       var head = new ChainHead(block.number(), block.hash(), ethereum.header().timestamp(), roots);
-      return new Valid(head, messages.digests());
+      return new Valid(
+          head, messages.digests(), new PairChanges(messages.reset(), new TreeSet<>()));
     } catch (InvalidBlockException invalid) {
       return invalid.toValidity();
     }
+  }
+
+  @Override
+  public BlockValidity checkWithoutXts(ExpectedBlock expected, L2Block block) {
+    try {
+      var ethereum = decoded(block);
+      requireHeader(expected, block, ethereum);
+      var known = expected.parent().mailbox().pairs().keySet();
+      var noTop =
+          new ExpectedBlock(
+              expected.chain(), expected.parent(), new TreeMap<>(), expected.latest());
+      var events =
+          transactions(noTop, block, ethereum).stream()
+              .flatMap(each -> each.events().stream())
+              .toList();
+      var disturbed = new TreeSet<>(showsAllEvents(block, ethereum, events) ? Set.of() : known);
+      for (var event : events) {
+        if (event instanceof MailboxAccess access
+            && (known.contains(access.peer()) || disturbed.size() < XtMessages.MAX_STRANGERS)) {
+          disturbed.add(access.peer());
+        }
+      }
+      var head =
+          new ChainHead(
+              block.number(), block.hash(), ethereum.header().timestamp(), MailboxRoots.EMPTY);
+      return new Valid(head, new TreeMap<>(), new PairChanges(new TreeSet<>(), disturbed));
+    } catch (InvalidBlockException invalid) {
+      return invalid.toValidity();
+    }
+  }
+
+  /** Says whether the receipts that the evidence leaves out cannot have used the mailbox. */
+  private boolean showsAllEvents(L2Block block, EthereumBlock ethereum, List<MailboxEvent> events) {
+    if (block.evidence().receipts().size() == ethereum.transactions().size()
+        || !ethereum.header().mayHaveLog(mailbox, MailboxEvent.BEGUN)) {
+      return true;
+    }
+    var begins =
+        OptionalInt.of((int) events.stream().filter(MailboxEvent.Begun.class::isInstance).count());
+    try {
+      var evidence = MailboxProofs.reduced(block.evidence(), MailboxRoots.EMPTY, begins);
+      MailboxProofs.requireState(MailboxRoots.EMPTY, begins, mailbox, ethereum.header(), evidence);
+      return events.isEmpty() || events.getLast() instanceof MailboxEvent.Ended;
+    } catch (InvalidBlockException _) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the roots that the block must prove. An OP sequencer may know a block only from its
+   * client, and so only the peers with which it has exchanged messages.
+   */
+  private static MailboxRoots toProve(ExpectedBlock expected, XtMessages messages) {
+    var peers =
+        expected.kind() == RollupKind.OP_STACK
+            ? messages.digests().values().stream()
+                .flatMap(each -> each.byPeer().keySet().stream())
+                .toList()
+            : expected.peers();
+    var roots = new TreeMap<>(messages.roots().pairs());
+    roots.keySet().retainAll(new TreeSet<>(peers));
+    return new MailboxRoots(roots);
   }
 
   private static void requireXts(ExpectedBlock expected, L2Block block)
@@ -151,12 +226,14 @@ public final class BlockValidation implements BlockCheck {
     try {
       var receipt = Receipt.decode(encoded);
       var events = new ArrayList<MailboxEvent>();
+      var resets = new ArrayList<ChainId>();
       for (var log : receipt.logs()) {
         if (log.contract().equals(mailbox)) {
           MailboxEvent.read(chain, log.topics(), log.data()).ifPresent(events::add);
+          MailboxEvent.resetPeer(log.topics()).ifPresent(resets::add);
         }
       }
-      return new MinedTransaction(transaction, receipt.succeeded(), events);
+      return new MinedTransaction(transaction, receipt.succeeded(), events, resets);
     } catch (MalformedRlpException malformed) {
       throw new InvalidBlockException(BlockFault.MALFORMED_RECEIPTS, malformed.reason());
     } catch (MalformedAbiException malformed) {

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.PairChanges;
 
 /** The result of checking a block against the log. */
 public sealed interface BlockValidity {
@@ -16,10 +17,16 @@ public sealed interface BlockValidity {
    * @param head the block, with the mailbox roots towards all {@link ExpectedBlock#peers() peers}
    * @param digests the messages of each of its bundles
    */
-  record Valid(ChainHead head, SortedMap<InstanceId, Digests> digests) implements BlockValidity {
+  record Valid(ChainHead head, SortedMap<InstanceId, Digests> digests, PairChanges pairs)
+      implements BlockValidity {
 
     public Valid {
       digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
+    }
+
+    /** Makes the result for a block in which only xTs change the mailbox. */
+    public Valid(ChainHead head, SortedMap<InstanceId, Digests> digests) {
+      this(head, digests, PairChanges.NONE);
     }
   }
 

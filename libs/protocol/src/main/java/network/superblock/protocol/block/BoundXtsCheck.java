@@ -17,7 +17,7 @@ public record BoundXtsCheck(BlockCheck first, BindingSource bindings) implements
     if (!(validity instanceof BlockValidity.Valid valid)) {
       return validity;
     }
-    for (var xt : expected.xts()) {
+    for (var xt : expected.boundXts()) {
       var refusal =
           bindings.of(xt, expected.chain()).refusal(valid.head().timestamp(), expected.latest());
       if (refusal.isPresent()) {
@@ -28,5 +28,10 @@ public record BoundXtsCheck(BlockCheck first, BindingSource bindings) implements
       }
     }
     return valid;
+  }
+
+  @Override
+  public BlockValidity checkWithoutXts(ExpectedBlock expected, L2Block block) {
+    return first.checkWithoutXts(expected, block);
   }
 }

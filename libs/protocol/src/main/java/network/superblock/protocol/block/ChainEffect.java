@@ -16,6 +16,16 @@ public sealed interface ChainEffect {
   /** Store the verdict, and the block if it is accepted; once that is durable, tell the verdict. */
   record PublishVerdict(L2Block block, BlockVerdict verdict) implements ChainEffect {}
 
+  /**
+   * Store a verdict that judges no new block; once that is durable, tell it. With {@code Rewound}
+   * the store drops the later blocks and their placements. With {@code Finalized} it may forget the
+   * placements up to that block.
+   */
+  record Announce(BlockVerdict verdict) implements ChainEffect {}
+
+  /** Store the placement together with the verdict that accepts its block. */
+  record Keep(Placement placement) implements ChainEffect {}
+
   /** The verifying client makes the accepted block its head. */
   record Adopt(L2Block block) implements ChainEffect {}
 

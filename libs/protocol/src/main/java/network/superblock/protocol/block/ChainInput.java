@@ -2,9 +2,11 @@ package network.superblock.protocol.block;
 
 import java.time.Instant;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SlotRecord;
 
 /** The block store's inputs for one rollup. */
@@ -40,6 +42,16 @@ public sealed interface ChainInput {
 
   /** The rollup's part of the block topic is read as far as {@link ChainEffect.ReadToEnd} asks. */
   record ReadUpTo(SlotRecord.AdoptCandidate record) implements ChainInput {}
+
+  /**
+   * The sequencer reports a rewind. The history must reflect all earlier effects of the judge.
+   *
+   * @param history answers the {@link RewindHistory.Query} for the report
+   */
+  record RewindRead(Term term, RewindReport report, RewindHistory history) implements ChainInput {}
+
+  /** The rollup has finalized a block, and the store has found its hash among the accepted ones. */
+  record FinalizedRead(BlockRef block) implements ChainInput {}
 
   /** The verifying client says VALID. */
   record FoundValid(Hash32 block) implements ChainInput {}

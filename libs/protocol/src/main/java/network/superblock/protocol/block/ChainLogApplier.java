@@ -2,6 +2,7 @@ package network.superblock.protocol.block;
 
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
@@ -48,7 +49,11 @@ final class ChainLogApplier {
       case Executing s -> startsAnew(s.known(), opening);
       case Known s -> {
         var rollup = opening.ledger().rollups().get(s.chain());
-        yield rollup != null && rollup.head().number().compareTo(s.head().number()) > 0;
+        // A ledger that lacks the store's last rewind names a head that is gone.
+        yield rollup != null
+            && (rollup.rewinds().count() == s.rewinds()
+                ? rollup.head().number().compareTo(s.head().number()) > 0
+                : rollup.rewinds().count() > s.rewinds());
       }
     };
   }
@@ -73,7 +78,9 @@ final class ChainLogApplier {
         head,
         new InstanceId(opening.slot(), new SequenceNumber(0)),
         outstanding,
-        state.waiting());
+        state.waiting(),
+        head.number(),
+        rollup.rewinds().count());
   }
 
   private static SortedMap<InstanceId, BundleProgress> startedIn(ChainState state) {
@@ -134,7 +141,7 @@ final class ChainLogApplier {
       return chain;
     }
     return switch (decided.decision()) {
-      case Abort _ -> chain.without(instance);
+      case Abort _ -> chain.without(Set.of(instance));
       case Commit(var votes) ->
           chain.with(
               instance,

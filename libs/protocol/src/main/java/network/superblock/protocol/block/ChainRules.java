@@ -1,6 +1,7 @@
 package network.superblock.protocol.block;
 
 import java.time.Duration;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 
 /**
@@ -10,11 +11,17 @@ import network.superblock.protocol.message.BlockVerdict.CheckedBy;
  *     accepted before it has executed it
  * @param clockTolerance how long before its timestamp a block may be sent
  */
-public record ChainRules(BlockCheck check, CheckedBy checkedBy, Duration clockTolerance) {
+public record ChainRules(
+    BlockCheck check, CheckedBy checkedBy, Duration clockTolerance, RollupKind kind) {
 
   public ChainRules {
     if (clockTolerance.isNegative()) {
       throw new IllegalArgumentException("clock tolerance must not be negative");
     }
+  }
+
+  /** Makes the rules for a rollup on our own clock. */
+  public ChainRules(BlockCheck check, CheckedBy checkedBy, Duration clockTolerance) {
+    this(check, checkedBy, clockTolerance, RollupKind.OWN_CLOCK);
   }
 }

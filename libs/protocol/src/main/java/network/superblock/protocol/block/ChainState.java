@@ -2,6 +2,8 @@ package network.superblock.protocol.block;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -26,6 +28,15 @@ public sealed interface ChainState {
   /** Blocks and candidate blocks without a verdict yet, in the order in which they came. */
   List<Sent> waiting();
 
+  /** Returns the chain without a running execution; empty until a slot has named the rollup. */
+  default Optional<Known> asKnown() {
+    return switch (this) {
+      case Unknown _ -> Optional.empty();
+      case Known known -> Optional.of(known);
+      case Executing executing -> Optional.of(executing.interrupted());
+    };
+  }
+
   static ChainState unknown(ChainId chain) {
     return new Unknown(chain, new Term(0), List.of());
   }
@@ -45,6 +56,8 @@ public sealed interface ChainState {
    * @param head the last accepted block, with all of its mailbox's roots
    * @param next the first instance that the log, as far as it was read, may still start
    * @param xts the bundles that run, or are decided 1 and in no accepted block yet
+   * @param finalized no rewind goes below this block, which is never older than {@code since}
+   * @param rewinds how many rewinds have dropped accepted blocks
    */
   record Known(
       ChainId chain,
@@ -53,7 +66,9 @@ public sealed interface ChainState {
       ChainHead head,
       InstanceId next,
       SortedMap<InstanceId, BundleProgress> xts,
-      List<Sent> waiting)
+      List<Sent> waiting,
+      BlockNumber finalized,
+      long rewinds)
       implements ChainState {
 
     public Known {
@@ -78,36 +93,43 @@ public sealed interface ChainState {
     }
 
     Known claimedIn(Term other) {
-      return new Known(chain, other, since, head, next, xts, waiting);
+      return new Known(chain, other, since, head, next, xts, waiting, finalized, rewinds);
     }
 
     Known waitingFor(List<Sent> others) {
-      return new Known(chain, term, since, head, next, xts, others);
+      return new Known(chain, term, since, head, next, xts, others, finalized, rewinds);
     }
 
     Known upTo(InstanceId reached) {
-      return new Known(chain, term, since, head, reached, xts, waiting);
+      return new Known(chain, term, since, head, reached, xts, waiting, finalized, rewinds);
     }
 
     Known with(InstanceId instance, BundleProgress progress) {
       var others = new TreeMap<>(xts);
       others.put(instance, progress);
-      return new Known(chain, term, since, head, next, others, waiting);
+      return new Known(chain, term, since, head, next, others, waiting, finalized, rewinds);
     }
 
-    Known without(InstanceId instance) {
+    Known without(Set<InstanceId> ended) {
       var others = new TreeMap<>(xts);
-      others.remove(instance);
-      return new Known(chain, term, since, head, next, others, waiting);
+      others.keySet().removeAll(ended);
+      return new Known(chain, term, since, head, next, others, waiting, finalized, rewinds);
     }
 
-    /** Adds a block that holds all committed xTs. */
+    Known finalizedAt(BlockNumber block) {
+      return new Known(chain, term, since, head, next, xts, waiting, block, rewinds);
+    }
+
+    Known rewoundTo(ChainHead base, SortedMap<InstanceId, BundleProgress> lost) {
+      var all = new TreeMap<>(xts);
+      all.putAll(lost);
+      return new Known(chain, term, since, base, next, all, waiting, finalized, rewinds + 1);
+    }
+
     Known extendedBy(ChainHead block) {
-      var others = new TreeMap<>(xts);
-      others.keySet().removeAll(owed().keySet());
       var mailbox = head.mailbox().updatedBy(block.mailbox());
       var top = new ChainHead(block.number(), block.hash(), block.timestamp(), mailbox);
-      return new Known(chain, term, since, top, next, others, waiting);
+      return new Known(chain, term, since, top, next, xts, waiting, finalized, rewinds);
     }
   }
 
@@ -115,8 +137,10 @@ public sealed interface ChainState {
    * The verifying client is executing a block, and all other blocks wait for its answer.
    *
    * @param known the chain, whose waiting blocks do not include this one
+   * @param fault the rule about xTs that an OP block breaks; such a block is accepted without xTs
    */
-  record Executing(Known known, Sent sent, Valid validity) implements ChainState {
+  record Executing(Known known, Sent sent, Valid validity, Optional<BlockValidity.Invalid> fault)
+      implements ChainState {
 
     @Override
     public ChainId chain() {

@@ -68,6 +68,19 @@ final class MailboxProofs {
     requireEqual(expected, proven, BlockFault.WRONG_MAILBOX);
   }
 
+  /** Returns the evidence without the proofs that {@link #requireState} does not ask for. */
+  static BlockEvidence reduced(BlockEvidence evidence, MailboxRoots roots, OptionalInt begins) {
+    var slots = wordsOf(roots).keySet();
+    var proofs =
+        evidence.mailboxSlots().stream()
+            .filter(proof ->
+                slots.contains(proof.slot())
+                    || (begins.isPresent() && proof.slot().equals(MailboxLayout.BEGINS)))
+            .toList();
+    return new BlockEvidence(
+        evidence.receipts(), evidence.laterReceipts(), evidence.mailboxAccount(), proofs);
+  }
+
   private static void requireSlots(Set<Hash32> expected, List<StorageProof> proofs)
       throws InvalidBlockException {
     var slots = new TreeSet<Hash32>();

@@ -2,26 +2,30 @@ package network.superblock.protocol.block;
 
 import java.util.List;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.mailbox.MailboxEvent;
 
 /**
  * A transaction of a block and what its receipt says.
  *
  * @param signed as it was signed (EIP-2718)
- * @param events what the mailbox logged
+ * @param events what the mailbox logged about xTs
+ * @param resets the peers towards which it has reset the mailbox's roots
  */
-record MinedTransaction(Bytes signed, boolean succeeded, List<MailboxEvent> events) {
+record MinedTransaction(
+    Bytes signed, boolean succeeded, List<MailboxEvent> events, List<ChainId> resets) {
 
   /** The OP Stack's deposits come first in a block, whatever else it holds. */
   private static final byte DEPOSIT = 0x7e;
 
   MinedTransaction {
     events = List.copyOf(events);
+    resets = List.copyOf(resets);
   }
 
   /** A transaction outside the top, for which only its bytes matter. */
   static MinedTransaction withoutReceipt(Bytes signed) {
-    return new MinedTransaction(signed, false, List.of());
+    return new MinedTransaction(signed, false, List.of(), List.of());
   }
 
   boolean isDeposit() {

@@ -2,7 +2,9 @@ package network.superblock.protocol.block;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.mailbox.Digests;
@@ -17,10 +19,17 @@ import network.superblock.protocol.message.Bundle;
 /** Folds the messages of a block's xTs into mailbox roots and into the digests of votes. */
 final class XtMessages {
 
+  /** A verdict names at most this many chains with which the rollup has never run an xT. */
+  static final int MAX_STRANGERS = 64;
+
   private final SortedMap<ChainId, PairRoots> roots = new TreeMap<>();
   private final SortedMap<InstanceId, Digests> digests = new TreeMap<>();
 
+  private final SortedSet<ChainId> reset = new TreeSet<>();
+  private final MailboxRoots parent;
+
   XtMessages(ExpectedBlock expected) {
+    parent = expected.parent().mailbox();
 
     for (var peer : expected.peers()) {
       roots.put(peer, expected.parent().mailbox().towards(peer));
@@ -30,6 +39,22 @@ final class XtMessages {
   /** The mailbox's roots towards every other participant, after the block. */
   MailboxRoots roots() {
     return new MailboxRoots(roots);
+  }
+
+  SortedSet<ChainId> reset() {
+    return reset;
+  }
+
+  /** Sets the roots towards a peer to zero, as the rollup's admin has done. */
+  void reset(ChainId peer) {
+    // The admin may name any number of chains, so only those with roots are sure to be listed.
+    var hasRoots = roots.containsKey(peer) || parent.pairs().containsKey(peer);
+    if (hasRoots) {
+      roots.put(peer, PairRoots.NONE);
+    }
+    if (hasRoots || reset.size() < MAX_STRANGERS) {
+      reset.add(peer);
+    }
   }
 
   /** What each xT sent to each of its other participants, and consumed from it. */

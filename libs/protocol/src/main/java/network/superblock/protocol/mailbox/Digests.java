@@ -48,4 +48,11 @@ public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
     var digests = byPeer.getOrDefault(peer, List.of());
     return place < digests.size() ? digests.get(place) : MailboxDigest.NONE;
   }
+
+  /** Returns the digests of a bundle that keeps only the xTs at these places. */
+  public Digests at(List<Integer> places) {
+    var kept = new TreeMap<>(byPeer);
+    kept.replaceAll((peer, _) -> places.stream().map(place -> towards(peer, place)).toList());
+    return new Digests(kept);
+  }
 }

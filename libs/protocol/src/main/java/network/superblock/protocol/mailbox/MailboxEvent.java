@@ -63,6 +63,21 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
     return Optional.empty();
   }
 
+  /**
+   * Reads the peer from a log entry of the mailbox that tells of a reset of its roots; empty for
+   * other entries, and for a number that is no chain id.
+   */
+  static Optional<ChainId> resetPeer(List<Hash32> topics) {
+    if (topics.size() != 2 || !topics.getFirst().equals(MailboxLayout.ROOTS_RESET)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(AbiReader.chain(topics.get(1)));
+    } catch (MalformedAbiException _) {
+      return Optional.empty();
+    }
+  }
+
   private static MailboxMessage sent(ChainId source, List<Hash32> topics, Bytes data)
       throws MalformedAbiException {
     requireSize(topics, 4);

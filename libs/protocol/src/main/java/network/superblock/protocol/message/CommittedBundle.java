@@ -2,6 +2,7 @@ package network.superblock.protocol.message;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -9,12 +10,30 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 
-/** The xTs of an instance that was decided 1, in order, and the rollups that take part in them. */
-public record CommittedBundle(List<XtId> ids, SortedSet<ChainId> participants) {
+/**
+ * The xTs of an instance that was decided 1, in order, and the rollups that take part in them.
+ *
+ * @param broken those of the xTs that an OP rollup has given up. The ledger lists them only while
+ *     another rollup still owes them, and no superblock holds them
+ */
+public record CommittedBundle(
+    List<XtId> ids, SortedSet<ChainId> participants, SortedSet<XtId> broken) {
 
   public CommittedBundle {
     ids = List.copyOf(ids);
     participants = Collections.unmodifiableSortedSet(new TreeSet<>(participants));
+    broken = Collections.unmodifiableSortedSet(new TreeSet<>(broken));
+  }
+
+  /** Makes a bundle of which no xT is broken. */
+  public CommittedBundle(List<XtId> ids, SortedSet<ChainId> participants) {
+    this(ids, participants, Collections.emptySortedSet());
+  }
+
+  /** Returns the bundle without its broken xTs; empty if none is left. */
+  public Optional<CommittedBundle> unbroken() {
+    var rest = ids.stream().filter(id -> !broken.contains(id)).toList();
+    return rest.isEmpty() ? Optional.empty() : Optional.of(new CommittedBundle(rest, participants));
   }
 
   /** Lists the xTs of these bundles in the order of the log. */

@@ -20,8 +20,8 @@ import network.superblock.protocol.Slot;
  *     entry, or since {@code settled} for the first
  * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet, each with the
  *     hash of the candidate block that was voted on, or of the dropped block that held it
- * @param missedSeals counts the seals in a row at which it still owed xTs of an earlier slot; 0
- *     once it owes none. An outage of the whole network adds one at most
+ * @param missedSeals counts the seals in a row at which it still owed xTs of an earlier slot, or
+ *     had just rewound; 0 otherwise. An outage of the whole network adds one at most
  */
 public record RollupLedger(
     BlockRef anchor,

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -71,7 +72,8 @@ public final class PrePublishCheck {
     for (var chain : built.heads().entrySet()) {
       for (var peer : after.heads().entrySet()) {
         var there = peer.getValue().mailbox().towards(chain.getKey());
-        if (!chain.getValue().mailbox().towards(peer.getKey()).mirrors(there)) {
+        if (!chain.getValue().mailbox().towards(peer.getKey()).mirrors(there)
+            && !isSuspended(built, chain.getKey(), peer.getKey())) {
           return Optional.of(
               "the mailboxes of chains %s and %s do not agree"
                   .formatted(chain.getKey(), peer.getKey()));
@@ -79,5 +81,9 @@ public final class PrePublishCheck {
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean isSuspended(Outcome.Built built, ChainId one, ChainId other) {
+    return !one.equals(other) && built.suspended().contains(ChainPair.of(one, other));
   }
 }

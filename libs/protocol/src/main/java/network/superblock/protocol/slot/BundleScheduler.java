@@ -174,6 +174,7 @@ final class BundleScheduler {
     return openSlot.offers().byRank().stream()
         .filter(offer -> now.isBefore(offer.expiresAt()))
         .filter(offer -> offer.xt().chains().stream().allMatch(ready))
+        .filter(offer -> !openSlot.ledger().suspensions().isAnyAmong(offer.xt().chains()))
         .toList();
   }
 
@@ -242,7 +243,7 @@ final class BundleScheduler {
     var rollup = ledger.rollups().get(chain);
     return rollup != null
         && rollup.membership() == Membership.ACTIVE
-        && !RollupLedgers.owes(rollup, ledger.sealed())
+        && !RollupLedgers.holdsUp(rollup, ledger.sealed())
         && rollup.head().timestamp().plus(rules.schedule().duration()).isAfter(now)
         && (!openSlot.leftOut().contains(chain)
             || ledger.countUnsettledXts() < rules.maxUnsettled());

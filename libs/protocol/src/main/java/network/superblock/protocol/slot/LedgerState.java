@@ -17,7 +17,6 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
-import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Ledger;
@@ -44,6 +43,7 @@ public record LedgerState(
     TreePMap<ChainId, RollupLedger> rollups,
     TreePMap<InstanceId, CommittedBundle> unsettled,
     long rollBacks,
+    Suspensions suspensions,
     Superblocks superblocks) {
 
   /** Says whether L1 has rolled back superblocks that the ledger builds on. */
@@ -66,12 +66,14 @@ public record LedgerState(
         TreePMap.from(ledger.rollups()),
         TreePMap.from(ledger.unsettled()),
         ledger.rollBacks(),
+        new Suspensions(TreePMap.from(ledger.suspended())),
         new Superblocks.Valid());
   }
 
   /** Returns the ledger in the form that a StartSlot carries. */
   public Ledger toLedger() {
-    return new Ledger(number, hash, built, sealed, closed, rollups, unsettled, rollBacks);
+    return new Ledger(
+        number, hash, built, sealed, closed, rollups, unsettled, rollBacks, suspensions.pairs());
   }
 
   /** Says whether the last sealed slot is closed. */
@@ -138,15 +140,6 @@ public record LedgerState(
             instance, new CommittedBundle(xts, new TreeSet<>(decision.votes().keySet()))));
   }
 
-  /** Notes an accepted block. It ignores a rollup that has left and owes nothing. */
-  LedgerState accepted(BlockVerdict.Accepted block) {
-    var rollup = rollups.get(block.chain());
-    return rollup != null && takesPart(rollup)
-        ? with(
-            rollups.plus(block.chain(), RollupLedgers.accepting(rollup, block, closed)), unsettled)
-        : this;
-  }
-
   LedgerState sealed(Slot slot) {
     return new LedgerState(
         number,
@@ -157,6 +150,7 @@ public record LedgerState(
         each(rollups, rollup -> RollupLedgers.sealed(rollup, sealed)),
         unsettled,
         rollBacks,
+        suspensions,
         superblocks);
   }
 
@@ -183,6 +177,7 @@ public record LedgerState(
             each(settled, rollup -> RollupLedgers.closed(rollup, slot)),
             unsettled.minusAll(b.xts().keySet()),
             rollBacks,
+            suspensions.withNew(b.suspended()),
             superblocks);
       }
       case Outcome.NothingToSettle _ ->
@@ -195,6 +190,7 @@ public record LedgerState(
               each(rollups, rollup -> RollupLedgers.closed(rollup, slot)),
               unsettled,
               rollBacks,
+              suspensions,
               superblocks);
     };
   }
@@ -245,6 +241,7 @@ public record LedgerState(
         rollups,
         unsettled,
         rollBacks,
+        suspensions,
         new Superblocks.RolledBack(by));
   }
 
@@ -291,17 +288,36 @@ public record LedgerState(
         TreePMap.from(next),
         open.minusAll(forgotten),
         by.ordinal(),
+        suspensions,
         new Superblocks.Valid());
   }
 
-  private LedgerState with(
+  LedgerState with(ChainId chain, RollupLedger rollup) {
+    return with(rollups.plus(chain, rollup), unsettled);
+  }
+
+  LedgerState with(Suspensions next) {
+    return new LedgerState(
+        number, hash, built, sealed, closed, rollups, unsettled, rollBacks, next, superblocks);
+  }
+
+  LedgerState with(
       TreePMap<ChainId, RollupLedger> nextRollups,
       TreePMap<InstanceId, CommittedBundle> nextUnsettled) {
     return new LedgerState(
-        number, hash, built, sealed, closed, nextRollups, nextUnsettled, rollBacks, superblocks);
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        nextRollups,
+        nextUnsettled,
+        rollBacks,
+        suspensions,
+        superblocks);
   }
 
-  private static boolean takesPart(RollupLedger rollup) {
+  static boolean takesPart(RollupLedger rollup) {
     return rollup.membership() == Membership.ACTIVE || !rollup.outstanding().isEmpty();
   }
 

@@ -3,16 +3,22 @@ package network.superblock.protocol.slot;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.LostBundle;
+import network.superblock.protocol.message.Rewinds;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.RollupLedger.Membership;
 
@@ -26,22 +32,23 @@ final class RollupLedgers {
 
   /** Starts a new rollup at its anchor, with an empty mailbox. */
   static RollupLedger joining(BlockRef anchor) {
-    return from(anchor, MailboxRoots.EMPTY);
+    return from(anchor, MailboxRoots.EMPTY, Rewinds.NONE);
   }
 
   /** Restarts a rollup at a new anchor. It keeps its settled mailbox, which only xTs change. */
   static RollupLedger returning(RollupLedger r, BlockRef anchor) {
-    return from(anchor, r.settled().mailbox());
+    return from(anchor, r.settled().mailbox(), lostAmong(r, Set.of()));
   }
 
-  private static RollupLedger from(BlockRef anchor, MailboxRoots mailbox) {
+  private static RollupLedger from(BlockRef anchor, MailboxRoots mailbox, Rewinds rewinds) {
     return new RollupLedger(
         anchor,
         Membership.ACTIVE,
         headAt(anchor, mailbox),
         Collections.emptySortedMap(),
         Collections.emptySortedMap(),
-        0);
+        0,
+        rewinds);
   }
 
   /** The anchor's timestamp is unknown, so the head gets the epoch. */
@@ -51,7 +58,13 @@ final class RollupLedgers {
 
   static RollupLedger with(RollupLedger r, Membership membership) {
     return new RollupLedger(
-        r.anchor(), membership, r.settled(), r.accepted(), r.outstanding(), r.missedSeals());
+        r.anchor(),
+        membership,
+        r.settled(),
+        r.accepted(),
+        r.outstanding(),
+        r.missedSeals(),
+        r.rewinds());
   }
 
   /** Adds a committed xT that the rollup must deliver. */
@@ -77,18 +90,80 @@ final class RollupLedgers {
     return with(r, accepted, without(r.outstanding(), block.xts()));
   }
 
+  /**
+   * Moves the rollup's head back. Its settled head stays until a later superblock moves it, even to
+   * a lower number.
+   *
+   * @param open the slot in which xTs start now
+   */
+  static RollupLedger rewound(
+      RollupLedger r,
+      BlockVerdict.Rewound verdict,
+      SortedMap<InstanceId, LostBundle> lost,
+      Slot open) {
+    var head = verdict.head();
+    var accepted = new TreeMap<Slot, ChainHead>();
+    var outstanding = new TreeMap<>(r.outstanding());
+    lost.forEach((instance, bundle) -> outstanding.put(instance, bundle.block().hash()));
+    var allLost = new TreeMap<>(r.rewinds().lost());
+    allLost.putAll(lost);
+    // One block may put back xTs of several slots, so no earlier slot has a settlement point.
+    accepted.put(open, head);
+    return new RollupLedger(
+        r.anchor(),
+        r.membership(),
+        r.settled(),
+        accepted,
+        outstanding,
+        r.missedSeals(),
+        new Rewinds(verdict.rewinds(), open, allLost));
+  }
+
+  /** Ends the rollup's duty to deliver an instance. */
+  static RollupLedger excused(RollupLedger r, InstanceId xt) {
+    return with(r, r.accepted(), without(r.outstanding(), List.of(xt)));
+  }
+
+  /** Returns the roots of the last accepted block towards a peer. */
+  static PairRoots rootsTowards(RollupLedger r, ChainId peer) {
+    return r.accepted().values().stream()
+        .reduce(r.settled(), RollupLedgers::followedBy)
+        .mailbox()
+        .towards(peer);
+  }
+
+  /** Says whether the rollup cannot settle with the slot: it owes xTs, or has rewound since. */
+  static boolean holdsUp(RollupLedger r, Slot slot) {
+    return owes(r, slot) || r.rewinds().last().isAfter(slot);
+  }
+
+  private static Rewinds lostAmong(RollupLedger r, Set<InstanceId> outstanding) {
+    if (outstanding.containsAll(r.rewinds().lost().keySet())) {
+      return r.rewinds();
+    }
+    var lost = new TreeMap<>(r.rewinds().lost());
+    lost.keySet().retainAll(outstanding);
+    return new Rewinds(r.rewinds().count(), r.rewinds().last(), lost);
+  }
+
   /** Whether it still has to deliver xTs of the slot or an earlier one. */
   static boolean owes(RollupLedger r, Slot slot) {
     return !r.outstanding().isEmpty() && !r.outstanding().firstKey().slot().isAfter(slot);
   }
 
-  /** Counts a missed seal if the rollup still owes xTs of {@code last}, the seal before. */
+  /** Counts a missed seal if the rollup still holds up {@code last}, the seal before. */
   static RollupLedger sealed(RollupLedger r, Slot last) {
-    var missed = owes(r, last) ? r.missedSeals() + 1 : 0;
+    var missed = holdsUp(r, last) ? r.missedSeals() + 1 : 0;
     return missed == r.missedSeals()
         ? r
         : new RollupLedger(
-            r.anchor(), r.membership(), r.settled(), r.accepted(), r.outstanding(), missed);
+            r.anchor(),
+            r.membership(),
+            r.settled(),
+            r.accepted(),
+            r.outstanding(),
+            missed,
+            r.rewinds());
   }
 
   /** Returns the newest block that may settle with the slot, with all its mailbox roots. */
@@ -102,8 +177,15 @@ final class RollupLedgers {
   static RollupLedger settling(RollupLedger r, ChainHead head, Collection<InstanceId> xts) {
     var accepted = new TreeMap<>(r.accepted());
     accepted.values().removeIf(block -> block.number().compareTo(head.number()) <= 0);
+    var owed = without(r.outstanding(), xts);
     return new RollupLedger(
-        r.anchor(), r.membership(), head, accepted, without(r.outstanding(), xts), r.missedSeals());
+        r.anchor(),
+        r.membership(),
+        head,
+        accepted,
+        owed,
+        r.missedSeals(),
+        lostAmong(r, owed.keySet()));
   }
 
   /** Lets the blocks that were accepted for a closed slot settle with any later slot. */
@@ -126,13 +208,15 @@ final class RollupLedgers {
     if (!valid.equals(r.settled())) {
       accepted.merge(CLOSED, r.settled(), (later, settled) -> followedBy(settled, later));
     }
+    var owed = without(r.outstanding(), forgotten);
     return new RollupLedger(
         r.anchor(),
         r.membership(),
         valid,
         accepted,
-        without(r.outstanding(), forgotten),
-        r.missedSeals());
+        owed,
+        r.missedSeals(),
+        lostAmong(r, owed.keySet()));
   }
 
   /** Excludes the rollup from settlement for good. */
@@ -143,7 +227,8 @@ final class RollupLedgers {
         r.settled(),
         Collections.emptySortedMap(),
         Collections.emptySortedMap(),
-        0);
+        0,
+        lostAmong(r, Set.of()));
   }
 
   private static SortedMap<InstanceId, Hash32> without(
@@ -159,7 +244,13 @@ final class RollupLedgers {
   private static RollupLedger with(
       RollupLedger r, SortedMap<Slot, ChainHead> accepted, SortedMap<InstanceId, Hash32> owed) {
     return new RollupLedger(
-        r.anchor(), r.membership(), r.settled(), accepted, owed, r.missedSeals());
+        r.anchor(),
+        r.membership(),
+        r.settled(),
+        accepted,
+        owed,
+        r.missedSeals(),
+        lostAmong(r, owed.keySet()));
   }
 
   private static ChainHead followedBy(ChainHead earlier, ChainHead later) {

@@ -1,6 +1,8 @@
 package network.superblock.protocol.slot;
 
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -9,7 +11,9 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.superblock.Superblock;
@@ -34,7 +38,7 @@ final class SettlementCut {
         .unsettled()
         .forEach((instance, xt) -> {
           if (!instance.slot().isAfter(slot)) {
-            due.put(instance, xt);
+            xt.unbroken().ifPresent(rest -> due.put(instance, rest));
           }
         });
     var leftOut = leaveOut(ledger, due);
@@ -43,6 +47,7 @@ final class SettlementCut {
 
   /**
    * Leaves out the rollups that owe a block, and with each of them all that share an unsettled xT.
+   * A rollup does not hold up a partner with which it is suspended.
    *
    * @param due the xTs to settle; this method removes those that cannot
    */
@@ -52,23 +57,27 @@ final class SettlementCut {
     ledger
         .rollups()
         .forEach((chain, rollup) -> {
-          if (RollupLedgers.owes(rollup, ledger.sealed())) {
+          if (RollupLedgers.holdsUp(rollup, ledger.sealed())) {
             leftOut.add(chain);
           }
         });
-    boolean grows;
-    do {
-      grows = false;
-      for (var xts = due.values().iterator(); xts.hasNext(); ) {
-        var chains = xts.next().participants();
-        if (Collections.disjoint(leftOut, chains)) {
-          continue;
+    var groups = due.values().stream().map(CommittedBundle::participants).distinct().toList();
+    var unvisited = new ArrayDeque<>(leftOut);
+    while (!unvisited.isEmpty()) {
+      var chain = unvisited.remove();
+      for (var group : groups) {
+        if (group.contains(chain)) {
+          group.stream()
+              .filter(peer -> !ledger.suspensions().contains(chain, peer))
+              .forEach(peer -> {
+                if (leftOut.add(peer)) {
+                  unvisited.add(peer);
+                }
+              });
         }
-        leftOut.addAll(chains);
-        xts.remove();
-        grows = true;
       }
-    } while (grows);
+    }
+    due.values().removeIf(xt -> !Collections.disjoint(leftOut, xt.participants()));
     return leftOut;
   }
 
@@ -82,7 +91,9 @@ final class SettlementCut {
       return new Outcome.NothingToSettle();
     }
     var slot = ledger.sealed();
-    var isDue = slot.value() - ledger.built().value() >= settleAfter;
+    var isDue =
+        slot.value() - ledger.built().value() >= settleAfter
+            || ledger.suspensions().needsSuperblock(ledger.rollups());
     if (xts.isEmpty() && !isDue) {
       return new Outcome.NothingToSettle();
     }
@@ -104,6 +115,47 @@ final class SettlementCut {
     }
     var ids = CommittedBundle.idsOf(xts);
     var superblock = new Superblock(ledger.number().next(), slot, ledger.hash(), blocks, ids);
-    return new Outcome.Built(superblock.number(), superblock.hash(), ledger.hash(), heads, xts);
+    return new Outcome.Built(
+        superblock.number(),
+        superblock.hash(),
+        ledger.hash(),
+        heads,
+        xts,
+        suspended(ledger, heads));
+  }
+
+  /**
+   * Lists the suspended pairs, and adds those whose roots would differ after a rewind or a
+   * rollback. Either can undo a reset on one side, and that must not stop the settlement of all
+   * others.
+   */
+  private static SortedSet<ChainPair> suspended(
+      LedgerState ledger, SortedMap<ChainId, ChainHead> moved) {
+    var suspended = new TreeSet<>(ledger.suspensions().pairs().keySet());
+    var heads = new TreeMap<ChainId, ChainHead>();
+    ledger
+        .rollups()
+        .forEach((chain, rollup) -> {
+          if (rollup.membership() != RollupLedger.Membership.RETIRED) {
+            heads.put(chain, moved.getOrDefault(chain, rollup.settled()));
+          }
+        });
+    heads.forEach((chain, head) ->
+        head.mailbox()
+            .pairs()
+            .forEach((peer, roots) -> {
+              var other = heads.get(peer);
+              if (other != null
+                  && !roots.mirrors(other.mailbox().towards(chain))
+                  && (wentBack(ledger, chain) || wentBack(ledger, peer))) {
+                suspended.add(ChainPair.of(chain, peer));
+              }
+            }));
+    return suspended;
+  }
+
+  private static boolean wentBack(LedgerState ledger, ChainId chain) {
+    return ledger.rollBacks() > 0
+        || Objects.requireNonNull(ledger.rollups().get(chain)).rewinds().count() > 0;
   }
 }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.Step;
+import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
@@ -96,6 +98,10 @@ final class SlotProtocol {
           abortRunning(s, new AbortReason.CutOff(), now).then(next -> seal((InSlot) next));
       // P8
       case When(SlotState s, Received(Accepted block)) -> accept(s, block, now);
+      case When(SlotState s, Received(BlockVerdict.Rewound e)) ->
+          Step.to(s.with(LedgerVerdicts.rewound(s.ledger(), e, openSlotOf(s))));
+      case When(SlotState s, Received(BlockVerdict.Broken e)) ->
+          Step.to(s.with(LedgerVerdicts.broken(s.ledger(), e)));
       // P10
       case When(SlotState s, Received(RollBackFinalized e)) when isNew(s.ledger(), e) ->
           Step.to(s.with(s.ledger().rolledBack(e)));
@@ -113,7 +119,8 @@ final class SlotProtocol {
 
   private Step<SlotState, SlotRecord> open(StartingSlot s, SlotDue e) {
     shares.slotOpened();
-    var registered = s.ledger().registered(e.rollups().anchors());
+    var registered =
+        LedgerVerdicts.reviewed(s.ledger(), rules.patience()).registered(e.rollups().anchors());
     return switch (registered.superblocks()) {
       case Superblocks.Valid _ -> write(Step.to(s), new StartSlot(opening(registered, e)));
       case Superblocks.RolledBack(var by) ->
@@ -124,6 +131,10 @@ final class SlotProtocol {
                   by.last(),
                   new TreeSet<>(CommittedBundle.idsOf(by.xts()))));
     };
+  }
+
+  private static Slot openSlotOf(SlotState s) {
+    return s instanceof InSlot open ? open.openSlot().slot() : s.ledger().sealed().next();
   }
 
   private static SlotOpening opening(LedgerState ledger, SlotDue e) {
@@ -227,7 +238,7 @@ final class SlotProtocol {
     ledger
         .rollups()
         .forEach((chain, rollup) -> {
-          if (rollup.missedSeals() < rules.patience()) {
+          if (rollup.missedSeals() < rules.patience() || rollup.outstanding().isEmpty()) {
             return;
           }
           var last = rollup.outstanding().lastEntry();
@@ -237,7 +248,7 @@ final class SlotProtocol {
   }
 
   private Step<SlotState, SlotRecord> accept(SlotState s, Accepted block, Instant now) {
-    var next = s.with(s.ledger().accepted(block));
+    var next = s.with(LedgerVerdicts.accepted(s.ledger(), block));
     var ledger = next.ledger();
     var isLast =
         !ledger.isClosed()

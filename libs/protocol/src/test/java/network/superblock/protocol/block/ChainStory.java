@@ -17,6 +17,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.Vectors;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
@@ -65,12 +66,16 @@ final class ChainStory {
   Term term = new Term(1);
 
   /** What the last input led to. */
-  private List<ChainEffect> effects = List.of();
+  List<ChainEffect> effects = List.of();
 
   ChainStory(CheckedBy checkedBy) {
+    this(checkedBy, RollupKind.OWN_CLOCK);
+  }
+
+  ChainStory(CheckedBy checkedBy, RollupKind kind) {
     judge =
         new BlockJudge(
-            new ChainRules(new BlockValidation(MAILBOX, SCHEDULE), checkedBy, TOLERANCE));
+            new ChainRules(new BlockValidation(MAILBOX, SCHEDULE), checkedBy, TOLERANCE, kind));
   }
 
   /** A rollup that a slot has named, without a verifying client. */

@@ -14,6 +14,7 @@ import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxKey;
+import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.XtRequest;
 
@@ -35,6 +36,13 @@ final class Receipts {
   static ContractLog begun(XtRequest xt) {
     return new ContractLog(
         SyntheticBlock.MAILBOX, List.of(MailboxEvent.BEGUN, xt.id().hash()), Bytes.EMPTY);
+  }
+
+  static ContractLog reset(ChainId peer) {
+    return new ContractLog(
+        SyntheticBlock.MAILBOX,
+        List.of(MailboxLayout.ROOTS_RESET, AbiWord.of(peer)),
+        AbiWord.of(1).bytes());
   }
 
   static ContractLog ended() {

@@ -60,7 +60,8 @@ class SettlementCutTest {
   private void accept(ChainId chain, long number, ChainId peer, InstanceId... xts) {
     var head = head(chain, number, GENESIS, roots(peer, number));
     ledger =
-        ledger.accepted(
+        LedgerVerdicts.accepted(
+            ledger,
             new Accepted(
                 chain, head, block(chain, number - 1).hash(), List.of(xts), CheckedBy.EVIDENCE));
   }

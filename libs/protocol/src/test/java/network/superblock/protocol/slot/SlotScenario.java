@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.InputOffsets;
@@ -101,7 +102,9 @@ final class SlotScenario {
             ledger.hash(),
             ledger.sealed(),
             ledger.closed(),
-            ledger.unsettled(),
+            ledger.unsettled().entrySet().stream()
+                .map(each -> Map.entry(each.getKey(), each.getValue().ids()))
+                .toList(),
             settled);
     return switch (state) {
       case SlotState.StartingSlot _ -> common;

@@ -185,7 +185,9 @@ public final class BlockStore {
         case ChainEffect.Execute(var block) ->
             verifyingClient.execute(running(), block, answer -> on(chain, answer));
         case ChainEffect.PublishVerdict(var block, var verdict) -> tell(rollup, block, verdict);
-        case ChainEffect.Adopt _ -> {}
+        case ChainEffect.Announce(var verdict) ->
+            topics.verdicts().of(chain).send(running(), verdict);
+        case ChainEffect.Adopt _, ChainEffect.Keep _ -> {}
         case ChainEffect.ReadToEnd(var record) -> {
           var answer = new ChainInput.ReadUpTo(record);
           var end = topics.blocks().of(chain).end();

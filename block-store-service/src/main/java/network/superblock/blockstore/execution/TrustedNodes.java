@@ -1,0 +1,118 @@
+package network.superblock.blockstore.execution;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import network.superblock.blockstore.BlockStoreProperties;
+import network.superblock.clients.l1.RegistryReader;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.message.FinalityReport;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+
+/**
+ * Asks the nodes that the publisher trusts which block each OP rollup has finalized. A verifying
+ * client cannot say that, because it follows the sequencer and not L1.
+ */
+@Component
+public final class TrustedNodes implements HealthIndicator {
+  private static final Logger log = LoggerFactory.getLogger(TrustedNodes.class);
+  private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final String ANSWERS = "answers";
+
+  private final SortedMap<ChainId, JsonRpcClient> nodes = new TreeMap<>();
+  private final Map<ChainId, String> states = new ConcurrentHashMap<>();
+  private final RegistryReader registry;
+
+  TrustedNodes(BlockStoreProperties settings, RegistryReader registry) {
+    this.registry = registry;
+    settings
+        .trustedNodes()
+        .forEach((id, url) -> nodes.put(new ChainId(id), JsonRpcClient.of(url, TIMEOUT)));
+    log.info(
+        "trusted nodes of {}: every other OP rollup has finalized what its sequencer says",
+        nodes.keySet());
+  }
+
+  /** Says whether a trusted node speaks for the rollup, so that its sequencer's word is ignored. */
+  public boolean has(ChainId chain) {
+    return nodes.containsKey(chain);
+  }
+
+  /**
+   * Reports each node's finalized block every few seconds, on other threads, until it is closed.
+   */
+  public Disposable watch(Consumer<FinalityReport> finalized) {
+    var threads =
+        Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("trusted-node").factory());
+    nodes.forEach((chain, node) ->
+        threads.execute(() -> {
+          try {
+            while (!threads.isShutdown()) {
+              ask(chain, node).ifPresent(finalized);
+              Thread.sleep(BETWEEN_QUESTIONS);
+            }
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          }
+        }));
+    return threads::shutdownNow;
+  }
+
+  private Optional<FinalityReport> ask(ChainId chain, JsonRpcClient node) {
+    try {
+      var block = node.call("eth_getBlockByNumber", "finalized", false);
+      states.put(chain, ANSWERS);
+      if (!block.hasNonNull("hash")) {
+        return Optional.empty();
+      }
+      var number = new BlockNumber(Long.decode(block.path("number").asString()));
+      return Optional.of(
+          new FinalityReport(
+              chain, new BlockRef(number, Hash32.fromHex(block.path("hash").asString()))));
+    } catch (RuntimeException e) {
+      var trouble = Failures.describe(e);
+      if (!trouble.equals(states.put(chain, trouble))) {
+        log.warn("chain {}: the trusted node names no finalized block: {}", chain, trouble);
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Is always up, because blocks are accepted without these nodes. Only finality waits. */
+  @Override
+  public Health health() {
+    var health = Health.up();
+    states.forEach((chain, state) -> health.withDetail(chain.toString(), state));
+    return health.withDetail("finalized on the sequencer's word", untrusted()).build();
+  }
+
+  private List<Long> untrusted() {
+    try {
+      return registry.finalized().rollups().values().stream()
+          .filter(rollup -> rollup.kind() == RollupKind.OP_STACK && !has(rollup.chain()))
+          .map(rollup -> rollup.chain().value())
+          .toList();
+    } catch (UnavailableException _) {
+      return List.of();
+    }
+  }
+}

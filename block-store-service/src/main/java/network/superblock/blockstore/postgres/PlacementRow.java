@@ -1,0 +1,85 @@
+package network.superblock.blockstore.postgres;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.block.BundleProgress;
+import network.superblock.protocol.block.Placement;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.PairChanges;
+import network.superblock.protocol.message.SlotRecord.StartSc;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of the table {@code placement}. The wire format has no message for a placement, so its
+ * parts take the form of verdicts.
+ */
+record PlacementRow(
+    ChainId chainId,
+    BlockNumber number,
+    int place,
+    int xts,
+    @Nullable StartSc start,
+    BlockVerdict verdict) {
+
+  static List<PlacementRow> of(Placement placement) {
+    var chain = placement.chain();
+    var block = placement.block();
+    var head = new ChainHead(block.number(), block.hash(), Instant.EPOCH, placement.before());
+    var resets = new PairChanges(placement.reset(), new TreeSet<>());
+    var rows = new ArrayList<PlacementRow>();
+    rows.add(
+        new PlacementRow(
+            chain,
+            block.number(),
+            0,
+            0,
+            null,
+            new BlockVerdict.Accepted(
+                chain, head, Hash32.ZERO, List.of(), CheckedBy.EVIDENCE, 0, resets)));
+    placement
+        .xts()
+        .forEach((instance, xts) -> {
+          var messages =
+              new BlockVerdict.CandidateAccepted(
+                  chain,
+                  instance,
+                  new VoteNumber(1),
+                  block.hash(),
+                  xts.digests(),
+                  CheckedBy.EVIDENCE);
+          rows.add(
+              new PlacementRow(
+                  chain,
+                  block.number(),
+                  rows.size(),
+                  xts.bundle().size(),
+                  new StartSc(instance, xts.bundle()),
+                  messages));
+        });
+    return rows;
+  }
+
+  /** Puts a block's placement together from its rows, which are in the order of their places. */
+  static Placement placement(List<PlacementRow> rows) {
+    var block = (BlockVerdict.Accepted) rows.getFirst().verdict;
+    var xts = new TreeMap<InstanceId, BundleProgress.Lost>();
+    for (var row : rows.subList(1, rows.size())) {
+      var start = Objects.requireNonNull(row.start);
+      var digests = ((BlockVerdict.CandidateAccepted) row.verdict).digests();
+      xts.put(start.instance(), new BundleProgress.Lost(start.bundle(), digests, block.hash()));
+    }
+    return new Placement(
+        block.chain(), block.head().ref(), block.head().mailbox(), xts, block.pairs().reset());
+  }
+}

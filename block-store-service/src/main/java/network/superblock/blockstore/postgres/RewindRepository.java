@@ -1,0 +1,84 @@
+package network.superblock.blockstore.postgres;
+
+import java.time.Instant;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.service.postgres.JsonRows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The statements that prepare and carry out the rewinds of OP rollups. */
+interface RewindRepository extends Repository<PlacementRow, Long> {
+
+  /** The block that stays. Its timestamp is null if it is the anchor, which has no row. */
+  record BaseRow(Hash32 hash, @Nullable Instant sealedAt) {}
+
+  record DroppedRow(L2Block message) {}
+
+  @Query("INSERT INTO placement SELECT * FROM jsonb_populate_recordset(NULL::placement, :rows)")
+  Mono<Void> add(JsonRows rows);
+
+  @Query("DELETE FROM placement WHERE chain_id = :chain AND number <= :finalized")
+  Mono<Void> forget(ChainId chain, BlockNumber finalized);
+
+  /** Moves the blocks above the base aside. No superblock settles the blocks that replace them. */
+  @Query(
+      """
+      WITH gone AS (DELETE FROM block WHERE chain_id = :chain AND number > :base RETURNING *),
+      kept AS (
+        INSERT INTO dropped_block SELECT chain_id, hash, :base, message, :at FROM gone
+        ON CONFLICT (chain_id, hash)
+        DO UPDATE SET base = excluded.base, dropped_at = excluded.dropped_at
+      ),
+      placements AS (DELETE FROM placement WHERE chain_id = :chain AND number > :base),
+      heads AS (UPDATE settled SET number = :base WHERE chain_id = :chain AND number > :base)
+      INSERT INTO event (at, kind, chain_id, slot, number, hash)
+      SELECT :at, 'DROPPED', chain_id, slot, number, hash FROM gone ORDER BY number
+      """)
+  Mono<Void> drop(ChainId chain, BlockNumber base, Instant at);
+
+  @Query(
+      """
+      SELECT child.parent_hash AS hash, base.sealed_at FROM block child
+      LEFT JOIN block base ON (base.chain_id, base.hash) = (child.chain_id, child.parent_hash)
+      WHERE child.chain_id = :chain AND child.number = :base + 1
+      """)
+  Mono<BaseRow> base(ChainId chain, BlockNumber base);
+
+  /** Lists the rows of whole blocks, until the earlier blocks exceed one of the limits. */
+  @Query(
+      """
+      SELECT * FROM placement WHERE chain_id = :chain AND number > :base AND number <= (
+        SELECT max(number) FROM (
+          SELECT number, sum(xts) OVER earlier AS xts, sum(octet_length(start)) OVER earlier AS size
+          FROM placement WHERE chain_id = :chain AND number > :base
+          WINDOW earlier AS (ORDER BY number GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING)) p
+        WHERE xts IS NULL OR (xts <= :maxXts AND coalesce(size, 0) <= :maxBytes))
+      ORDER BY number, place
+      """)
+  Flux<PlacementRow> above(ChainId chain, BlockNumber base, int maxXts, long maxBytes);
+
+  @Query("SELECT EXISTS (SELECT FROM placement WHERE chain_id = :chain AND number > :block)")
+  Mono<Boolean> hasAbove(ChainId chain, BlockNumber block);
+
+  @Query(
+      """
+      SELECT EXISTS (SELECT FROM dropped_block WHERE chain_id = :chain AND hash = :hash)
+        AND NOT EXISTS (SELECT FROM block WHERE chain_id = :chain AND hash = :hash)
+      """)
+  Mono<Boolean> isDropped(ChainId chain, Hash32 hash);
+
+  @Query(
+      """
+      SELECT EXISTS (SELECT FROM block WHERE chain_id = :chain AND hash = :hash AND number = :number)
+      """)
+  Mono<Boolean> isAccepted(ChainId chain, BlockNumber number, Hash32 hash);
+
+  @Query("SELECT message FROM dropped_block WHERE chain_id = :chain AND hash = :hash")
+  Mono<DroppedRow> dropped(ChainId chain, Hash32 hash);
+}

@@ -1,0 +1,89 @@
+package network.superblock.protocol.block;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.Step;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.LostBundle;
+import network.superblock.protocol.message.RewindReport;
+
+/** Drops the blocks that an OP rollup has abandoned, and makes their xTs owed again. */
+final class ChainRewinder {
+  private ChainRewinder() {}
+
+  static Step<ChainState, ChainEffect> rewind(
+      ChainState.Known chain, RewindReport report, RewindHistory history) {
+    if (history.isRepeated()) {
+      return Step.to(chain);
+    }
+    var common = report.common();
+    var base = RewindHistory.Query.of(chain, report).base();
+    var rest = chain.waitingFor(waitingUpTo(chain, common.number()));
+    var effects = new ArrayList<ChainEffect>();
+    // An honest report can be too deep: op-node may have returned to the old blocks and finalized
+    // them before the store read the report. So the blocks above the floor still go.
+    var isTooDeep = !base.equals(common.number());
+    if (isTooDeep) {
+      effects.add(refusal(report, BlockFault.BELOW_FINALIZED, "block " + base + " is finalized"));
+    }
+    if (base.compareTo(chain.head().number()) >= 0) {
+      return new Step<>(rest, effects);
+    }
+    var head = history.base().filter(each -> isTooDeep || each.hash().equals(common.hash()));
+    if (head.isEmpty()) {
+      effects.add(refusal(report, BlockFault.INVALID_REWIND, "the store does not have the block"));
+      return new Step<>(chain, effects);
+    }
+    return new Step<>(rest, effects).then(known -> drop(known, head.orElseThrow(), history));
+  }
+
+  private static Step<ChainState, ChainEffect> drop(
+      ChainState.Known chain, ChainHead base, RewindHistory history) {
+    var owed = new TreeMap<InstanceId, BundleProgress>();
+    var lost = new TreeMap<InstanceId, LostBundle>();
+    var disturbed = new TreeSet<ChainId>();
+    for (var placement : history.placements()) {
+      owed.putAll(placement.xts());
+      placement
+          .xts()
+          .forEach((instance, xts) ->
+              lost.put(instance, new LostBundle(placement.block(), xts.bundle().ids())));
+      disturbed.addAll(placement.reset());
+    }
+    var now = chain.head().mailbox();
+    if (!history.isComplete()) {
+      disturbed.addAll(now.pairs().keySet());
+    }
+    // Readers lay these roots over those that they have, so every peer keeps an entry.
+    var before = history.placements().isEmpty() ? now : history.placements().getFirst().before();
+    var roots = new TreeMap<>(now.pairs());
+    roots.replaceAll((peer, _) -> before.towards(peer));
+    var head = new ChainHead(base.number(), base.hash(), base.timestamp(), new MailboxRoots(roots));
+    var after = chain.rewoundTo(head, owed);
+    return Step.to(
+        after,
+        new ChainEffect.Announce(
+            new BlockVerdict.Rewound(chain.chain(), head, after.rewinds(), lost, disturbed)));
+  }
+
+  /** Waiting candidate blocks stay, because their rejection ends their instance at once. */
+  static List<ChainInput.Sent> waitingUpTo(ChainState chain, BlockNumber common) {
+    return chain.waiting().stream()
+        .filter(sent ->
+            sent instanceof ChainInput.CandidateSent
+                || sent.block().number().compareTo(common) <= 0)
+        .toList();
+  }
+
+  static ChainEffect refusal(RewindReport report, BlockFault fault, String detail) {
+    return new ChainEffect.Announce(
+        new BlockVerdict.Rejected(report.chain(), report.common(), fault.label(), detail));
+  }
+}
