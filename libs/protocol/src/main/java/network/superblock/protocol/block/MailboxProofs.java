@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.block.InvalidBlockException.require;
 import static network.superblock.protocol.block.InvalidBlockException.requireEqual;
 
+import network.superblock.ethereum.trie.PatriciaTrie;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -50,7 +51,9 @@ final class MailboxProofs {
     if (slots.isEmpty()) {
       return;
     }
-    var storageRoot = storageRoot(contract, header.stateRoot(), evidence);
+    // A rollup's anchor may lie before its mailbox exists, and any user can fill a bloom filter.
+    var mayBeMissing = expected.isEmpty() && begins.orElse(0) == 0;
+    var storageRoot = storageRoot(contract, header.stateRoot(), evidence, mayBeMissing);
     var proven = new TreeMap<Hash32, Hash32>();
     for (var proof : evidence.mailboxSlots()) {
       var word = word(storageRoot, proof);
@@ -102,11 +105,12 @@ final class MailboxProofs {
     return words;
   }
 
-  private static Hash32 storageRoot(Address contract, Hash32 stateRoot, BlockEvidence evidence)
+  private static Hash32 storageRoot(Address contract, Hash32 stateRoot, BlockEvidence evidence, boolean mayBeMissing)
       throws InvalidBlockException {
     var account = StateProof.account(stateRoot, contract, evidence.mailboxAccount());
     return switch (account) {
       case Present<AccountState>(var present) -> present.storageRoot();
+      case Absent<AccountState> _ when mayBeMissing -> PatriciaTrie.EMPTY_ROOT;
       case Absent<AccountState> _ -> throw invalid("there is no mailbox at " + contract);
       case Invalid<AccountState>(var reason) -> throw invalid("mailbox account: " + reason);
     };

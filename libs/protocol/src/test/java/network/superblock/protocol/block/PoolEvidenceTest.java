@@ -90,6 +90,16 @@ class PoolEvidenceTest {
   }
 
   @Test
+  void takesTheProofThatTheMailboxIsNotDeployedYet() {
+    withoutTop.bloom = Bytes.fromHex("ff".repeat(256));
+    withoutTop.provesBegins = true;
+    withoutTop.mailboxContract = Address.fromHex("dd".repeat(20));
+    withoutTop.hasStorage = false;
+
+    assertThat(checkWithoutTop()).isInstanceOf(Valid.class);
+  }
+
+  @Test
   void refusesABloomFilterOfAnotherSize() {
     withoutTop.bloom = Bytes.EMPTY;
     assertFault(BlockFault.MALFORMED_BLOCK, checkWithoutTop());

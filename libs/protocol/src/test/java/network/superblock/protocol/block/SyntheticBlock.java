@@ -86,6 +86,9 @@ public final class SyntheticBlock {
 
   boolean provesBegins;
 
+  /** A client proves each slot of a missing account with no nodes. */
+  boolean hasStorage = true;
+
   SyntheticBlock(ChainHead parent) {
     this(CHAIN, parent);
   }
@@ -159,7 +162,7 @@ public final class SyntheticBlock {
 
   /** The message that the sequencer sends of this block. */
   public L2Block seal() {
-    var storage = StorageTrie.of(storage());
+    var storage = StorageTrie.of(hasStorage ? storage() : new TreeMap<>());
     var state = state(storage.root());
     var block = new EthereumBlock(header(state.root()), transactions);
     var proof = state.proof(hashed(provenContract.bytes()));
