@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.block.InvalidBlockException.require;
 import static network.superblock.protocol.block.InvalidBlockException.requireEqual;
 
-import network.superblock.ethereum.trie.PatriciaTrie;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -15,6 +14,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.trie.AccountState;
+import network.superblock.ethereum.trie.PatriciaTrie;
 import network.superblock.ethereum.trie.ProofResult.Absent;
 import network.superblock.ethereum.trie.ProofResult.Invalid;
 import network.superblock.ethereum.trie.ProofResult.Present;
@@ -105,7 +105,8 @@ final class MailboxProofs {
     return words;
   }
 
-  private static Hash32 storageRoot(Address contract, Hash32 stateRoot, BlockEvidence evidence, boolean mayBeMissing)
+  private static Hash32 storageRoot(
+      Address contract, Hash32 stateRoot, BlockEvidence evidence, boolean mayBeMissing)
       throws InvalidBlockException {
     var account = StateProof.account(stateRoot, contract, evidence.mailboxAccount());
     return switch (account) {

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.OpStackStubs;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Genesis;
@@ -35,8 +36,6 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final Address L1_BLOCK = predeploy("15");
   private static final Address MESSAGE_PASSER = predeploy("16");
-  private static final Address CREATE2_DEPLOYER =
-      Address.fromHex("0x4e59b44847b379578588920ca78fbf26c0b4956c");
   private static final String RICH = "0x" + BigInteger.TEN.pow(24).toString(16);
 
   private static final List<String> FORKS_BY_NUMBER =
@@ -140,8 +139,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     // Each header holds this account's storage root, and op-geth refuses an empty one.
     accounts.put(MESSAGE_PASSER, contract(Bytes.of((byte) 0), Map.of(Hash32.ZERO, AbiWord.of(1))));
     // Every OP Stack chain has the deployer from its genesis on, and anvil has the same one.
-    var deployer = rpc.call("eth_getCode", CREATE2_DEPLOYER.toString(), "latest").asString();
-    accounts.putIfAbsent(CREATE2_DEPLOYER, contract(Bytes.fromHex(deployer), Map.of()));
+    accounts.putIfAbsent(Create2Deployer.ADDRESS, contract(Create2Deployer.CODE, Map.of()));
     GethGenesis.addAccounts(genesis.putObject("alloc"), accounts);
     return genesis;
   }
