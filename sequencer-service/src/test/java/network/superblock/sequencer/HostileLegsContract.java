@@ -238,7 +238,7 @@ abstract class HostileLegsContract {
     var fee = TestLegs.FEE;
     var empty = legs.program();
     var first = legs.sign(BOB, 0, 100_000, fee, empty);
-    var baseFee = new Wei(rollup.client().head().nextBaseFee());
+    var baseFee = rollup.client().blockStart(rollup.client().head(), legs.next()).baseFee();
 
     assertSimulated(NONCE_TOO_HIGH, legs.sign(BOB, 1, 100_000, fee, empty));
     assertSimulated(INVALID_TRANSACTION, first, first);

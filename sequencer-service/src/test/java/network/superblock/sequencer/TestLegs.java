@@ -3,7 +3,6 @@ package network.superblock.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.InvocationTargetException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -149,8 +148,6 @@ final class TestLegs {
   }
 
   BlockAttributes next() {
-    var head = rollup.client().head();
-    var due = head.timestamp().plus(Duration.ofSeconds(1));
-    return BlockAttributes.after(head.ref(), due, TestRollup.COORDINATOR.address());
+    return rollup.next(TestRollup.COORDINATOR.address());
   }
 }

@@ -5,6 +5,8 @@ import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import network.superblock.protocol.scp.LegBudget;
+import network.superblock.clients.execution.opstack.TestOpNode;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.math.BigInteger;
@@ -72,10 +74,16 @@ public final class TestRollup implements AutoCloseable {
   private final Map<String, Object> settings;
   private final RollupDeployment contracts = RollupDeployment.by(DEPLOYER.address());
   private final Map<Address, Long> nonces = new HashMap<>();
+  private final Optional<TestOpNode> opNode;
   private final BlockHeader anchor;
 
   private TestRollup(
       ChainId chain, EthereumNode process, ExecutionClient client, Map<String, ?> settings) {
+    this(chain, process, client, settings, Optional.empty());
+  }
+
+  private TestRollup(ChainId chain, EthereumNode process, ExecutionClient client, Map<String, ?> settings, Optional<TestOpNode> opNode) {
+    this.opNode = opNode;
     this.chain = chain;
     this.process = process;
     this.client = client;
@@ -123,6 +131,28 @@ public final class TestRollup implements AutoCloseable {
             "superblock.sequencer.jwt-secret-file", geth.jwtSecret(),
             "superblock.sequencer.block-time", "2s");
     return new TestRollup(chain, geth.node(), client, settings);
+  }
+
+  /** Starts an OP rollup that makes no block by itself, for trials and simulations. */
+  static TestRollup onOpGeth(long number) {
+    var node = TestOpNode.start(number);
+    var process = node.chain().client().node();
+    return new TestRollup(new ChainId(number), process, node.client(), Map.of(), Optional.of(node));
+  }
+
+  TestOpNode opNode() {
+    return opNode.orElseThrow();
+  }
+
+  /** Returns the next block's attributes. On an OP rollup they hold a heavy deposit that fails. */
+  BlockAttributes next(Address feeRecipient) {
+    if (opNode.isPresent()) {
+      var stranger = Address.fromHex("de".repeat(20));
+      var burning = opNode().deposit(stranger, 2 * LegBudget.GAS_USED, Bytes.fromHex("fe"));
+      return opNode().plan(burning);
+    }
+    var head = client.head();
+    return BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), feeRecipient);
   }
 
   static GethClient clientOf(Geth geth) {
@@ -245,7 +275,7 @@ public final class TestRollup implements AutoCloseable {
 
   @Override
   public void close() {
-    process.close();
+    opNode.ifPresentOrElse(TestOpNode::close, process::close);
   }
 
   private BlockHeader deploy() {
@@ -255,7 +285,7 @@ public final class TestRollup implements AutoCloseable {
             .stream()
             .map(step -> sign(DEPLOYER, step.to(), step.data(), Wei.ZERO, 5_000_000).raw())
             .toList();
-    if (client instanceof OpClient) {
+    if (client instanceof OpClient && opNode.isEmpty()) {
       creations.forEach(client::submit);
       var deployer = DEPLOYER.address().toString();
       await()
@@ -265,12 +295,10 @@ public final class TestRollup implements AutoCloseable {
                   == creations.size());
       return client.head();
     }
-    var head = client.head();
-    var attributes =
-        BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), DEPLOYER.address());
+    var attributes = next(DEPLOYER.address());
     if (!(client.build(attributes, creations) instanceof BuildResult.Built(var payload))
         || !(client.adopt(payload) instanceof PayloadStatus.Valid)
-        || client.trace(payload).stream().anyMatch(CallSummary::failed)) {
+        || client.trace(payload).stream().skip(attributes.depositCount()).anyMatch(CallSummary::failed)) {
       throw new AssertionError("the contracts could not be deployed");
     }
     return payload.header();

@@ -78,6 +78,17 @@ class PreparationTest {
   }
 
   @Test
+  void theTipCoversL1FeesThatDouble() {
+    var prices = new L1Fees(Wei.of(5_000_000_000_000L), Wei.of(7_000_000), Wei.of(900_000));
+    onA.measures(_ -> using(USED, 1).with(prices));
+
+    var tip = prepare(call).body().at("/legs/0/transactions/0/maxPriorityFeePerGas").asLong();
+
+    var owed = CoordinatorCost.of(List.of(), Wei.of(1_500), prices.times(2));
+    assertThat(Wei.of(tip * USED)).isBetween(owed, owed.times(2));
+  }
+
+  @Test
   void noncesFollowTheMempoolAndSkipWaitingXts() {
     var other = new Wallet(711);
     scene.registry.sequencers.clear();

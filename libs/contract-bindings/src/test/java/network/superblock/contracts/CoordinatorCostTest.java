@@ -3,6 +3,11 @@ package network.superblock.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
+import java.math.BigInteger;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.SignedTransaction;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.superblock.ethereum.Address;
@@ -66,6 +71,8 @@ class CoordinatorCostTest {
         softly.assertThat(begin(inbox)).isBetween(predicted * 7 / 10, predicted);
         softly.assertThat(2 * predicted).isLessThan(1 << 24);
         softly.assertThat(input.size()).isLessThan(TransactionDecoder.MAX_SIZE / 2);
+        var size = signedSize(input);
+        softly.assertThat(CoordinatorCost.beginSize(inbox)).isBetween(size, size + 10);
       }
     });
   }
@@ -77,6 +84,14 @@ class CoordinatorCostTest {
 
     assertThat(block.getLast().gasUsed())
         .isBetween(CoordinatorCost.END_GAS - 1_000, CoordinatorCost.END_GAS);
+  }
+
+  /** Every number is as long as it can be. */
+  private static long signedSize(Bytes input) {
+    var feeCap = new Wei(BigInteger.TWO.pow(255));
+    var call = Transaction.call(Long.MAX_VALUE, Long.MAX_VALUE, feeCap, Wei.ZERO, APP, input);
+    var key = SigningKey.fromHex("11".repeat(32));
+    return SignedTransaction.sign(call, key, new ChainId(Long.MAX_VALUE)).raw().size();
   }
 
   private TestChain.Sending sending(Bytes input) {

@@ -1,0 +1,73 @@
+package network.superblock.sequencer;
+
+import static network.superblock.sequencer.TestRollup.ALICE;
+import static network.superblock.sequencer.TestRollup.BOB;
+import static network.superblock.sequencer.TestRollup.COORDINATOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import network.superblock.ethereum.transaction.Wei;
+import java.util.Optional;
+import java.util.List;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.ClientAnswer;
+import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.service.simulation.SimulateLegRequest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** In every block here, a stranger's deposit fails and burns more gas than a leg may use. */
+@Tag("acceptance")
+class HostileLegsOnOpGethTest extends HostileLegsContract {
+
+  @Override
+  TestRollup start() {
+    return TestRollup.onOpGeth(71_274);
+  }
+
+  @Test
+  void theEvidenceCoversTheDepositsAndTheTop() throws MalformedRlpException {
+    var trial = legs.order(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
+    var pool = legs.sign(BOB, legs.program());
+    var order = new ClientOrder.Build(trial.attributes(), trial.top(), new ClientOrder.Pool.Listed(pool));
+
+    var block = ((ClientAnswer.Built) legs.builder.carryOut(order)).block();
+
+    assertThat(EthereumBlock.decode(block.rlp()).transactions()).hasSize(6).endsWith(pool.getFirst());
+    assertThat(block.evidence().receipts()).hasSize(5);
+  }
+
+  @Test
+  void aDepositOfTheCoordinatorMovesItsNonce() {
+    var node = rollup.opNode();
+    var attributes = node.plan(node.deposit(COORDINATOR.address(), 100_000, Bytes.EMPTY));
+    var top = legs.order(List.of(legs.sign(ALICE, legs.program())), NOTHING).top();
+
+    var answer =
+        legs.runner.run(new ClientOrder.Build(attributes, top, new ClientOrder.Pool.Empty()), () -> true);
+
+    assertThat(answer).containsInstanceOf(ClientAnswer.Built.class);
+  }
+
+  @Test
+  void theTipsMustCoverTheL1FeesToo() {
+    var start = rollup.client().blockStart(rollup.client().head(), legs.next());
+    var baseFee = start.baseFee();
+    var generous = new SimulateLegRequest(legs.sign(BOB, legs.program()), NOTHING);
+    var gas = legs.simulate(generous).transactions().getFirst().gasUsed();
+    var forGas = CoordinatorCost.sufficientTip(NOTHING, gas, baseFee, L1Fees.NONE);
+    var forAll = CoordinatorCost.sufficientTip(NOTHING, gas, baseFee, start.l1Fees());
+    var low = legs.sign(BOB, 0, 100_000, baseFee.plus(forGas), legs.program());
+    var enough = legs.sign(BOB, 0, 100_000, baseFee.plus(forAll), legs.program());
+
+    assertRefused(legs.run(NOTHING, List.of(low)), VoteRefusal.Cause.TIPS_TOO_LOW);
+    assertThat(legs.run(NOTHING, List.of(enough))).isInstanceOf(SimulationResult.Succeeded.class);
+    var unsigned = SimulateLegRequest.unsigned(List.of(new SimulateLegRequest.Call(BOB.address(), Optional.of(ALICE.address()), Wei.ZERO, Bytes.EMPTY, 0)), NOTHING);
+    assertThat(legs.simulate(unsigned).l1Fees()).isEqualTo(start.l1Fees());
+  }
+}
