@@ -5,6 +5,7 @@ import static network.superblock.sequencer.TestRollup.BOB;
 import static network.superblock.sequencer.TestRollup.COORDINATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.ethereum.transaction.Wei;
 import java.util.Optional;
 import java.util.List;
@@ -36,7 +37,8 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
     var pool = legs.sign(BOB, legs.program());
     var order = new ClientOrder.Build(trial.attributes(), trial.top(), new ClientOrder.Pool.Listed(pool));
 
-    var block = ((ClientAnswer.Built) legs.builder.carryOut(order)).block();
+    var builder = new BlockBuilder(rollup.client(), rollup.coordinator());
+    var block = ((ClientAnswer.Built) builder.carryOut(order)).block();
 
     assertThat(EthereumBlock.decode(block.rlp()).transactions()).hasSize(6).endsWith(pool.getFirst());
     assertThat(block.evidence().receipts()).hasSize(5);

@@ -68,7 +68,7 @@ final class TestLegs {
             afterCall.accept(method.getName());
           }
         });
-    this.clock = new ManualClock(rollup.client().head().timestamp());
+    this.clock = new ManualClock(next().timestamp().minusSeconds(1));
     this.builder = new BlockBuilder(client, rollup.coordinator());
     this.runner = new TrialRunner(builder, client, rollup.coordinator(), clock);
   }

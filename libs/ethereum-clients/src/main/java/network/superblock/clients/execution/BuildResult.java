@@ -1,5 +1,6 @@
 package network.superblock.clients.execution;
 
+import network.superblock.ethereum.Hash32;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -24,6 +25,14 @@ public sealed interface BuildResult {
   record Refused(Cause cause, Optional<Address> sender, String reason) implements BuildResult {
 
     private static final Pattern ADDRESS = Pattern.compile("0x[0-9a-fA-F]{40}\\b");
+
+    private static final Pattern HASH = Pattern.compile("tx: (0x[0-9a-f]{64})\\b");
+
+    /** Returns the hash of the refused transaction, if the reason names it as op-geth does. */
+    public Optional<Hash32> transaction() {
+      var hash = HASH.matcher(reason);
+      return hash.find() ? Optional.of(Hash32.fromHex(hash.group(1))) : Optional.empty();
+    }
 
     /** Reads the cause and the sender from an error of geth or op-geth. */
     public static Refused inGethsWords(String reason) {

@@ -82,6 +82,19 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
         and(sender));
   }
 
+  /** Keeps the transactions before the one with this index, and leaves its sender out. */
+  public PoolPart before(int index) {
+    return new PoolPart(transactions.subList(0, index), and(transactions.get(index).sender()));
+  }
+
+  /** Keeps the transactions that {@code admitted} accepts, and leaves the others' senders out. */
+  public PoolPart keeping(Predicate<PoolTransaction> admitted) {
+    var kept = of(raw(), List.of(), admitted);
+    var all = new HashSet<>(leftOut);
+    all.addAll(kept.leftOut);
+    return new PoolPart(kept.transactions, all);
+  }
+
   /** Removes the last {@code count} transactions. */
   public PoolPart withoutLast(int count) {
     return new PoolPart(transactions.subList(0, Math.max(0, transactions.size() - count)), leftOut);

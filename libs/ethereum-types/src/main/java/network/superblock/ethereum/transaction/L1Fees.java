@@ -50,12 +50,20 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
    * @param gas the gas that it uses
    */
   public Wei atMost(long size, long gas) {
-    // FastLZ adds one byte to each 32 that it cannot compress.
-    var compressed = size + Math.ceilDiv(size, 32);
-    var estimate = Math.max(SMALLEST_SIZE, SIZE_INTERCEPT + SIZE_PER_BYTE * compressed);
-    return divided(perMillionBytes.times(estimate), MILLION * MILLION)
+    return divided(perMillionBytes.times(millionthsOfBytes(size)), MILLION * MILLION)
         .plus(divided(perMillionGas.times(gas), MILLION))
         .plus(perTransaction);
+  }
+
+  /** Returns the most bytes that the rollup counts for a signed transaction of this size. */
+  public static long largestCompressed(long size) {
+    return millionthsOfBytes(size) / MILLION;
+  }
+
+  private static long millionthsOfBytes(long size) {
+    // FastLZ adds one byte to each 32 that it cannot compress.
+    var compressed = size + Math.ceilDiv(size, 32);
+    return Math.max(SMALLEST_SIZE, SIZE_INTERCEPT + SIZE_PER_BYTE * compressed);
   }
 
   /** Multiplies every price. */

@@ -1,5 +1,6 @@
 package network.superblock.clients.execution.geth;
 
+import network.superblock.clients.execution.DaLimit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -157,7 +158,7 @@ public final class GethClient implements ExecutionClient {
     if (!(alone instanceof Built own)) {
       return alone;
     }
-    return new PoolFiller(rpc, top, transactions -> lastTrialOrNew(attributes, transactions))
+    return new PoolFiller(rpc, top, DaLimit.NONE, transactions -> lastTrialOrNew(attributes, transactions))
         .fromMempool(own, own.payload().block().transactions(), admitted);
   }
 

@@ -1,5 +1,8 @@
 package network.superblock.clients.execution.geth;
 
+import java.util.stream.IntStream;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.clients.execution.DaLimit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +33,7 @@ public final class PoolFiller {
 
   private final EthereumRpc rpc;
   private final List<Bytes> top;
+  private final DaLimit da;
   private final Function<List<Bytes>, BuildResult> build;
 
   /** The result of a build, and the pool part with which it came about. */
@@ -41,9 +45,10 @@ public final class PoolFiller {
    * @param rpc lists the mempool
    * @param build builds the block with exactly the given signed transactions
    */
-  public PoolFiller(EthereumRpc rpc, List<Bytes> top, Function<List<Bytes>, BuildResult> build) {
+  public PoolFiller(EthereumRpc rpc, List<Bytes> top, DaLimit da, Function<List<Bytes>, BuildResult> build) {
     this.rpc = rpc;
     this.top = top;
+    this.da = da;
     this.build = build;
   }
 
@@ -77,7 +82,8 @@ public final class PoolFiller {
     var leftOut = new HashSet<>(pool.leftOut());
     top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
     try {
-      var more = new GethMempool(rpc).toFollow(built.payload(), leftOut, admitted);
+      var fitting = admitted.and(da.roomAfter(built.payload().header().blobGasUsed()));
+      var more = new GethMempool(rpc).toFollow(built.payload(), leftOut, fitting);
       if (more.isEmpty()) {
         return built;
       }
@@ -108,15 +114,36 @@ public final class PoolFiller {
     }
   }
 
-  private static PoolPart withoutCulprit(
+  private PoolPart withoutCulprit(
       PoolPart pool, Refused refused, boolean inHaste, int mempool) {
-    // The client does not say by how much the block is too full.
     if (refused.cause() == Cause.BLOCK_FULL) {
-      return pool.withoutLast(mempool / 10 + 1);
+      return shortened(pool, refused, mempool);
     }
     return refused
         .sender()
         .map(sender -> inHaste ? pool.before(sender) : pool.without(sender))
         .orElse(pool);
+  }
+
+  /**
+   * Makes room in a block that is too full. On an OP rollup one transaction may claim a whole
+   * block, which then never fits behind a top and never pays. So its sender is left out, and the
+   * refill gives the room to others.
+   */
+  private PoolPart shortened(PoolPart pool, Refused refused, int mempool) {
+    var raw = pool.raw();
+    if (refused.transaction().isPresent()) {
+      var named = refused.transaction().get();
+      var index =
+          IntStream.range(0, raw.size())
+              .filter(i -> Keccak256.hash(raw.get(i)).equals(named))
+              .findFirst();
+      return index.isPresent() ? pool.before(index.getAsInt()) : pool;
+    }
+    if (da.perByte() > 0) {
+      return pool.keeping(da.roomAfter(top.stream().mapToLong(da::atMost).sum()));
+    }
+    // Geth does not say by how much the block is too full.
+    return pool.withoutLast(mempool / 10 + 1);
   }
 }

@@ -12,7 +12,6 @@ import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
-import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.CallWatch;
@@ -33,12 +32,9 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
-import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
-import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.L1Fees;
-import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
@@ -146,7 +142,7 @@ public final class OpClient implements ExecutionClient {
         new BlockStart(
             new Wei(block.header().baseFee()),
             block.header().gasUsed(),
-            feesOf(block.transactions().getFirst()));
+            OpBlocks.feesOf(block.transactions().getFirst()));
     lastStart = new KnownStart(attributes, start);
     return start;
   }
@@ -160,15 +156,7 @@ public final class OpClient implements ExecutionClient {
     return new BlockStart(
         new Wei(Hex.integer(history.at("/baseFeePerGas/1"))),
         0,
-        deposit.isEmpty() ? L1Fees.NONE : feesOf(deposit));
-  }
-
-  private static L1Fees feesOf(Bytes firstDeposit) {
-    try {
-      return L1Fees.of(Deposit.decode(firstDeposit).input());
-    } catch (MalformedRlpException | IllegalArgumentException e) {
-      throw new WrongClientException("the L1 attributes cannot be read: " + e.getMessage());
-    }
+        deposit.isEmpty() ? L1Fees.NONE : OpBlocks.feesOf(deposit));
   }
 
   private Payload depositsOnly(BlockAttributes attributes) {
@@ -184,7 +172,7 @@ public final class OpClient implements ExecutionClient {
     var all = new ArrayList<>(op.deposits());
     all.addAll(transactions);
     try {
-      return checked(engine.build(attributes.parent().hash(), op, all), all);
+      return OpBlocks.checked(engine.build(attributes.parent().hash(), op, all), all);
     } catch (JsonRpcException e) {
       var data = String.valueOf(e.data());
       if (!data.contains(REFUSAL)) {
@@ -219,39 +207,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   private PoolFiller filler(BlockAttributes attributes, List<Bytes> top) {
-    return new PoolFiller(rpc, top, transactions -> build(attributes, transactions));
-  }
-
-  /** Finds the two faults for which a client still returns a block. */
-  private static BuildResult checked(Payload built, List<Bytes> wanted) {
-    var header = built.header();
-    var held = built.block().transactions();
-    for (var i = 0; i < wanted.size(); i++) {
-      if (i == held.size() || !held.get(i).equals(wanted.get(i))) {
-        return leftOut(wanted.get(i), header);
-      }
-    }
-    if (held.size() > wanted.size()) {
-      throw new WrongClientException("the execution client ignores noTxPool");
-    }
-    // From Jovian on, this field is the DA footprint. No client accepts a block with more.
-    if (header.blobGasUsed() > header.gasLimit()) {
-      return new Refused(
-          Cause.BLOCK_FULL,
-          Optional.empty(),
-          "the DA footprint is %d, and a block may have %d"
-              .formatted(header.blobGasUsed(), header.gasLimit()));
-    }
-    return new Built(built);
-  }
-
-  /** op-reth skips an invalid transaction and does not say why. */
-  private static Refused leftOut(Bytes transaction, BlockHeader header) {
-    var fits = TransactionDecoder.gasLimitOf(transaction) <= header.gasLimit() - header.gasUsed();
-    return new Refused(
-        fits ? Cause.INVALID : Cause.BLOCK_FULL,
-        TransactionSender.of(transaction),
-        "the execution client left out transaction " + Keccak256.hash(transaction));
+    var da = OpBlocks.daLimitOf(opOf(attributes));
+    return new PoolFiller(rpc, top, da, transactions -> build(attributes, transactions));
   }
 
   private static OpAttributes opOf(BlockAttributes attributes) {

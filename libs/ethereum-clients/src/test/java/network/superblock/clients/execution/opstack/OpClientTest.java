@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.SignedTransaction;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -74,9 +77,7 @@ class OpClientTest {
         .pollDelay(Duration.ZERO)
         .until(() -> {
           if (pending() > 0) {
-            var attributes = node.plan();
-            Thread.sleep(100);
-            node.seal(built(client.build(attributes, List.of(), _ -> true)));
+            node.seal(built(client.build(planAndWait(), List.of(), _ -> true)));
           }
           return pending() == 0;
         });
@@ -145,7 +146,7 @@ class OpClientTest {
   }
 
   @Test
-  void manyCandidatesCostOpNodeNeitherItsJobNorThePoolPart() {
+  void manyCandidatesDoNotCostOpNodeItsJob() {
     var wanted = pay(CAROL);
     submit(wanted);
     var attributes = node.plan();
@@ -174,6 +175,29 @@ class OpClientTest {
 
     assertThat(signedIn(block)).containsExactly(first, small);
     node.seal(block);
+  }
+
+  @Test
+  void transactionsThatNeverFitBehindTheTopKeepNobodyOut() {
+    var gasLimit = client.head().gasLimit();
+    var top = carrying(ALICE, 0, random(gasLimit / TestOpNode.FOOTPRINT_PER_BYTE * 7 / 10));
+    var greedy = generous(BOB, gasLimit - 1_000_000, Bytes.EMPTY);
+    var bulky = generous(DAVE, 5_000_000, random(gasLimit / TestOpNode.FOOTPRINT_PER_BYTE * 7 / 10));
+
+    for (var hostile : List.of(greedy, bulky)) {
+      var wanted = pay(CAROL);
+      submit(hostile, wanted);
+      var attributes =
+          await()
+              .atMost(PATIENCE)
+              .until(this::planAndWait, it -> ownChoice(it).equals(List.of(hostile, wanted)));
+
+      var block = built(client.build(attributes, List.of(top), _ -> true));
+
+      assertThat(signedIn(block)).containsExactly(top, wanted);
+      assertThat(client.execute(block)).isEqualTo(new PayloadStatus.Valid());
+      mineTheMempool();
+    }
   }
 
   @Test
@@ -338,6 +362,23 @@ class OpClientTest {
     return await()
         .atMost(PATIENCE)
         .until(() -> built(build.get()), block -> signedIn(block).contains(wanted));
+  }
+
+  private BlockAttributes planAndWait() throws InterruptedException {
+    var attributes = node.plan();
+    Thread.sleep(100);
+    return attributes;
+  }
+
+  private List<Bytes> ownChoice(BlockAttributes attributes) {
+    return signedIn(OpJson.payload(node.getPayload(node.jobOf(attributes))));
+  }
+
+  /** Offers a tip that puts the transaction first. */
+  private Bytes generous(SigningKey from, long gas, Bytes data) {
+    var fee = Wei.of(9_000_000_000L);
+    var body = Transaction.call(users.nonce(from), gas, fee, fee, STRANGER, data);
+    return SignedTransaction.sign(body, from, CHAIN).raw();
   }
 
   private void submit(Bytes... transactions) {

@@ -1,0 +1,37 @@
+package network.superblock.clients.execution;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.L1Fees;
+
+/**
+ * The second limit of an OP Stack block from the fork Jovian on: its DA footprint, which measures
+ * the data that the block will post on L1. See the OP Stack specification, "DA Footprint Block
+ * Limit".
+ *
+ * @param limit the block's gas limit
+ * @param perByte the footprint of each byte after compression; zero if there is no limit
+ */
+public record DaLimit(long limit, long perByte) {
+
+  public static final DaLimit NONE = new DaLimit(Long.MAX_VALUE, 0);
+
+  /** Returns the largest footprint that a signed transaction of this size can have. */
+  public long atMost(Bytes transaction) {
+    return perByte * L1Fees.largestCompressed(transaction.size());
+  }
+
+  /** Returns a test that accepts transactions as long as they surely fit. It counts those. */
+  public Predicate<PoolTransaction> roomAfter(long used) {
+    var left = new AtomicLong(limit - used);
+    return transaction -> {
+      var footprint = atMost(transaction.raw());
+      if (footprint > left.get()) {
+        return false;
+      }
+      left.addAndGet(-footprint);
+      return true;
+    };
+  }
+}
