@@ -5,19 +5,19 @@ import static network.superblock.sequencer.TestRollup.BOB;
 import static network.superblock.sequencer.TestRollup.COORDINATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.ethereum.transaction.Wei;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.L1Fees;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.sequencer.ClientAnswer;
 import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.service.simulation.SimulateLegRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,12 +35,15 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
   void theEvidenceCoversTheDepositsAndTheTop() throws MalformedRlpException {
     var trial = legs.order(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
     var pool = legs.sign(BOB, legs.program());
-    var order = new ClientOrder.Build(trial.attributes(), trial.top(), new ClientOrder.Pool.Listed(pool));
+    var order =
+        new ClientOrder.Build(trial.attributes(), trial.top(), new ClientOrder.Pool.Listed(pool));
 
     var builder = new BlockBuilder(rollup.client(), rollup.coordinator());
     var block = ((ClientAnswer.Built) builder.carryOut(order)).block();
 
-    assertThat(EthereumBlock.decode(block.rlp()).transactions()).hasSize(6).endsWith(pool.getFirst());
+    assertThat(EthereumBlock.decode(block.rlp()).transactions())
+        .hasSize(6)
+        .endsWith(pool.getFirst());
     assertThat(block.evidence().receipts()).hasSize(5);
   }
 
@@ -51,7 +54,8 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
     var top = legs.order(List.of(legs.sign(ALICE, legs.program())), NOTHING).top();
 
     var answer =
-        legs.runner.run(new ClientOrder.Build(attributes, top, new ClientOrder.Pool.Empty()), () -> true);
+        legs.runner.run(
+            new ClientOrder.Build(attributes, top, new ClientOrder.Pool.Empty()), () -> true);
 
     assertThat(answer).containsInstanceOf(ClientAnswer.Built.class);
   }
@@ -69,7 +73,12 @@ class HostileLegsOnOpGethTest extends HostileLegsContract {
 
     assertRefused(legs.run(NOTHING, List.of(low)), VoteRefusal.Cause.TIPS_TOO_LOW);
     assertThat(legs.run(NOTHING, List.of(enough))).isInstanceOf(SimulationResult.Succeeded.class);
-    var unsigned = SimulateLegRequest.unsigned(List.of(new SimulateLegRequest.Call(BOB.address(), Optional.of(ALICE.address()), Wei.ZERO, Bytes.EMPTY, 0)), NOTHING);
+    var unsigned =
+        SimulateLegRequest.unsigned(
+            List.of(
+                new SimulateLegRequest.Call(
+                    BOB.address(), Optional.of(ALICE.address()), Wei.ZERO, Bytes.EMPTY, 0)),
+            NOTHING);
     assertThat(legs.simulate(unsigned).l1Fees()).isEqualTo(start.l1Fees());
   }
 }

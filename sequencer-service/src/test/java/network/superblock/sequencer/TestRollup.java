@@ -5,8 +5,6 @@ import static network.superblock.testkit.TestNetwork.PATIENCE;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import network.superblock.protocol.scp.LegBudget;
-import network.superblock.clients.execution.opstack.TestOpNode;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.math.BigInteger;
@@ -24,6 +22,7 @@ import network.superblock.clients.execution.anvil.AnvilClient;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.execution.opstack.OpClient;
+import network.superblock.clients.execution.opstack.TestOpNode;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.contracts.RollupDeployment;
@@ -44,6 +43,7 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.binding.XtBuilder;
+import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
@@ -82,7 +82,12 @@ public final class TestRollup implements AutoCloseable {
     this(chain, process, client, settings, Optional.empty());
   }
 
-  private TestRollup(ChainId chain, EthereumNode process, ExecutionClient client, Map<String, ?> settings, Optional<TestOpNode> opNode) {
+  private TestRollup(
+      ChainId chain,
+      EthereumNode process,
+      ExecutionClient client,
+      Map<String, ?> settings,
+      Optional<TestOpNode> opNode) {
     this.opNode = opNode;
     this.chain = chain;
     this.process = process;
@@ -298,7 +303,9 @@ public final class TestRollup implements AutoCloseable {
     var attributes = next(DEPLOYER.address());
     if (!(client.build(attributes, creations) instanceof BuildResult.Built(var payload))
         || !(client.adopt(payload) instanceof PayloadStatus.Valid)
-        || client.trace(payload).stream().skip(attributes.depositCount()).anyMatch(CallSummary::failed)) {
+        || client.trace(payload).stream()
+            .skip(attributes.depositCount())
+            .anyMatch(CallSummary::failed)) {
       throw new AssertionError("the contracts could not be deployed");
     }
     return payload.header();

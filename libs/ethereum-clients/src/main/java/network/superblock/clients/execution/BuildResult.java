@@ -1,10 +1,10 @@
 package network.superblock.clients.execution;
 
-import network.superblock.ethereum.Hash32;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Hash32;
 
 /** The result of building a block. */
 public sealed interface BuildResult {

@@ -38,6 +38,14 @@ class L1FeesTest {
     return Bytes.fromHex(
         "00000000%08x%08x%048x%064x%064x%0128x%08x%016x%s"
             .formatted(
-                1368, 810_949, 0, 1_000_000_000, 1_000_000, 0, operatorScalar, operatorConstant, jovian));
+                1368,
+                810_949,
+                0,
+                1_000_000_000,
+                1_000_000,
+                0,
+                operatorScalar,
+                operatorConstant,
+                jovian));
   }
 }

@@ -1,6 +1,5 @@
 package network.superblock.clients.execution.geth;
 
-import network.superblock.clients.execution.DaLimit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -11,6 +10,7 @@ import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.CallWatch;
+import network.superblock.clients.execution.DaLimit;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
@@ -158,7 +158,8 @@ public final class GethClient implements ExecutionClient {
     if (!(alone instanceof Built own)) {
       return alone;
     }
-    return new PoolFiller(rpc, top, DaLimit.NONE, transactions -> lastTrialOrNew(attributes, transactions))
+    return new PoolFiller(
+            rpc, top, DaLimit.NONE, transactions -> lastTrialOrNew(attributes, transactions))
         .fromMempool(own, own.payload().block().transactions(), admitted);
   }
 

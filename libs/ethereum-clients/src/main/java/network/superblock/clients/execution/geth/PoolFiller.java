@@ -1,21 +1,21 @@
 package network.superblock.clients.execution.geth;
 
-import java.util.stream.IntStream;
-import network.superblock.ethereum.hash.Keccak256;
-import network.superblock.clients.execution.DaLimit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.DaLimit;
 import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.transaction.TransactionSender;
@@ -45,7 +45,8 @@ public final class PoolFiller {
    * @param rpc lists the mempool
    * @param build builds the block with exactly the given signed transactions
    */
-  public PoolFiller(EthereumRpc rpc, List<Bytes> top, DaLimit da, Function<List<Bytes>, BuildResult> build) {
+  public PoolFiller(
+      EthereumRpc rpc, List<Bytes> top, DaLimit da, Function<List<Bytes>, BuildResult> build) {
     this.rpc = rpc;
     this.top = top;
     this.da = da;
@@ -114,8 +115,7 @@ public final class PoolFiller {
     }
   }
 
-  private PoolPart withoutCulprit(
-      PoolPart pool, Refused refused, boolean inHaste, int mempool) {
+  private PoolPart withoutCulprit(PoolPart pool, Refused refused, boolean inHaste, int mempool) {
     if (refused.cause() == Cause.BLOCK_FULL) {
       return shortened(pool, refused, mempool);
     }

@@ -1,13 +1,13 @@
 package network.superblock.clients.execution.opstack;
 
 import java.math.BigInteger;
-import network.superblock.clients.execution.DaLimit;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.DaLimit;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.WrongClientException;
 import network.superblock.clients.execution.rpc.Hex;

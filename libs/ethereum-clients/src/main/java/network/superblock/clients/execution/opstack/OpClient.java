@@ -299,8 +299,14 @@ public final class OpClient implements ExecutionClient {
   @Override
   public BlockSimulation simulation(BlockHeader parent, BlockAttributes attributes) {
     var start = blockStart(parent, attributes);
+    // Without op-node's attributes, the parent's are the best guess.
+    var block =
+        attributes.op().isPresent()
+            ? attributes
+            : new BlockAttributes(
+                parent.ref(), attributes.timestamp(), parent.feeRecipient(), parent.randomness());
     return new BlockSimulation(
-        rpc::callUntrusted, BlockSimulation.Dialect.GETH, parent, attributes, start);
+        rpc::callUntrusted, BlockSimulation.Dialect.GETH, parent, block, start);
   }
 
   /** Only op-node may move the head of a sequencer's client. This is for its other clients. */

@@ -10,9 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import network.superblock.ethereum.transaction.Wei;
-import network.superblock.ethereum.transaction.Transaction;
-import network.superblock.ethereum.transaction.SignedTransaction;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -43,6 +40,9 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.ethereum.trie.PatriciaTrie;
 import network.superblock.jsonrpc.JsonRpcClient;
@@ -153,7 +153,9 @@ class OpClientTest {
     var job = node.jobOf(attributes);
 
     for (var value = 1; value <= 25; value++) {
-      var top = TestClient.sign(ALICE, users.nonce(ALICE), Optional.of(STRANGER), Bytes.EMPTY, value, 21_000);
+      var top =
+          TestClient.sign(
+              ALICE, users.nonce(ALICE), Optional.of(STRANGER), Bytes.EMPTY, value, 21_000);
       built(client.build(attributes, List.of(top.raw())));
     }
 
@@ -170,7 +172,8 @@ class OpClientTest {
     var small = pay(CAROL);
 
     assertThat(client.build(attributes, List.of(first, second)))
-        .isInstanceOfSatisfying(Refused.class, it -> assertThat(it.cause()).isEqualTo(Cause.BLOCK_FULL));
+        .isInstanceOfSatisfying(
+            Refused.class, it -> assertThat(it.cause()).isEqualTo(Cause.BLOCK_FULL));
     var block = built(client.build(attributes, List.of(first), List.of(small, second)));
 
     assertThat(signedIn(block)).containsExactly(first, small);
@@ -182,7 +185,8 @@ class OpClientTest {
     var gasLimit = client.head().gasLimit();
     var top = carrying(ALICE, 0, random(gasLimit / TestOpNode.FOOTPRINT_PER_BYTE * 7 / 10));
     var greedy = generous(BOB, gasLimit - 1_000_000, Bytes.EMPTY);
-    var bulky = generous(DAVE, 5_000_000, random(gasLimit / TestOpNode.FOOTPRINT_PER_BYTE * 7 / 10));
+    var bulky =
+        generous(DAVE, 5_000_000, random(gasLimit / TestOpNode.FOOTPRINT_PER_BYTE * 7 / 10));
 
     for (var hostile : List.of(greedy, bulky)) {
       var wanted = pay(CAROL);
@@ -247,7 +251,8 @@ class OpClientTest {
   @Test
   void saysWhatEachTransactionReadsAndChanges() {
     // The contract copies slot 1 to slot 2 if it has an input, and else adds 1 to slot 1.
-    var creation = users.create(DAVE, Bytes.fromHex("36600e57600154600101600155005b60015460025500"));
+    var creation =
+        users.create(DAVE, Bytes.fromHex("36600e57600154600101600155005b60015460025500"));
     node.seal(built(client.build(node.plan(), List.of(creation.raw()))));
     var receipt = users.ask("eth_getTransactionReceipt", creation.hash().toString());
     var contract = Hex.address(receipt.get("contractAddress"));
@@ -353,7 +358,8 @@ class OpClientTest {
   private OpClient through(RethStandIn reth) {
     var geth = node.chain().client();
     var token = EngineToken.of(geth.jwtSecret(), InstantSource.system());
-    var engine = new JsonRpcClient(geth.engine(), PATIENCE, 64 << 20, TestNodes.guard(), token, reth);
+    var engine =
+        new JsonRpcClient(geth.engine(), PATIENCE, 64 << 20, TestNodes.guard(), token, reth);
     return new OpClient(engine, TestNodes.client(geth.node().rpc(), reth, PATIENCE), CHAIN);
   }
 
