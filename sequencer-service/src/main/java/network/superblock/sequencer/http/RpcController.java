@@ -5,6 +5,9 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.superblock.sequencer.proxy.EngineProxy;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.http.HttpProperties;
 import network.superblock.service.jsonrpc.JsonRpcServer;
@@ -28,10 +31,16 @@ class RpcController {
   private final JsonRpcSockets sockets;
   private final int maxBody;
 
-  RpcController(RpcMethods methods, SequencerMonitor monitor, HttpProperties http) {
+  RpcController(
+      RpcMethods methods,
+      SequencerMonitor monitor,
+      Optional<EngineProxy> proxy,
+      HttpProperties http) {
     this.server = new JsonRpcServer(methods::call);
     this.maxBody = Math.toIntExact(http.maxBody().toBytes());
-    this.sockets = new JsonRpcSockets(server, () -> monitor.report().head(), http.maxBody());
+    // Behind op-node the chain also grows in the modes in which no sequencer runs.
+    Supplier<?> head = proxy.isPresent() ? proxy.get()::head : () -> monitor.report().head();
+    this.sockets = new JsonRpcSockets(server, head, http.maxBody());
   }
 
   @PostMapping(path = "/", produces = MediaType.APPLICATION_JSON_VALUE)

@@ -98,6 +98,7 @@ public final class SequencerInputReader implements AutoCloseable {
   }
 
   private void read() throws InterruptedException, ExecutionException {
+    preconfirmer.catchingUp();
     var place = clients.sharedSlotPlace("slots");
     try (var slots = slots(place)) {
       slots.caughtUp().toCompletableFuture().get();

@@ -62,6 +62,9 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   /** Holds the hash of each number's preconfirmation, which the next one names as its parent. */
   private final Map<UInt256, Hash32> made = new LruMap<>(REMEMBERED);
 
+  /** The highest number that an accepted block has had. */
+  private long highest;
+
   /** Completes when all preconfirmations so far are written. */
   private CompletionStage<?> sent = CompletableFuture.completedStage(null);
 
@@ -110,6 +113,11 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   }
 
   @Override
+  public void catchingUp() {
+    isCaughtUp = false;
+  }
+
+  @Override
   public void caughtUp() {
     isCaughtUp = true;
   }
@@ -134,8 +142,11 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   }
 
   private void preconfirm(L2Block block) {
-    // A second preconfirmation of the same number could be slashed.
-    if (made.containsKey(UInt256.of(block.number().value()))) {
+    // A second preconfirmation of the same number could be slashed. op-node may rewind a rollup to
+    // numbers that are too old to be remembered.
+    var height = block.number().value();
+    highest = Math.max(highest, height);
+    if (made.containsKey(UInt256.of(height)) || height < highest - REMEMBERED / 2) {
       return;
     }
     var preconfirmed = BlockToPreconfirm.of(block);

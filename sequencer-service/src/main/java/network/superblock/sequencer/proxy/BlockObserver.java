@@ -48,7 +48,7 @@ final class BlockObserver implements OpNodeFollower, AutoCloseable {
           "extraData");
 
   private final EngineProxy proxy;
-  private final OpBlocks blocks;
+  private final BlockTranslator blocks;
   private final InstantSource clock;
   private final Counter exportedSame;
   private final Counter exportedDifferent;
@@ -72,7 +72,8 @@ final class BlockObserver implements OpNodeFollower, AutoCloseable {
     record Failed(Job job, String reason) implements Trial {}
   }
 
-  BlockObserver(EngineProxy proxy, OpBlocks blocks, MeterRegistry meters, InstantSource clock) {
+  BlockObserver(
+      EngineProxy proxy, BlockTranslator blocks, MeterRegistry meters, InstantSource clock) {
     this.proxy = proxy;
     this.blocks = blocks;
     this.clock = clock;

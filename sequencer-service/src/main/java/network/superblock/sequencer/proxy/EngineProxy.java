@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import network.superblock.clients.execution.geth.EngineToken;
+import network.superblock.ethereum.Hash32;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
 import okhttp3.Interceptor;
 
@@ -25,7 +26,7 @@ public final class EngineProxy implements AutoCloseable {
   private final ForkChoiceTurns turns = new ForkChoiceTurns();
   private final EngineForwarder client;
   private final Mode firstMode;
-  private final StartingSequencer starting;
+  private final Optional<Duration> longestHold;
   private final EnginePort port;
   private volatile OpNodeFollower follower;
   private volatile Optional<EngineMeters> meters = Optional.empty();
@@ -41,8 +42,9 @@ public final class EngineProxy implements AutoCloseable {
   EngineProxy(
       InetSocketAddress address, URI engine, EngineToken token, OpStackProperties settings) {
     this.firstMode = new ModeFile(settings.modeFile()).read();
-    this.starting = new StartingSequencer(settings.longestHold());
-    this.follower = firstMode == Mode.ON ? starting : OpNodeFollower.FORWARDING;
+    this.longestHold = settings.longestHold();
+    this.follower =
+        firstMode == Mode.ON ? new StartingSequencer(longestHold) : OpNodeFollower.FORWARDING;
     this.client = new EngineForwarder(engine, token);
     this.port = new EnginePort(address, token, this::measured);
   }
@@ -59,8 +61,11 @@ public final class EngineProxy implements AutoCloseable {
 
   /** Gives op-node's further calls to this follower, and those that wait for the start. */
   void leadWith(OpNodeFollower next) {
+    var previous = follower;
     follower = next;
-    starting.handOverTo(next);
+    if (previous instanceof StartingSequencer starting) {
+      starting.handOverTo(next);
+    }
     next.forkChosen();
   }
 
@@ -68,12 +73,19 @@ public final class EngineProxy implements AutoCloseable {
     meters = Optional.of(engineMeters);
   }
 
+  /** Returns the head that op-node has chosen last; empty before its first fork choice. */
+  public Optional<Hash32> head() {
+    return turns.latest().map(ForkChoice::head);
+  }
+
   Optional<ForkChoice> forkChoice() {
     return turns.latest();
   }
 
-  void forgetJobs() {
+  /** Forgets op-node's jobs, and holds getPayload for a new sequencer as it does at the start. */
+  void awaitNewSequencer() {
     turns.forgetJobs();
+    leadWith(new StartingSequencer(longestHold));
   }
 
   /** Tells the listener the method versions that op-node has used, and each later change. */
@@ -113,8 +125,7 @@ public final class EngineProxy implements AutoCloseable {
     var job = turns.latest().flatMap(ForkChoice::job);
     var answer = turns.inTurn(call, () -> client.forward(call));
     follower.forkChosen();
-    var head = turns.latest().map(ForkChoice::head);
-    job.filter(it -> !head.equals(Optional.of(it.parent())))
+    job.filter(it -> !head().equals(Optional.of(it.parent())))
         .map(Job::timestamp)
         .ifPresent(due -> meters.ifPresent(it -> it.blockMade(due)));
     return answer;

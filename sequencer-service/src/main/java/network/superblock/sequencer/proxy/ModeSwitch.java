@@ -34,7 +34,7 @@ public final class ModeSwitch implements SmartLifecycle {
   private final ModeFile file;
   private final String maxBlockDelay;
   private final SequencerStarter starter;
-  private final OpBlocks blocks;
+  private final BlockTranslator blocks;
   private final EngineMeters engineMeters;
   private final SequencerMonitor monitor;
   private final MeterRegistry meters;
@@ -62,7 +62,7 @@ public final class ModeSwitch implements SmartLifecycle {
       EngineProxy proxy,
       OpStackProperties settings,
       SequencerStarter starter,
-      OpBlocks blocks,
+      BlockTranslator blocks,
       SequencerMonitor monitor,
       MeterRegistry meters,
       InstantSource clock) {
@@ -199,7 +199,7 @@ public final class ModeSwitch implements SmartLifecycle {
       case BEGUN -> proxy.leadWith(sequencer);
       case MAY_LEAVE -> switchTo(wanted);
       case REPLACED -> {
-        proxy.forgetJobs();
+        proxy.awaitNewSequencer();
         end(Mode.ON);
         takePart(wanted);
       }

@@ -45,7 +45,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   }
 
   private final EngineProxy proxy;
-  private final OpBlocks blocks;
+  private final BlockTranslator blocks;
   private final InstantSource clock;
   private final BiConsumer<OpNodeSequencer, Event> events;
   private final Map<Long, CompletableFuture<PayloadAnswer>> requests = new ConcurrentHashMap<>();
@@ -60,7 +60,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
 
   OpNodeSequencer(
       EngineProxy proxy,
-      OpBlocks blocks,
+      BlockTranslator blocks,
       InstantSource clock,
       BiConsumer<OpNodeSequencer, Event> events) {
     this.proxy = proxy;
@@ -101,7 +101,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
             attributes
                 .map(it -> blocks.without(withheld, it, call, forward.get()))
                 .orElseGet(forward);
-        case PayloadAnswer.Block(var block) -> EngineAnswer.result(call, OpBlocks.envelope(block));
+        case PayloadAnswer.Block(var block) ->
+            EngineAnswer.result(call, BlockTranslator.envelope(block));
         case PayloadAnswer.UnknownPayload _ ->
             EngineAnswer.error(call, EngineAnswer.UNKNOWN_PAYLOAD, "Unknown payload");
       };

@@ -29,7 +29,7 @@ class ProxyConfiguration {
       SequencerMonitor monitor,
       MeterRegistry meters,
       InstantSource clock) {
-    var blocks = new OpBlocks((OpClient) client, coordinator);
+    var blocks = new BlockTranslator((OpClient) client, coordinator);
     var opStack = requireNonNull(settings.opStack());
     return new ModeSwitch(proxy, opStack, starter, blocks, monitor, meters, clock);
   }

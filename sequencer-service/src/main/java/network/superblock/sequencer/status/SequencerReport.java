@@ -25,6 +25,8 @@ import network.superblock.protocol.sequencer.SequencerStatus;
  * @param blocksWithoutVerdict blocks that are sent and wait for the block store's verdict
  * @param rejection the block that the block store rejects, and why; absent if there is none. The
  *     rollup keeps its chain and gets no xTs until somebody mends the cause
+ * @param waitingTransactions local transactions that stay in the mempool while a vote is in doubt,
+ *     each with the contract or sender that it shares with the xT
  * @param alarms the last things that an operator must look at, newest first
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -39,6 +41,7 @@ public record SequencerReport(
     long blocksKeptBack,
     int blocksWithoutVerdict,
     Optional<String> rejection,
+    List<SequencerStatus.WaitingTransaction> waitingTransactions,
     List<AlarmReport> alarms) {
 
   public record AlarmReport(Instant at, String kind, String detail) {}
@@ -59,6 +62,7 @@ public record SequencerReport(
             .rejection()
             .map(
                 it -> "block %s (%s: %s)".formatted(it.block().number(), it.reason(), it.detail())),
+        status.waiting(),
         alarms);
   }
 
@@ -75,6 +79,7 @@ public record SequencerReport(
         0,
         0,
         Optional.empty(),
+        List.of(),
         alarms);
   }
 

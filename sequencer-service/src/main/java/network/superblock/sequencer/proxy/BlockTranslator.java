@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
  * Translates between op-node's calls and the sequencer's blocks. Its methods may wait for the
  * client, and fail as those of {@link ExecutionClient} do. Safe for many threads.
  */
-final class OpBlocks {
+final class BlockTranslator {
 
   private static final int HEADERS_KEPT = 32;
 
@@ -44,7 +44,7 @@ final class OpBlocks {
 
   private record Header(BlockRef ref, Hash32 parentHash, Instant timestamp) {}
 
-  OpBlocks(OpClient client, CoordinatorAccount coordinator) {
+  BlockTranslator(OpClient client, CoordinatorAccount coordinator) {
     this.client = client;
     this.coordinator = coordinator;
   }
