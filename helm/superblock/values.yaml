@@ -27,7 +27,8 @@ l1:
 # A second geth takes users' calls off the first: secondClient: { node: "http://rpc:8545", engine: "http://rpc:8551" }
 #   "902": { sequencerUrl: "https://rpc.other-team.example", verifier: "http://third-geth:8551" }
 # `opStack: { members: 1 }` puts the sequencer between op-node and the client: see examples/op-stack.yaml.
-rollups: {} # -- By chain id: `mailbox`, `engine`, `secondClient`, `opStack`, or `sequencerUrl`; and `verifier`
+# `trustedNode` is the JSON-RPC of your own replica of an OP Stack rollup. It says which blocks are finalized.
+rollups: {} # -- By id: `mailbox`, `engine`, `secondClient`, `opStack` or `sequencerUrl`; `verifier`, `trustedNode`
 
 # Each pod gets only the entries that it needs. The release's notes list them.
 keys:

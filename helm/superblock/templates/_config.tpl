@@ -73,8 +73,18 @@ gateway: { identity-file: /var/lib/superblock/identity.key }
   {{- $jwt := printf "/etc/superblock/keys/verifier-%s.jwt" $chain }}
   {{- $_ := set $verifiers $chain (dict "engine" . "jwt-secret-file" $jwt) }}
 {{- end }}{{ end }}{{ end }}
-{{- with $verifiers }}
-block-store: { verifying-clients: {{ toJson . }} }
+{{- $trusted := dict }}
+{{- if eq $name "block-store-service" }}{{ range $chain, $rollup := $values.rollups }}{{ with $rollup.trustedNode }}
+  {{- $_ := set $trusted $chain . }}
+{{- end }}{{ end }}{{ end }}
+{{- if or $verifiers $trusted }}
+block-store:
+  {{- with $verifiers }}
+  verifying-clients: {{ toJson . }}
+  {{- end }}
+  {{- with $trusted }}
+  trusted-nodes: {{ toJson . }}
+  {{- end }}
 {{- end }}
 {{- end }}
 

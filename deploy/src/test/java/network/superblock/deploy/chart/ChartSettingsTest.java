@@ -48,6 +48,7 @@ class ChartSettingsTest {
     "xt-queue-service, spring.flyway.password, http://secret/migrator-password",
     "xt-queue-service, superblock.security.limit.trusted-proxies, 2",
     "block-store-service, block-store.verifying-clients.902.engine, http://verifier-902.example.org:8551",
+    "block-store-service, block-store.trusted-nodes.902, http://replica-902.example.org:8545",
     "p2p-gateway, superblock.postgres.schema, p2p_gateway_0",
     "console, console.sequencers[0].url, http://one-superblock-sequencer-901:8080",
     "console, console.sequencers[1].url, https://rpc.other-team.example"
