@@ -8,6 +8,7 @@ import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.slot.status.RecentSlotReports;
@@ -46,6 +47,8 @@ class RollupController {
    */
   record RollupReport(
       ChainId chainId,
+      RollupKind kind,
+      Address admin,
       boolean active,
       boolean inCurrentSlot,
       Slot startingSlot,
@@ -58,6 +61,8 @@ class RollupController {
     static RollupReport of(RegisteredRollup rollup, List<ChainId> current) {
       return new RollupReport(
           rollup.chain(),
+          rollup.kind(),
+          rollup.admin(),
           rollup.active(),
           current.contains(rollup.chain()),
           rollup.startingSlot(),

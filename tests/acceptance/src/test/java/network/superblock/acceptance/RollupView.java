@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** One rollup: its sequencer as users reach it, and its chain as its node has it. */
 final class RollupView {
 
-  static final RollupDeployment CONTRACTS = RollupDeployment.by(Accounts.deployer().address());
+  static final RollupDeployment CONTRACTS = RollupDeployment.by(Accounts.owner().address());
 
   private static final long GAS = 120_000;
 

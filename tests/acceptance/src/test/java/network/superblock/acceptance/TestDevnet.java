@@ -37,7 +37,7 @@ public class TestDevnet implements AutoCloseable {
   /** For whatever takes some slots; generous, for machines that have other things to do. */
   public static final Duration LIMIT = Duration.ofSeconds(100);
 
-  public static final L1Deployment ON_L1 = L1Deployment.by(Accounts.deployer().address());
+  public static final L1Deployment ON_L1 = L1Deployment.by(Accounts.owner().address());
 
   public static final Duration SLOT = Duration.ofSeconds(6);
   private static final Duration L1_INTERVAL = Duration.ofSeconds(1);

@@ -30,8 +30,7 @@ final class WatchedDevnet extends TestDevnet {
 
   /** Everything that only its owner may know. */
   private static List<String> secrets() {
-    var keys =
-        new ArrayList<>(List.of(Accounts.owner(), Accounts.deployer(), Accounts.l1Publisher()));
+    var keys = new ArrayList<>(List.of(Accounts.owner(), Accounts.l1Publisher()));
     for (var role : PublisherRole.values()) {
       keys.add(Accounts.keyOf(role));
     }

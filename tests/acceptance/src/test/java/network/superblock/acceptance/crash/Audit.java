@@ -147,7 +147,7 @@ final class Audit {
   }
 
   private void everySuperblockIsOnL1AsItWasBuilt() {
-    var settlement = L1Deployment.by(Accounts.deployer().address()).settlement();
+    var settlement = L1Deployment.by(Accounts.owner().address()).settlement();
     var l1 = network.devnet().chains().l1Client();
     var head = l1.call(settlement, SettlementContract.head()).number();
     for (var built : valid()) {

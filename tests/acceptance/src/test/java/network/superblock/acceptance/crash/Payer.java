@@ -41,7 +41,7 @@ final class Payer implements AutoCloseable {
   }
 
   private void pay() {
-    var token = RollupDeployment.by(Accounts.deployer().address()).token();
+    var token = RollupDeployment.by(Accounts.owner().address()).token();
     var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
     sent.add(sequencer.send(sequencer.sign(PAYER, nonce, Optional.of(token), transfer, GAS)));
     nonce = nonce.add(BigInteger.ONE);

@@ -23,7 +23,7 @@ record Payment(ProcessDevnet network, Hash32 transaction) {
   /** Sends one; the sequencer must be up and has answered when this returns. */
   static Payment send(ProcessDevnet network) {
     var sequencer = network.demos().rollup(A);
-    var token = RollupDeployment.by(Accounts.deployer().address()).token();
+    var token = RollupDeployment.by(Accounts.owner().address()).token();
     var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
     var nonce = sequencer.nonceOf(PAYER.address());
     var signed = sequencer.sign(PAYER, nonce, Optional.of(token), transfer, GAS);

@@ -84,7 +84,7 @@ class RollBackCrashTest {
   }
 
   private void rollBackTo(long lastValid) {
-    var settlement = L1Deployment.by(Accounts.deployer().address()).settlement();
+    var settlement = L1Deployment.by(Accounts.owner().address()).settlement();
     var input = SettlementContract.rollBack(new SuperblockNumber(lastValid));
     var l1 = network.devnet().chains().l1Client();
     l1.transact(Accounts.owner(), Optional.of(settlement), input, GAS);

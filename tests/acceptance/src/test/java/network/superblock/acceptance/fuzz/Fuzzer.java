@@ -34,8 +34,7 @@ import network.superblock.protocol.XtId;
 /** Sends random programs in every type of transaction. The seed chooses all but the accounts. */
 final class Fuzzer {
 
-  private static final Address MAILBOX =
-      RollupDeployment.by(Accounts.deployer().address()).mailbox();
+  private static final Address MAILBOX = RollupDeployment.by(Accounts.owner().address()).mailbox();
 
   private static final Wei TIP = FreshKeys.GWEI.times(5);
 

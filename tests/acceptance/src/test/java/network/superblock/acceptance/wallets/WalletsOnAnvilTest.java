@@ -65,7 +65,7 @@ class WalletsOnAnvilTest extends WalletsTest {
     var user = Accounts.user(10);
     assertThat(send(user, snippet("json"))).contains("blocks");
 
-    var pingPong = RollupDeployment.by(Accounts.deployer().address()).pingPong().toString();
+    var pingPong = RollupDeployment.by(Accounts.owner().address()).pingPong().toString();
     var java = ProcessHandle.current().info().command().orElseThrow();
     var source = Files.writeString(data.resolve("SubmitXt.java"), snippet("java"));
     var classPath =
@@ -181,7 +181,7 @@ class WalletsOnAnvilTest extends WalletsTest {
 
   private void halt(String... options) throws Exception {
     var key = Files.writeString(data.resolve("owner.key"), Accounts.owner().privateKey());
-    var registry = L1Deployment.by(Accounts.deployer().address()).registry();
+    var registry = L1Deployment.by(Accounts.owner().address()).registry();
     var line =
         new ArrayList<>(
             List.of(

@@ -55,7 +55,7 @@ public final class StarvationBenchmark implements Benchmark {
   private static final ChainId A = Rollup.number(0).chain();
   private static final ChainId B = Rollup.number(1).chain();
   private static final Address PING_PONG =
-      RollupDeployment.by(Accounts.deployer().address()).pingPong();
+      RollupDeployment.by(Accounts.owner().address()).pingPong();
 
   private enum Attack {
     STUCK("one key's legs wait for each other, every 2 s", Duration.ofSeconds(2)),

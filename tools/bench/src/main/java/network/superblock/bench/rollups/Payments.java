@@ -63,7 +63,7 @@ final class Payments implements AutoCloseable {
     private final Queue<Bytes> signed = new ArrayDeque<>();
 
     Payer(DevKey key, int payments) {
-      var token = RollupDeployment.by(Accounts.deployer().address()).token();
+      var token = RollupDeployment.by(Accounts.owner().address()).token();
       var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
       var nonce = sequencer.nonceOf(key.address());
       for (var i = 0; i < payments; i++) {

@@ -49,8 +49,7 @@ public final class XtWallets implements AutoCloseable {
   private static final int WALLETS = 200;
   private static final long GAS = 500_000;
   private static final Wei GWEI = new Wei(BigInteger.TEN.pow(9));
-  private static final RollupDeployment CONTRACTS =
-      RollupDeployment.by(Accounts.deployer().address());
+  private static final RollupDeployment CONTRACTS = RollupDeployment.by(Accounts.owner().address());
 
   private final ChainId a;
   private final ChainId b;

@@ -24,10 +24,6 @@ public final class Accounts {
     return DevKey.named("owner");
   }
 
-  public static DevKey deployer() {
-    return owner();
-  }
-
   /** Pays for publishing superblocks. */
   public static DevKey l1Publisher() {
     return DevKey.named("l1 publisher");

@@ -20,9 +20,8 @@ import network.superblock.protocol.Slot;
 /** Puts contracts and accounts on the chains. It skips the work of earlier starts. */
 public final class ChainSetup {
 
-  public static final L1Deployment ON_L1 = L1Deployment.by(Accounts.deployer().address());
-  public static final RollupDeployment ON_ROLLUPS =
-      RollupDeployment.by(Accounts.deployer().address());
+  public static final L1Deployment ON_L1 = L1Deployment.by(Accounts.owner().address());
+  public static final RollupDeployment ON_ROLLUPS = RollupDeployment.by(Accounts.owner().address());
 
   private static final long CREATION_GAS = 6_000_000;
   private static final long CALL_GAS = 500_000;
@@ -35,7 +34,7 @@ public final class ChainSetup {
       return ON_L1;
     }
     Accounts.fundOnL1(l1);
-    var creations = new TransactionBatch(l1, Accounts.deployer(), CREATION_GAS);
+    var creations = new TransactionBatch(l1, Accounts.owner(), CREATION_GAS);
     L1Deployment.creations(
             Accounts.owner().address(), Accounts.l1Publisher().address(), genesisHash)
         .forEach(creations::create);

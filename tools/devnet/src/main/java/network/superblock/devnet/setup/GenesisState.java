@@ -44,11 +44,11 @@ public final class GenesisState {
       for (var account : funded) {
         Accounts.fund(chain, account);
       }
-      var deployer = Accounts.deployer();
+      var owner = Accounts.owner();
       var contracts = ChainSetup.ON_ROLLUPS;
       var coordinator = rollup.coordinator().address();
       for (var step : contracts.steps(coordinator, Accounts.users(), TOKENS)) {
-        chain.transact(deployer, step.to(), step.data(), CREATION_GAS);
+        chain.transact(owner, step.to(), step.data(), CREATION_GAS);
       }
       var wanted = new HashSet<>(funded);
       wanted.addAll(

@@ -25,7 +25,7 @@ class PrepareCommandTest {
 
   @Test
   void preparesChainsThatRunElsewhere() {
-    var contracts = L1Deployment.by(Accounts.deployer().address());
+    var contracts = L1Deployment.by(Accounts.owner().address());
     try (var l1 = EthereumNode.start(NodeOptions.l1(1337, Duration.ofSeconds(1)));
         var a = EthereumNode.start(NodeOptions.l2(Rollup.number(0).chain().value()));
         var b = EthereumNode.start(NodeOptions.l2(Rollup.number(1).chain().value()))) {

@@ -53,7 +53,7 @@ class InfrastructureTest {
     var on = parts.chains().rollups().getFirst();
     var l2 = new ChainClient(on.node().rpc(), on.rollup().chain().value());
     assertThat(l2.blockNumber()).isZero();
-    var mailbox = RollupDeployment.by(Accounts.deployer().address()).mailbox();
+    var mailbox = RollupDeployment.by(Accounts.owner().address()).mailbox();
     assertThat(l2.call(mailbox, MailboxContract.coordinator()))
         .isEqualTo(on.rollup().coordinator().address());
     return l2.genesis();
@@ -61,7 +61,7 @@ class InfrastructureTest {
 
   private static void assertIsSetUp(Infrastructure parts, NetworkFacts facts) {
     var l1 = parts.chains().l1Client();
-    var contracts = L1Deployment.by(Accounts.deployer().address());
+    var contracts = L1Deployment.by(Accounts.owner().address());
     assertThat(l1.call(contracts.registry(), RegistryContract.rollups()))
         .extracting(rollup -> rollup.chain())
         .containsExactlyElementsOf(facts.rollups().stream().map(rollup -> rollup.chain()).toList());
