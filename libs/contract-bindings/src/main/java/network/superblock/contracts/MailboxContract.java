@@ -2,6 +2,7 @@ package network.superblock.contracts;
 
 import static network.superblock.contracts.ContractArtifact.MAILBOX;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import network.superblock.ethereum.Address;
@@ -84,6 +85,14 @@ public final class MailboxContract {
    */
   public static Bytes begin(BlockNumber block, XtId xt, List<MailboxMessage> messages) {
     return MAILBOX.call("begin", block.value(), xt.hash(), messages);
+  }
+
+  /** Returns the input of an earlier {@link #begin} with another block's number. */
+  public static Bytes beginAgain(BlockNumber block, Bytes input) {
+    var patched = ByteBuffer.wrap(input.toArray());
+    // The number is the first word behind the selector.
+    patched.putLong(4 + 32 - Long.BYTES, block.value());
+    return Bytes.of(patched.array());
   }
 
   /** Closes the mailbox behind the last leg of a block. Only the coordinator may. */

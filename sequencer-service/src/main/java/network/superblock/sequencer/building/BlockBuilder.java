@@ -86,12 +86,16 @@ public final class BlockBuilder {
         case ClientOrder.Adopt(var block) -> adopt(block);
         case ClientOrder.GoBack(var block) -> goBack(block);
         case ClientOrder.ReadBlock(var number) -> read(number);
-        case ClientOrder.Repeat _, ClientOrder.Trace _ ->
-            new Failed("only an OP rollup repeats xTs");
+        case ClientOrder.Repeat repeat -> opOrders().repeat(repeat);
+        case ClientOrder.Trace(var block) -> opOrders().trace(block);
       };
     } catch (RuntimeException e) {
       return failed(order, e);
     }
+  }
+
+  private OpOrders opOrders() {
+    return new OpOrders((OpClient) client, this, coordinator);
   }
 
   static Failed failed(ClientOrder order, RuntimeException failure) {
@@ -165,6 +169,11 @@ public final class BlockBuilder {
         ? List.of()
         : coordinator.top(
             attributes, top, parent(attributes.parent()).nonce(), start(attributes).baseFee());
+  }
+
+  /** Returns the coordinator's nonce in the state of this block. */
+  long nonceAfter(BlockRef block) {
+    return parent(block).nonce();
   }
 
   BlockStart start(BlockAttributes attributes) {
@@ -250,7 +259,7 @@ public final class BlockBuilder {
     return block(payload, evidence.withoutTop(payload));
   }
 
-  private static BuiltBlock block(Payload payload, BlockEvidence evidence) {
+  static BuiltBlock block(Payload payload, BlockEvidence evidence) {
     var header = payload.header();
     return new BuiltBlock(
         header.ref(),
@@ -341,10 +350,12 @@ public final class BlockBuilder {
     if (adopted.isEmpty()) {
       return new NoBlock();
     }
-    return new BlockRead(block(adopted.get()));
+    return client instanceof OpClient
+        ? opOrders().read(adopted.get())
+        : new BlockRead(block(adopted.get()));
   }
 
-  private static Payload payload(L2Block block) {
+  static Payload payload(L2Block block) {
     try {
       return new Payload(EthereumBlock.decode(block.block()), block.requests());
     } catch (MalformedRlpException e) {

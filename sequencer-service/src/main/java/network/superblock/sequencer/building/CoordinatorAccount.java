@@ -17,12 +17,15 @@ import network.superblock.ethereum.signature.Signer;
 import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.ExecutedTop;
 import network.superblock.protocol.sequencer.TopXt;
 import network.superblock.sequencer.SequencerProperties;
 import org.springframework.stereotype.Component;
@@ -101,6 +104,33 @@ public final class CoordinatorAccount {
       transactions.add(
           sign(next, limitFor(CoordinatorCost.END_GAS), baseFee, MailboxContract.end()));
     }
+    return transactions;
+  }
+
+  /**
+   * Signs a top whose xTs have run in another block. Each {@code begin} delivers what it did there,
+   * because a leg may depend on a message that no event shows.
+   *
+   * @param first the transactions of that block
+   */
+  List<Bytes> again(
+      BlockAttributes block,
+      List<Bytes> first,
+      List<ExecutedTop.Run> runs,
+      long nonce,
+      Wei baseFee) {
+    var transactions = new ArrayList<Bytes>();
+    var next = nonce + ownDeposits(block);
+    for (var run : runs) {
+      if (!(new TransactionDecoder(chain).decode(first.get(run.begin()))
+          instanceof TransactionDecoding.Decoded(var old))) {
+        throw new IllegalArgumentException("not a begin: transaction " + run.begin());
+      }
+      var begin = MailboxContract.beginAgain(block.number(), old.body().data());
+      transactions.add(sign(next++, old.body().gasLimit(), baseFee, begin));
+      transactions.addAll(run.leg());
+    }
+    transactions.add(sign(next, limitFor(CoordinatorCost.END_GAS), baseFee, MailboxContract.end()));
     return transactions;
   }
 

@@ -30,6 +30,9 @@ final class Doubt {
   /** Anybody can send transactions that wait, so we remember only this many bytes of them. */
   private static final int WAITING_BYTES = 2 << 20;
 
+  /** The status lists this many of them. */
+  private static final int SHOWN = 100;
+
   private sealed interface Step {}
 
   /** The client fills the block from its mempool. */
@@ -82,6 +85,7 @@ final class Doubt {
 
   List<SequencerStatus.WaitingTransaction> waiting() {
     return waiting.entrySet().stream()
+        .limit(SHOWN)
         .map(it ->
             new SequencerStatus.WaitingTransaction(Keccak256.hash(it.getKey()), it.getValue()))
         .toList();

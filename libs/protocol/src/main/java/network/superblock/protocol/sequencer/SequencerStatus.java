@@ -19,7 +19,7 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  * @param keptBack blocks that the client has adopted and that are not sent, for whatever reason
  * @param unjudged blocks that are sent and have no verdict yet
  * @param rejection the verdict that keeps the blocks back until an operator mends its cause (Q9)
- * @param waiting local transactions that stay in the mempool while a vote is in doubt
+ * @param waiting the first local transactions that stay in the mempool while a vote is in doubt
  */
 public record SequencerStatus(
     SequencerState state,

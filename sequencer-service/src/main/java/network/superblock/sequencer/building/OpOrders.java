@@ -1,0 +1,279 @@
+package network.superblock.sequencer.building;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.opstack.OpClient;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.ethereum.transaction.TransactionSender;
+import network.superblock.protocol.block.BlockLimits;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxEvent;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.message.BlockEvidence;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.sequencer.ClientAnswer;
+import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
+import network.superblock.protocol.sequencer.ClientAnswer.Built;
+import network.superblock.protocol.sequencer.ClientAnswer.Failed;
+import network.superblock.protocol.sequencer.ClientAnswer.Traced;
+import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
+import network.superblock.protocol.sequencer.ClientOrder.Around;
+import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.ExecutedTop;
+import network.superblock.protocol.sequencer.Footprint;
+
+/** Carries out the orders that only an OP rollup has. Every call waits for the client. */
+final class OpOrders {
+
+  private final OpClient client;
+  private final BlockBuilder builder;
+  private final CoordinatorAccount coordinator;
+  private final EvidenceReader evidence;
+
+  OpOrders(OpClient client, BlockBuilder builder, CoordinatorAccount coordinator) {
+    this.client = client;
+    this.builder = builder;
+    this.coordinator = coordinator;
+    this.evidence = new EvidenceReader(client, coordinator.mailbox());
+  }
+
+  /** Finds the block's xTs, because an earlier process or op-node's derivation may have made it. */
+  ClientAnswer read(Payload block) {
+    if (!block.header().mayHaveLog(coordinator.mailbox(), MailboxEvent.BEGUN)) {
+      return new BlockRead(BlockBuilder.block(block, evidence.withoutTop(block)));
+    }
+    var receipts = client.receipts(block);
+    var xts =
+        topOf(block, receipts).filter(ExecutedTop::hasSucceeded).stream()
+            .flatMap(top -> top.runs().stream())
+            .map(ExecutedTop.Run::xt)
+            .toList();
+    BlockEvidence shown;
+    try {
+      shown = evidenceOf(block, receipts);
+    } catch (JsonRpcException _) {
+      // The client has forgotten the state of an old block, but it keeps the receipts.
+      shown = new BlockEvidence(receipts, List.of(), List.of());
+    }
+    return new BlockRead(
+        BlockBuilder.block(block, isTooLarge(block, shown) ? evidence.withoutTop(block) : shown),
+        xts);
+  }
+
+  ClientAnswer trace(L2Block block) {
+    var payload = BlockBuilder.payload(block);
+    var top = topOf(block);
+    var deposits = Deposit.countIn(payload.block().transactions());
+    var all = client.footprints(payload, Set.of(coordinator.mailbox(), coordinator.address()));
+    var named = new ArrayList<Footprint>();
+    for (var i = 0; i < all.size(); i++) {
+      var index = deposits + i;
+      var each = all.get(i);
+      // The top's last call belongs neither to an xT nor to the pool part.
+      if (top.filter(it -> it.end() == index + 1).isEmpty()) {
+        named.add(
+            new Footprint(
+                each.transaction(),
+                each.sender(),
+                top.flatMap(it -> it.xtAt(index)),
+                each.reads(),
+                each.writes()));
+      }
+    }
+    return new Traced(named);
+  }
+
+  ClientAnswer repeat(Repeat order) {
+    var first =
+        topOf(order.first()).stream()
+            .flatMap(top -> top.runs().stream())
+            .filter(run -> order.xts().contains(run.xt()))
+            .toList();
+    for (var xt : order.xts()) {
+      if (first.stream().noneMatch(run -> run.xt().equals(xt))) {
+        return new Unrepeatable(
+            xt, "block %s does not show its first run".formatted(order.first().ref()));
+      }
+    }
+    return switch (order.around()) {
+      case Around.Behind(var block) -> speculate(order, first, block);
+      case Around.OldPools(var later) ->
+          putBack(
+              order,
+              first,
+              Stream.concat(Stream.of(order.first()), later.stream())
+                  .flatMap(block -> poolOf(block).stream())
+                  .toList());
+    };
+  }
+
+  private ClientAnswer putBack(Repeat order, List<ExecutedTop.Run> first, List<Bytes> pool) {
+    var built = client.build(order.attributes(), signedAgain(order, first, 0), pool);
+    // Users' deposits can fill one block, and the next one has room again.
+    if (isFull(built) && order.attributes().depositCount() > 1) {
+      return new Failed("the block's deposits leave no room for the lost xTs");
+    }
+    return compared(
+        order,
+        first,
+        built,
+        order.attributes().depositCount(),
+        (payload, receipts) -> {
+          var shown =
+              first.isEmpty() ? evidence.withoutTop(payload) : evidenceOf(payload, receipts);
+          if (!isTooLarge(payload, shown)) {
+            return new Built(BlockBuilder.block(payload, shown), List.of());
+          }
+          return pool.isEmpty()
+              ? new Unrepeatable(order.xts().getLast(), "its block is too large now")
+              : putBack(order, first, List.of());
+        });
+  }
+
+  private ClientAnswer speculate(Repeat order, List<ExecutedTop.Run> first, L2Block behind) {
+    var before = BlockBuilder.payload(behind);
+    var transactions = before.block().transactions();
+    var forced =
+        new ArrayList<>(
+            transactions.subList(order.attributes().depositCount(), transactions.size()));
+    var drafted = behind.includedXts().size();
+    forced.addAll(signedAgain(order, first, drafted == 0 ? 0 : drafted + 1));
+    var built = client.build(order.attributes(), forced);
+    // The xTs will get a block of their own, so a full block says nothing against them.
+    return isFull(built)
+        ? BlockBuilder.unproven(before, List.of())
+        : compared(
+            order,
+            first,
+            built,
+            transactions.size(),
+            (payload, _) -> BlockBuilder.unproven(payload, List.of()));
+  }
+
+  private static boolean isFull(BuildResult built) {
+    return built instanceof BuildResult.Refused refused
+        && refused.cause() == BuildResult.Cause.BLOCK_FULL;
+  }
+
+  /** Executes the block, and goes on with it only if its top at {@code start} runs as at first. */
+  private ClientAnswer compared(
+      Repeat order,
+      List<ExecutedTop.Run> first,
+      BuildResult built,
+      int start,
+      BiFunction<Payload, List<Bytes>, ClientAnswer> next) {
+    if (built instanceof BuildResult.Refused refused) {
+      return blame(first, refused);
+    }
+    if (!(built instanceof BuildResult.Built(var payload))) {
+      return new Failed("the client's head is not " + order.attributes().parent());
+    }
+    BlockBuilder.requireValid(client.execute(payload));
+    if (first.isEmpty()) {
+      return next.apply(payload, List.of());
+    }
+    var receipts = client.receipts(payload);
+    var runs = topOf(payload, receipts, start).map(ExecutedTop::runs).orElse(List.of());
+    if (runs.size() != first.size()) {
+      return new Failed(
+          "the coordinator cannot open the mailbox in block " + payload.header().ref());
+    }
+    for (var i = 0; i < runs.size(); i++) {
+      var difference = runs.get(i).differenceFrom(first.get(i));
+      if (difference.isPresent()) {
+        return new Unrepeatable(
+            runs.get(i).xt(),
+            "in block %s, %s".formatted(order.attributes().number(), difference.get()));
+      }
+    }
+    return next.apply(payload, receipts);
+  }
+
+  /** If the coordinator cannot pay, an operator can still save the xTs, so none is blamed. */
+  private ClientAnswer blame(List<ExecutedTop.Run> first, BuildResult.Refused refused) {
+    return first.stream()
+        .filter(run -> run.leg().stream().anyMatch(raw -> isNamed(raw, refused)))
+        .findFirst()
+        .or(() ->
+            isFull(refused) && !first.isEmpty() ? Optional.of(first.getLast()) : Optional.empty())
+        .<ClientAnswer>map(run -> new Unrepeatable(run.xt(), refused.reason()))
+        .orElseGet(() -> new Failed(refused.reason()));
+  }
+
+  private static boolean isNamed(Bytes transaction, BuildResult.Refused refused) {
+    return refused.transaction().isPresent()
+        ? refused.transaction().get().equals(Keccak256.hash(transaction))
+        : refused.sender().isPresent()
+            && refused.sender().equals(TransactionSender.of(transaction));
+  }
+
+  /** Returns the top, behind {@code earlierCalls} calls of the coordinator in the same block. */
+  private List<Bytes> signedAgain(Repeat order, List<ExecutedTop.Run> runs, int earlierCalls) {
+    if (runs.isEmpty()) {
+      return List.of();
+    }
+    var attributes = order.attributes();
+    return coordinator.again(
+        attributes,
+        BlockBuilder.payload(order.first()).block().transactions(),
+        runs,
+        builder.nonceAfter(attributes.parent()) + earlierCalls,
+        builder.start(attributes).baseFee());
+  }
+
+  private List<Bytes> poolOf(L2Block block) {
+    var all = BlockBuilder.payload(block).block().transactions();
+    return all.subList(
+        topOf(block).map(ExecutedTop::end).orElseGet(() -> Deposit.countIn(all)), all.size());
+  }
+
+  private Optional<ExecutedTop> topOf(L2Block block) {
+    return topOf(BlockBuilder.payload(block), block.evidence().receipts());
+  }
+
+  private Optional<ExecutedTop> topOf(Payload block, List<Bytes> receipts) {
+    return topOf(block, receipts, Deposit.countIn(block.block().transactions()));
+  }
+
+  private Optional<ExecutedTop> topOf(Payload block, List<Bytes> receipts, int start) {
+    var decoded = receipts.stream().map(BlockBuilder::receipt).toList();
+    return ExecutedTop.read(
+        coordinator.chain(), coordinator.mailbox(), block.block().transactions(), decoded, start);
+  }
+
+  /** Shows the receipts up to the mailbox's last event, and the roots that these have changed. */
+  private BlockEvidence evidenceOf(Payload block, List<Bytes> receipts) {
+    var peers = new TreeSet<ChainId>();
+    var end = 0;
+    for (var i = 0; i < receipts.size(); i++) {
+      var receipt = BlockBuilder.receipt(receipts.get(i));
+      for (var event :
+          ExecutedTop.eventsOf(coordinator.chain(), coordinator.mailbox(), receipt).toList()) {
+        end = i + 1;
+        if (event instanceof MailboxAccess access) {
+          peers.add(access.peer());
+        }
+      }
+    }
+    // Anybody can make the bloom filter show a begin that is not there.
+    return end == 0
+        ? evidence.withoutTop(block)
+        : evidence.withTop(block, receipts, end, MailboxLayout.provenSlots(peers));
+  }
+
+  private static boolean isTooLarge(Payload block, BlockEvidence shown) {
+    return !shown.receipts().isEmpty()
+        && shown.sizeWith(block.block().encoded(), block.requests()) > BlockLimits.MAX_BYTES;
+  }
+}

@@ -1,0 +1,193 @@
+package network.superblock.sequencer;
+
+import static network.superblock.sequencer.TestRollup.ALICE;
+import static network.superblock.sequencer.TestRollup.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import network.superblock.clients.execution.Payload;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxLayout;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.BlockEvidence;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.protocol.sequencer.ClientAnswer;
+import network.superblock.protocol.sequencer.ClientAnswer.BlockRead;
+import network.superblock.protocol.sequencer.ClientAnswer.Built;
+import network.superblock.protocol.sequencer.ClientAnswer.Traced;
+import network.superblock.protocol.sequencer.ClientAnswer.Unrepeatable;
+import network.superblock.protocol.sequencer.ClientOrder.Around;
+import network.superblock.protocol.sequencer.ClientOrder.Build;
+import network.superblock.protocol.sequencer.ClientOrder.Pool;
+import network.superblock.protocol.sequencer.ClientOrder.ReadBlock;
+import network.superblock.protocol.sequencer.ClientOrder.Repeat;
+import network.superblock.protocol.sequencer.ClientOrder.Trace;
+import network.superblock.sequencer.building.BlockBuilder;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A real op-geth repeats, traces and reads blocks with xTs. Each block has a deposit that fails.
+ */
+@Tag("acceptance")
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PuttingBackOnOpGethTest {
+
+  private TestRollup rollup;
+  private TestLegs legs;
+  private BlockBuilder builder;
+
+  @BeforeAll
+  void startClient() {
+    rollup = TestRollup.onOpGeth(71_275);
+    legs = new TestLegs(rollup);
+    builder = new BlockBuilder(rollup.client(), rollup.coordinator());
+  }
+
+  @AfterAll
+  void stopClient() {
+    rollup.close();
+  }
+
+  @Test
+  void putsAnXtAndItsPoolPartIntoALaterBlockWithTheSameRoots() throws MalformedRlpException {
+    var leg = legs.sign(ALICE, legs.program().write(1).read(2));
+    var missing = (SimulationResult.MissingMessage) legs.trial(leg, List.of());
+    var local = legs.sign(BOB, legs.program());
+    var lost =
+        build(List.of(leg), List.of(new MailboxMessage(missing.header(), Bytes.EMPTY)), local);
+    seal(build(List.of(), List.of(), List.of()).block());
+
+    var again = ((Built) putBack(lost, lost.includedXts())).block();
+
+    assertThat(again.ref().number()).isEqualTo(lost.number().next());
+    assertThat(EthereumBlock.decode(again.rlp()).transactions())
+        .containsAll(leg)
+        .endsWith(local.getFirst());
+    assertThat(rootsOf(again.evidence()))
+        .isEqualTo(rootsOf(lost.evidence()))
+        .hasSize(2)
+        .doesNotContain(Hash32.ZERO);
+
+    seal(again.rlp());
+    assertThat(builder.carryOut(new ReadBlock(again.ref().number())))
+        .isEqualTo(new BlockRead(again, lost.includedXts()));
+  }
+
+  @Test
+  void namesALegThatSucceedsOnlyInItsOwnBlockAndPutsTheOtherBack() throws MalformedRlpException {
+    var onlyNow = onlyInNextBlock(legs.program());
+    var lost =
+        build(
+            List.of(legs.sign(ALICE, onlyNow), legs.sign(BOB, legs.program().write(3))),
+            List.of(),
+            List.of());
+    seal(build(List.of(), List.of(), List.of()).block());
+
+    assertUnrepeatable(putBack(lost, lost.includedXts()), lost, "fails now");
+    assertThat(putBack(lost, lost.includedXts().subList(1, 2))).isInstanceOf(Built.class);
+  }
+
+  @Test
+  void namesALegWhoseMessagesChange() throws MalformedRlpException {
+    // The inner program writes, and reverts unless the block's number is the first one.
+    var inner = legs.program().write(4);
+    var lost =
+        build(
+            List.of(legs.sign(ALICE, legs.program().inner(onlyInNextBlock(inner)))),
+            List.of(),
+            List.of());
+    seal(build(List.of(), List.of(), List.of()).block());
+
+    assertUnrepeatable(
+        putBack(lost, lost.includedXts()), lost, "other messages now (0, at first 1)");
+  }
+
+  @Test
+  void tracesAndSpeculatesBehindLocalTransactions() throws MalformedRlpException {
+    var leg = legs.sign(ALICE, legs.program().write(5));
+    var candidate = build(List.of(leg), List.of(), List.of());
+    var sameNonce = legs.sign(ALICE, legs.program());
+    var other = legs.sign(BOB, legs.program());
+
+    var traced = ((Traced) builder.carryOut(new Trace(candidate))).transactions();
+    assertThat(traced).hasSize(2).allMatch(it -> it.xt().equals(Optional.of(TestLegs.idOf(leg))));
+    assertThat(traced.getLast().sender()).isEqualTo(ALICE.address());
+
+    assertThat(speculate(candidate, List.of(), other)).isInstanceOf(Built.class);
+    assertThat(speculate(candidate, List.of(other), List.of())).isInstanceOf(Built.class);
+    assertUnrepeatable(speculate(candidate, List.of(), sameNonce), candidate, "nonce too low");
+  }
+
+  /** Adds a read of return data, which fails in a later block because its length is not zero. */
+  private InitCode onlyInNextBlock(InitCode program) {
+    var number = rollup.client().head().number().next().value();
+    return program.add("4363%08x035f5f3e".formatted(number));
+  }
+
+  private static void assertUnrepeatable(ClientAnswer answer, L2Block first, String detail) {
+    assertThat(answer)
+        .isInstanceOfSatisfying(
+            Unrepeatable.class,
+            it -> {
+              assertThat(it.xt()).isEqualTo(first.includedXts().getFirst());
+              assertThat(it.detail()).contains(detail);
+            });
+  }
+
+  private ClientAnswer putBack(L2Block lost, List<XtId> xts) {
+    return builder.carryOut(new Repeat(legs.next(), lost, xts, new Around.OldPools(List.of())));
+  }
+
+  private ClientAnswer speculate(L2Block candidate, List<List<Bytes>> draft, List<Bytes> pool) {
+    var order = legs.order(draft, List.of());
+    var behind = new Around.Behind(build(order, pool));
+    return builder.carryOut(
+        new Repeat(order.attributes(), candidate, candidate.includedXts(), behind));
+  }
+
+  private L2Block build(List<List<Bytes>> top, List<MailboxMessage> inbox, List<Bytes> pool) {
+    return build(legs.order(top, inbox), pool);
+  }
+
+  private L2Block build(Build trial, List<Bytes> pool) {
+    var built =
+        ((Built)
+                builder.carryOut(new Build(trial.attributes(), trial.top(), new Pool.Listed(pool))))
+            .block();
+    var xts = trial.top().stream().map(xt -> xt.leg().xt()).toList();
+    return new L2Block(
+        new Slot(1),
+        rollup.chain(),
+        built.ref().number(),
+        built.ref().hash(),
+        built.parentHash(),
+        xts,
+        built.rlp(),
+        built.requests(),
+        built.evidence());
+  }
+
+  private void seal(Bytes block) throws MalformedRlpException {
+    rollup.opNode().seal(new Payload(EthereumBlock.decode(block), List.of()));
+  }
+
+  private static List<Hash32> rootsOf(BlockEvidence evidence) {
+    return evidence.mailboxSlots().stream()
+        .filter(it -> !it.slot().equals(MailboxLayout.BEGINS))
+        .map(BlockEvidence.StorageProof::value)
+        .toList();
+  }
+}
