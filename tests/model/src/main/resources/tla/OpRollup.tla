@@ -209,10 +209,9 @@ GiveUp ==
 
 (* Lost xTs may need several blocks. A draft always fits, as it did at the vote. *)
 Tops ==
-  IF Fault = "xTs are put back in any order" THEN SUBSET Owed
-  ELSE {top \in SUBSET Owed :
-          /\ \A x \in top, y \in Owed \ top : x < y
-          /\ (\A x \in Owed : place[x] = chain) => top = Owed}
+  {top \in SUBSET Owed :
+     /\ Fault # "xTs are put back in any order" => \A x \in top, y \in Owed \ top : x < y
+     /\ (\A x \in Owed : place[x] = chain) => top = Owed}
 
 (* The legs that the pool part may spoil.                                    *)
 Exposed(top) ==
@@ -320,5 +319,5 @@ HoldingBreaksNothing ==
     \A x \in Committed : Len(chain) > Len(place[x]) => x \in chain[Len(place[x]) + 1].top
 
 (* An xT is FINALIZED only in a block that op-node can no longer replace.    *)
-FinalStays == Held(UpTo(accepted, floor)) \subseteq Held(UpTo(chain, final))
+FinalStays == floor <= Common(accepted, UpTo(chain, final))
 =============================================================================

@@ -22,7 +22,7 @@ import network.superblock.simulator.ethereum.State.Account;
 final class BlockExecution {
 
   private static final long GAS_LIMIT = 7_000_000;
-  private static final Address COUNTER = Mailbox.address(0xcc);
+  static final Address COUNTER = Mailbox.address(0xcc);
 
   /** What a transaction came to. */
   sealed interface Result {

@@ -121,7 +121,10 @@ public final class ExecutionClient {
     return switch (order) {
       case ClientOrder.Build(var attributes, var top, var pool) ->
           attributes.parent().equals(head.ref()) ? build(attributes, top, pool) : headIs();
-      case ClientOrder.Repeat _, ClientOrder.Trace _ -> throw new AssertionError(order);
+      case ClientOrder.Repeat again ->
+          again.attributes().parent().equals(head.ref()) ? repeat(again) : headIs();
+      case ClientOrder.Trace(var block) ->
+          new ClientAnswer.Traced(RecordedLeg.trace(blocks.of(block.hash()), transactions));
       case ClientOrder.Adopt(var block) -> adopt(block);
       case ClientOrder.GoBack(var block) -> {
         if (executed.contains(block.hash())) {
@@ -131,9 +134,64 @@ public final class ExecutionClient {
       }
       case ClientOrder.ReadBlock(var number) ->
           find(number)
-              .<ClientAnswer>map(found -> new ClientAnswer.BlockRead(found.built()))
+              .<ClientAnswer>map(found -> new ClientAnswer.BlockRead(found.built(), found.xts()))
               .orElse(new ClientAnswer.NoBlock());
     };
+  }
+
+  /** Follows a fork choice of op-node. */
+  public void choose(ExecutedBlock block) {
+    if (!block.ref().equals(head.ref())) {
+      executed.add(block.hash());
+      moveTo(block);
+    }
+  }
+
+  /** Builds a block without a top on the head, and does not adopt it. */
+  public ExecutedBlock ownBlock(BlockAttributes attributes, Pool pool) {
+    return blocks.of(((ClientAnswer.Built) build(attributes, List.of(), pool)).block().ref().hash());
+  }
+
+  private ClientAnswer repeat(ClientOrder.Repeat order) {
+    var number = order.attributes().number();
+    var first = blocks.of(order.first().hash());
+    var execution = new BlockExecution(chain, number, head.after(), inventsTokens);
+    if (order.around() instanceof ClientOrder.Around.Behind(var block)) {
+      for (var raw : blocks.of(block.hash()).transactions()) {
+        execution.run(raw, transactions.read(raw));
+      }
+    }
+    var legs = RecordedLeg.of(first, transactions);
+    var xts = new ArrayList<ExecutedXt>();
+    for (var xt : order.xts()) {
+      var place = first.xts().indexOf(xt);
+      var leg = legs.get(place);
+      call(execution, new Call.Begin(number, xt, leg.begin().messages()));
+      if (!runsAs(first.top().get(place), leg, execution)) {
+        return new ClientAnswer.Unrepeatable(xt, "it fails, or sends other messages");
+      }
+      xts.add(first.top().get(place));
+    }
+    if (!xts.isEmpty()) {
+      call(execution, new Call.End());
+    }
+    if (order.around() instanceof ClientOrder.Around.OldPool) {
+      RecordedLeg.poolOf(first, transactions).forEach(raw -> takes(execution, raw));
+    }
+    return new ClientAnswer.Built(seal(order.attributes(), execution, xts).built(), List.of());
+  }
+
+  private boolean runsAs(ExecutedXt first, RecordedLeg leg, BlockExecution execution) {
+    var accesses = new ArrayList<MailboxAccess>();
+    for (var raw : leg.transactions()) {
+      var transaction = transactions.read(raw);
+      if (execution.refusal(transaction).isPresent()
+          || !(execution.run(raw, transaction) instanceof BlockExecution.Result.Succeeded(var more))) {
+        return false;
+      }
+      accesses.addAll(more);
+    }
+    return accesses.equals(first.accesses());
   }
 
   private ClientAnswer headIs() {
@@ -192,6 +250,9 @@ public final class ExecutionClient {
     }
     if (pool instanceof Pool.Mempool(var withheld)) {
       fill(execution, withheld);
+    }
+    if (pool instanceof Pool.Listed(var listed)) {
+      listed.forEach(raw -> takes(execution, raw));
     }
     var xts = new ArrayList<ExecutedXt>();
     for (var i = 0; i < top.size(); i++) {

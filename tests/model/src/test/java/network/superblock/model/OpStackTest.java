@@ -1,0 +1,66 @@
+package network.superblock.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks the rules for OP Stack rollups, and shows for each rule what goes wrong without it. */
+@Timeout(1800)
+class OpStackTest {
+
+  @TempDir private Path directory = Path.of("");
+
+  @Tag("acceptance")
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "op-doubt, OpRollup, Hold EndOfHold EndOfDoubt Recover ForwardBlindly Bypass GiveUp",
+    "op-rewind, OpRollup, Rewind DeriveAgain GiveUp EndOfPatience ReadBroken",
+    "op-finality, OpRollup, Rewind DeriveAgain Recover Finalize ReadFinalized",
+    "suspended-pairs, SuspendedPairs, Break Reset Rewind Cut",
+  })
+  void everyHistoryIsSafe(String configuration, String module, String actions) {
+    var result = new Tlc(directory, module).check(configuration);
+
+    assertThat(result.violated()).as(result.output()).isEmpty();
+    assertThat(result.isComplete()).as(result.output()).isTrue();
+    assertThat(actions.split(" ")).allMatch(action -> result.taken(action) > 0);
+  }
+
+  @Tag("acceptance")
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the block is not held, op-doubt, HoldingBreaksNothing",
+    "dependent transactions do not wait, op-doubt, NoNeedlessBreak",
+    "a decision for an earlier parent is ignored, op-rewind, NothingForgotten",
+    "finality goes by block number, op-finality, FinalStays",
+  })
+  void everyPromiseNeedsItsRule(String fault, String configuration, String property) {
+    var result = new Tlc(directory, "OpRollup").check(configuration, fault);
+
+    assertThat(result.violated()).hasValue(property);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a new process forwards getPayload at once, op-doubt, MaxXts = 1, HoldingBreaksNothing",
+    "a block must hold what was committed on its parent, op-doubt, MaxXts = 1, FollowsOpNode",
+    "a block with a broken xT is rejected, op-rewind, MaxXts = 1, FollowsOpNode",
+    "xTs are put back in any order, op-rewind, MaxExpiries = 0, EachXtOnce",
+    "the mempool is let in while legs are lost, op-rewind, MaxExpiries = 0, NoNeedlessBreak",
+    "one unrepeatable xT breaks those behind it, op-rewind, MaxExpiries = 0, NoNeedlessBreak",
+    "legs are kept only until they are accepted, op-finality, MaxFinal = 0, NothingForgotten",
+    "a restart does not look for a rewind, op-finality, MaxFinal = 0, FollowsOpNode",
+    "a report below the floor drops nothing, op-finality, MaxRewinds = 2, FollowsOpNode",
+  })
+  void everyOtherRuleIsNeeded(String fault, String configuration, String bound, String property) {
+    var result = new Tlc(directory, "OpRollup").check(configuration, fault, bound);
+
+    assertThat(result.violated()).hasValue(property);
+  }
+}

@@ -1,0 +1,226 @@
+package network.superblock.simulator.opstack;
+
+/**
+ * An op-node that sequences. It starts a job on each head, asks for the payload shortly before the
+ * block is due, and makes that block the head. It skips no height, and catches up when it is late.
+ */
+public final class OpNode {
+
+  /** The rollup finalizes a block when so many follow it. No rewind goes deeper. */
+  public static final int FINAL_DEPTH = 8;
+
+  private static final Duration SEALING = Duration.ofMillis(50);
+  private static final int RETRY_MILLIS = 100;
+
+  private final VirtualClock clock;
+  private final Dice dice;
+  private final ExecutionClient client;
+  private final Blocks blocks;
+  private final Duration blockTime;
+
+  /** The blocks that op-node derives from L1 next. It builds an empty one for an empty entry. */
+  private final Deque<Optional<ExecutedBlock>> derived = new ArrayDeque<>();
+
+  private Optional<EngineProxy> proxy = Optional.empty();
+  private ExecutedBlock head;
+  private ExecutedBlock finalized;
+  private long bypassUntil;
+
+  /** Counts L1's reorgs. Each gives the later blocks another origin, and so other attributes. */
+  private int origin;
+
+  /** Counts the steps, so that a reset cancels the one that is under way. */
+  private long step;
+
+  public OpNode(
+      VirtualClock clock, Dice dice, ExecutionClient client, Blocks blocks, Duration blockTime) {
+    this.clock = clock;
+    this.dice = dice;
+    this.client = client;
+    this.blocks = blocks;
+    this.blockTime = blockTime;
+    this.head = client.head();
+    this.finalized = head;
+  }
+
+  public void start() {
+    next(0, this::startJob);
+  }
+
+  /** From now on this process answers at the sequencer's port. */
+  public void connect(EngineProxy next) {
+    proxy = Optional.of(next);
+  }
+
+  public ExecutedBlock finalized() {
+    return finalized;
+  }
+
+  /** The operator points op-node at the client for so many milliseconds. */
+  public void bypassFor(long millis) {
+    bypassUntil = clock.millis() + millis;
+    start();
+  }
+
+  /** L1 takes the origin of the last blocks. op-node builds the same heights again. */
+  public void reorg(int depth) {
+    origin++;
+    rewind(depth);
+  }
+
+  /** The sequencing window of the last blocks ends. op-node derives empty ones in their place. */
+  public void endWindow(int depth) {
+    origin++;
+    rewind(depth).forEach(_ -> derived.add(Optional.empty()));
+  }
+
+  /** The client loses its last blocks. op-node derives the same ones from the batcher's data. */
+  public void deriveAgain(int depth) {
+    rewind(depth).forEach(block -> derived.add(Optional.of(block)));
+  }
+
+  /** Returns the abandoned blocks, oldest first. */
+  private List<ExecutedBlock> rewind(int depth) {
+    var abandoned = new ArrayList<ExecutedBlock>();
+    while (abandoned.size() < depth && !head.ref().equals(finalized.ref())) {
+      abandoned.addFirst(head);
+      head = blocks.parentOf(head);
+    }
+    derived.clear();
+    start();
+    return abandoned;
+  }
+
+  private void startJob() {
+    var job = attributes();
+    var due = derived.isEmpty() ? job.timestamp().minus(SEALING) : clock.now();
+    choose(
+        Optional.of(job),
+        () -> {
+          var left = Duration.between(clock.now(), due).toMillis();
+          next(Math.max(left, dice.between(4, 20)), () -> getPayload(job));
+        });
+  }
+
+  private BlockAttributes attributes() {
+    var timestamp = head.timestamp().plus(blockTime);
+    var l1 = AbiWord.of(origin).bytes();
+    return new BlockAttributes(
+        head.ref(),
+        timestamp,
+        ExecutionClient.COORDINATOR,
+        Hash32.of(Keccak256.hash(l1.toArray())),
+        Optional.of(new OpAttributes(l1, List.of(), !derived.isEmpty())));
+  }
+
+  private void getPayload(BlockAttributes job) {
+    Supplier<ExecutedBlock> own = () -> clientsOwn(job);
+    if (isBypassing()) {
+      insert(own.get());
+      return;
+    }
+    var asked = step;
+    Runnable retry = () -> next(blockTime.toMillis(), this::startJob);
+    call(
+        port ->
+            port.getPayload(
+                job,
+                own,
+                payload -> {
+                  if (asked == step) {
+                    payload.ifPresentOrElse(block -> check(job, own, block), retry);
+                  }
+                }),
+        retry);
+  }
+
+  private ExecutedBlock clientsOwn(BlockAttributes job) {
+    if (derived.isEmpty()) {
+      return client.ownBlock(job, new ClientOrder.Pool.Mempool(new TreeSet<>()));
+    }
+    return derived.getFirst().orElseGet(() -> client.ownBlock(job, new ClientOrder.Pool.Empty()));
+  }
+
+  private void check(BlockAttributes job, Supplier<ExecutedBlock> own, ExecutedBlock block) {
+    if (!block.parentHash().equals(job.parent().hash())
+        || !block.timestamp().equals(job.timestamp())
+        || (!derived.isEmpty() && !block.ref().equals(own.get().ref()))) {
+      throw new Violation("op-node gets the block that it asked for", block.ref() + " for " + job);
+    }
+    insert(block);
+  }
+
+  /** op-node has gossiped the block, so it insists on it until the client has it. */
+  private void insert(ExecutedBlock block) {
+    head = block;
+    derived.poll();
+    var last = block;
+    for (var i = 0; i < FINAL_DEPTH && !last.ref().equals(finalized.ref()); i++) {
+      last = blocks.parentOf(last);
+    }
+    finalized = last;
+    next(dice.between(2, 8), () -> choose(Optional.empty(), () -> next(1, this::startJob)));
+  }
+
+  private void choose(Optional<BlockAttributes> job, Runnable then) {
+    var chosen = head;
+    if (isBypassing()) {
+      client.choose(chosen);
+      then.run();
+      return;
+    }
+    var asked = step;
+    var safe = finalized;
+    call(
+        port -> {
+          // A reset closes the connection, so a paused process never reads the old call.
+          if (asked == step) {
+            client.choose(chosen);
+            port.forkChoice(chosen, safe, job);
+            then.run();
+          }
+        },
+        () -> next(RETRY_MILLIS, () -> choose(job, then)));
+  }
+
+  /** Calls the sequencer's port. The call fails if the process ends before the next step. */
+  private void call(Consumer<EngineProxy> call, Runnable failed) {
+    if (proxy.isEmpty()) {
+      failed.run();
+      return;
+    }
+    var port = proxy.get();
+    watch(port, step, failed);
+    port.process().run(() -> call.accept(port));
+  }
+
+  private void watch(EngineProxy port, long asked, Runnable failed) {
+    clock.after(
+        RETRY_MILLIS,
+        () -> {
+          if (asked != step) {
+            return;
+          }
+          if (port.process().hasEnded()) {
+            failed.run();
+          } else {
+            watch(port, asked, failed);
+          }
+        });
+  }
+
+  private boolean isBypassing() {
+    return clock.millis() < bypassUntil;
+  }
+
+  private void next(long millis, Runnable action) {
+    var mine = ++step;
+    clock.after(
+        millis,
+        () -> {
+          if (mine == step) {
+            action.run();
+          }
+        });
+  }
+}
