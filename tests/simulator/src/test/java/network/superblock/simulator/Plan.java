@@ -6,6 +6,7 @@ import network.superblock.simulator.kafka.Weather;
 /**
  * What one seed makes of the network.
  *
+ * @param opRollups how many of them, from the first on, are OP Stack rollups
  * @param faultySlots how many slots suffer every fault
  * @param calmSlots how many follow without any, in which everything must come right
  * @param xts how many xTs users submit while faults last
@@ -20,6 +21,7 @@ import network.superblock.simulator.kafka.Weather;
 public record Plan(
     long seed,
     int rollups,
+    int opRollups,
     int faultySlots,
     int calmSlots,
     int xts,
@@ -39,6 +41,7 @@ public record Plan(
     return new Plan(
         seed,
         dice.pick(List.of(2, 2, 3, 3, 4)),
+ /* opRollups= */ 0,
         dice.between(3, 5),
         CALM_SLOTS,
         dice.between(4, 10),
@@ -56,6 +59,7 @@ public record Plan(
     return new Plan(
         seed,
         rollups,
+ /* opRollups= */ 0,
         /* faultySlots= */ 4,
         CALM_SLOTS,
         /* xts= */ 0,
@@ -66,6 +70,30 @@ public record Plan(
         /* isOneAbsent= */ false,
         /* maxConcurrentInstances= */ 64,
         Weather.CALM);
+  }
+
+  /** Makes some or all of the seed's rollups OP Stack rollups. */
+  public static Plan withOpStack(long seed) {
+    var plan = of(seed);
+    return plan.withOpRollups(1 + (int) (seed % plan.rollups));
+  }
+
+  /** All rollups stay registered, and no sequencer lies. */
+  public Plan withOpRollups(int count) {
+    return new Plan(
+        seed,
+        rollups,
+        count,
+        faultySlots,
+        calmSlots,
+        xts,
+        locals,
+        accidents,
+        /* liars= */ 0,
+        hasRollBacks,
+        /* isOneAbsent= */ false,
+        maxConcurrentInstances,
+        weather);
   }
 
   private static Weather weather(Dice dice) {

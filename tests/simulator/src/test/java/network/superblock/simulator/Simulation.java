@@ -19,6 +19,13 @@ public final class Simulation {
     return run(seed, new World(Plan.of(seed), parts));
   }
 
+  /** As above, with OP Stack rollups among the seed's rollups. */
+  public static Report runOnOpStack(long seed, Parts parts, Optional<Consumer<String>> narrator) {
+    var world = new World(Plan.withOpStack(seed), parts);
+    narrator.ifPresent(world::narrate);
+    return run(seed, world);
+  }
+
   /** As above, and tells every record of every topic, a line each. */
   public static Report run(long seed, Parts parts, Consumer<String> narrator) {
     var world = new World(Plan.of(seed), parts);

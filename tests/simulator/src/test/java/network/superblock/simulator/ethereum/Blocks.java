@@ -31,6 +31,15 @@ public final class Blocks {
     return of(block.parentHash());
   }
 
+  /** Lists the xTs of the block and its ancestors, oldest first. */
+  public List<XtId> xtsUpTo(ExecutedBlock head) {
+    var xts = new ArrayList<XtId>();
+    for (var block = head; block.number().value() > 0; block = parentOf(block)) {
+      xts.addAll(0, block.xts());
+    }
+    return xts;
+  }
+
   /** Whether {@code last} is {@code block} or descends from it. */
   public boolean isInChainOf(ExecutedBlock last, ExecutedBlock block) {
     var found = last;

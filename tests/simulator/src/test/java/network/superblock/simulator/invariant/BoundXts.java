@@ -14,12 +14,15 @@ import network.superblock.simulator.ethereum.Blocks;
 final class BoundXts extends Invariant {
 
   private final Blocks blocks;
+  private final Set<ChainId> opStack;
   private final BindingSource bindings;
+  private final Set<XtId> committed = new HashSet<>();
   private final Map<XtId, XtRequest> started = new HashMap<>();
 
-  BoundXts(Blocks blocks, BindingSource bindings) {
+  BoundXts(Blocks blocks, BindingSource bindings, Set<ChainId> opStack) {
     super("each xT in a block is bound and in time");
     this.blocks = blocks;
+ this.opStack = opStack;
     this.bindings = bindings;
   }
 
@@ -28,21 +31,31 @@ final class BoundXts extends Invariant {
     if (record instanceof SlotRecord.StartSc start) {
       start.bundle().xts().forEach(xt -> started.put(xt.id(), xt));
     }
+    if (record instanceof SlotRecord.Decided decided && decided.decision().isCommit()) {
+      committed.addAll(decided.xts());
+    }
   }
 
   @Override
   void judged(BlockVerdict verdict) {
-    if (!(verdict instanceof BlockVerdict.Accepted accepted)) {
+    // An OP rollup may put an xT back after its deadline, so there the block of the vote counts.
+    var isOp = opStack.contains(verdict.chain());
+    if (!(isOp
+        ? verdict instanceof BlockVerdict.CandidateAccepted
+        : verdict instanceof BlockVerdict.Accepted)) {
       return;
     }
-    var block = blocks.of(accepted.hash());
+    var block = blocks.of(verdict.hash());
     for (var id : block.xts()) {
+      if (isOp && committed.contains(id)) {
+        continue;
+      }
       var xt = started.get(id);
       require(
           xt != null
-              && bindings.of(xt, accepted.chain()) instanceof LegBinding.Valid(var binding)
+              && bindings.of(xt, verdict.chain()) instanceof LegBinding.Valid(var binding)
               && !block.timestamp().isAfter(binding.deadline()),
-          () -> on(accepted.chain(), "the block of " + block.timestamp() + " holds " + id));
+          () -> on(verdict.chain(), "the block of " + block.timestamp() + " holds " + id));
     }
   }
 }

@@ -21,19 +21,21 @@ import network.superblock.simulator.ethereum.Blocks;
 
 /**
  * Each xT decided 1 is in exactly one accepted block of each participant, whole, before any xT
- * decided later there, and no other xT is.
+ * decided later there, and no other xT is. {@link OpChains} covers OP rollups.
  */
 final class CommittedXts extends Invariant {
 
   private final Blocks blocks;
+  private final Set<ChainId> opStack;
   private final Map<XtId, Set<ChainId>> participants = new HashMap<>();
   private final SortedMap<ChainId, List<XtId>> committed = new TreeMap<>();
   private final SortedMap<ChainId, List<XtId>> included = new TreeMap<>();
   private final Set<Hash32> judged = new HashSet<>();
 
-  CommittedXts(Blocks blocks) {
+  CommittedXts(Blocks blocks, Set<ChainId> opStack) {
     super("each committed xT is in one block of each participant, in the log's order");
     this.blocks = blocks;
+ this.opStack = opStack;
   }
 
   @Override
@@ -43,14 +45,14 @@ final class CommittedXts extends Invariant {
     }
     if (record instanceof Decided decided && decided.decision() instanceof Decision.Commit) {
       for (var chain : participants.getOrDefault(decided.xts().getFirst(), Set.of())) {
-        committed.computeIfAbsent(chain, _ -> new ArrayList<>()).addAll(decided.xts());
+if (!opStack.contains(chain)) {        committed.computeIfAbsent(chain, _ -> new ArrayList<>()).addAll(decided.xts());}
       }
     }
   }
 
   @Override
   void judged(BlockVerdict verdict) {
-    if (!(verdict instanceof Accepted block) || !judged.add(block.hash())) {
+    if (!(verdict instanceof Accepted block) || opStack.contains(block.chain()) || !judged.add(block.hash())) {
       return;
     }
     var held = blocks.of(block.hash()).xts();

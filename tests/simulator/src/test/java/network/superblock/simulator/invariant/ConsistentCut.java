@@ -21,20 +21,25 @@ import network.superblock.simulator.ethereum.ExecutedBlock;
 /**
  * Every superblock is a consistent cut: what one of its blocks or their ancestors hold of an xT,
  * the others hold as well, and what one rollup wrote the other has read. So no token is minted that
- * was not burned. Settled heads never go back but by a settlement rollback.
+ * was not burned. Settled heads never go back but by a settlement rollback or a rewind.
+ * Broken xTs and suspended pairs do not count.
  */
 final class ConsistentCut extends Invariant {
 
   private final Blocks blocks;
+  private final Set<ChainId> opStack;
+  private final Set<XtId> broken = new HashSet<>();
+  private final Set<ChainPair> suspended = new HashSet<>();
   private final Map<XtId, Set<ChainId>> participants = new HashMap<>();
   private final SortedMap<ChainId, ExecutedBlock> settled = new TreeMap<>();
 
   private final Set<ChainId> retired = new HashSet<>();
   private boolean isInventionExpected;
 
-  ConsistentCut(Blocks blocks) {
+  ConsistentCut(Blocks blocks, Set<ChainId> opStack) {
     super("every superblock is a consistent cut");
     this.blocks = blocks;
+ this.opStack = opStack;
   }
 
   /** Nobody checks a rollup that lies: tokens may be minted that were not burned. */
@@ -57,6 +62,14 @@ final class ConsistentCut extends Invariant {
     }
     if (record instanceof SlotClosed closed && closed.outcome() instanceof Built built) {
       settle(built);
+    }
+  }
+
+  @Override
+  void judged(BlockVerdict verdict) {
+    if (verdict instanceof BlockVerdict.Broken report) {
+      report.xts().forEach(xt -> broken.add(xt.xt()));
+      expectInvention();
     }
   }
 
@@ -108,13 +121,14 @@ final class ConsistentCut extends Invariant {
   }
 
   private void settle(Built built) {
+ suspended.addAll(built.suspended());
     built
         .heads()
         .forEach((chain, head) -> {
           var next = blocks.of(head.hash());
           var before = settled.put(chain, next);
           require(
-              before == null || blocks.isInChainOf(next, before),
+              before == null || opStack.contains(chain) || blocks.isInChainOf(next, before),
               () -> on(chain, "the settled head leaves its chain for " + head));
           for (var peer : settled.keySet()) {
             require(
@@ -127,12 +141,12 @@ final class ConsistentCut extends Invariant {
 
   private void requireCut(String where) {
     var held = new TreeMap<ChainId, Set<XtId>>();
-    settled.forEach((chain, head) -> held.put(chain, xtsUpTo(head)));
+    settled.forEach((chain, head) -> held.put(chain, new HashSet<>(blocks.xtsUpTo(head))));
     held.forEach((chain, xts) -> {
       for (var xt : xts) {
         for (var peer : participants.getOrDefault(xt, Set.of())) {
           require(
-              retired.contains(peer) || held.getOrDefault(peer, Set.of()).contains(xt),
+              retired.contains(peer) || broken.contains(xt) || held.getOrDefault(peer, Set.of()).contains(xt),
               () -> where + " holds " + xt + " on " + chain + " and not on " + peer);
         }
       }
@@ -140,7 +154,7 @@ final class ConsistentCut extends Invariant {
     settled.forEach((chain, head) ->
         settled.forEach((peer, other) ->
             require(
-                head.after()
+isSuspended(chain, peer) ||                head.after()
                     .mailbox()
                     .towards(peer)
                     .mirrors(other.after().mailbox().towards(chain)),
@@ -151,11 +165,7 @@ final class ConsistentCut extends Invariant {
         () -> where + ": " + minted + " tokens were minted and never burned");
   }
 
-  private Set<XtId> xtsUpTo(ExecutedBlock head) {
-    var xts = new HashSet<XtId>();
-    for (var block = head; block.number().value() > 0; block = blocks.parentOf(block)) {
-      xts.addAll(block.xts());
-    }
-    return xts;
+  private boolean isSuspended(ChainId one, ChainId other) {
+    return !one.equals(other) && suspended.contains(ChainPair.of(one, other));
   }
 }

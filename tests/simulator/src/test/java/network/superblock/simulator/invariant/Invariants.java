@@ -24,17 +24,19 @@ public final class Invariants {
   private final SentBlocks sentBlocks;
   private final ConsistentCut cut;
   private final List<Invariant> all;
+  private final SortedMap<ChainId, OpNode> opNodes = new TreeMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
 
   public Invariants(Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis) {
     this.sentBlocks = new SentBlocks(blocks);
-    this.cut = new ConsistentCut(blocks);
+    this.cut = new ConsistentCut(blocks, opNodes.keySet());
     this.all =
         List.of(
             new OneDecision(),
             new CountedVotes(),
-            new CommittedXts(blocks),
-            new BoundXts(blocks, bindings),
+            new CommittedXts(blocks, opNodes.keySet()),
+ new OpChains(blocks, opNodes),
+            new BoundXts(blocks, bindings, opNodes.keySet()),
             cut,
             new SuperblockChain(genesis),
             sentBlocks,
@@ -53,6 +55,12 @@ public final class Invariants {
         }
       });
     }
+  }
+
+  /** This op-node decides what the rollup's chain is, and may replace sent blocks. */
+  public void follow(ChainId chain, OpNode node) {
+    opNodes.put(chain, node);
+    distrust(chain);
   }
 
   /** A block is its client's new head. */

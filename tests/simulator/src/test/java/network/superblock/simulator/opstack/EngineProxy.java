@@ -11,7 +11,7 @@ public final class EngineProxy {
   private Optional<BlockAttributes> lastJob = Optional.empty();
   private long requests;
 
-  public EngineProxy(
+  EngineProxy(
       RunningProcess process,
       ExecutionClient client,
       Blocks blocks,

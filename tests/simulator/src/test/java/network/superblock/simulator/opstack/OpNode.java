@@ -48,8 +48,9 @@ public final class OpNode {
   }
 
   /** From now on this process answers at the sequencer's port. */
-  public void connect(EngineProxy next) {
-    proxy = Optional.of(next);
+  public EngineProxy connect(RunningProcess process, Consumer<SequencerInput> sequencer) {
+    proxy = Optional.of(new EngineProxy(process, client, blocks, sequencer));
+    return proxy.get();
   }
 
   public ExecutedBlock finalized() {

@@ -48,6 +48,7 @@ public final class SequencerProcess {
   private final Speech speech;
   private final BlockClock blockClock;
   private final ClientConnection client;
+  private final Optional<EngineProxy> proxy;
   private final Deque<SequencerInput> waiting = new ArrayDeque<>();
   private Optional<Instant> wakeAt = Optional.empty();
   private long plans;
@@ -56,6 +57,7 @@ public final class SequencerProcess {
   /**
    * Starts to make blocks, and to read the topics as soon as they can be reached.
    *
+   * @param node takes the place of {@code blockClock} on an OP rollup
    * @param head the client's
    */
   public SequencerProcess(
@@ -66,6 +68,7 @@ public final class SequencerProcess {
       SequencerBrain brain,
       Speech speech,
       BlockClock blockClock,
+      Optional<OpNode> node,
       ClientConnection client,
       ExecutedBlock head) {
     this.process = process;
@@ -75,6 +78,7 @@ public final class SequencerProcess {
     this.speech = speech;
     this.blockClock = blockClock;
     this.client = client;
+    this.proxy = node.map(it -> it.connect(process, this::on));
     plan(blockClock.after(head.ref(), head.timestamp(), process.now()));
     kafka.whenReachedBy(process, this::readTopics);
   }
@@ -211,11 +215,15 @@ public final class SequencerProcess {
       case SequencerEffect.HeadMoved(var head, var timestamp) ->
           plan(blockClock.after(head, timestamp, process.now()));
       case SequencerEffect.Report(SequencerAlert.Replaced _) -> process.exit();
-      case SequencerEffect.Report _, SequencerEffect.AnswerPayload _ -> {}
+      case SequencerEffect.AnswerPayload answer -> proxy.orElseThrow().answer(answer);
+      case SequencerEffect.Report _ -> {}
     }
   }
 
   private void plan(BlockAttributes attributes) {
+    if (proxy.isPresent()) {
+ return;
+}
     var plan = ++plans;
     on(new SequencerInput.NextBlockPlanned(attributes));
     process.at(
@@ -231,7 +239,7 @@ public final class SequencerProcess {
     var partition =
         switch (message) {
           case Vote _, VoteWithdrawn _, IdleReport _ -> topics.votes().of(chain);
-          case L2Block _, CandidateBlock _, BlockRequest _ -> topics.blocks().of(chain);
+          case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ -> topics.blocks().of(chain);
           case CircBatch circ -> topics.mailbox().of(circ.destination());
           default -> throw new IllegalArgumentException("no sequencer sends " + message);
         };

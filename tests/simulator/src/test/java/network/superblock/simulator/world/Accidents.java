@@ -25,6 +25,13 @@ final class Accidents {
     for (var i = 0; i < world.plan().accidents(); i++) {
       world.stage().clock().after(dice.between(1_000, millis), this::happen);
     }
+    for (var rollup : world.rollups()) {
+      rollup.node().ifPresent(node -> {
+        for (var i = dice.between(0, 3); i > 0; i--) {
+          world.stage().clock().after(dice.between(1_000, millis), () -> befallNode(rollup, node));
+        }
+      });
+    }
   }
 
   private void happen() {
@@ -64,11 +71,25 @@ final class Accidents {
     }
   }
 
+  private void befallNode(Rollup rollup, OpNode node) {
+    var depth = dice.between(1, OpNode.FINAL_DEPTH);
+    var kind = dice.between(0, 4);
+    world.tell("op-node of chain " + rollup.chain() + ": accident " + kind + ", depth " + depth);
+    excuse(rollup, 0);
+    switch (kind) {
+      case 0, 1 -> node.reorg(depth);
+      case 2 -> node.endWindow(depth);
+      case 3 -> node.deriveAgain(depth);
+      default -> node.bypassFor(dice.pick(DURATIONS));
+    }
+  }
+
   private void befallClient(Rollup rollup, int duration) {
     excuse(rollup, duration);
     if (dice.chance(0.5)) {
       rollup.connection().goAwayFor(duration);
-      rollup.client().loseBlocks(dice.between(0, 3));
+      var lost = dice.between(0, 3);
+      rollup.node().ifPresentOrElse(node -> node.deriveAgain(lost), () -> rollup.client().loseBlocks(lost));
     } else {
       int slowness = dice.pick(List.of(80, 300, 5_000));
       rollup.connection().becomeSlowerFor(duration, slowness);
@@ -87,7 +108,9 @@ final class Accidents {
   }
 
   private void excuse(Rollup rollup, int duration) {
-    var until = world.stage().clock().now().plusMillis((long) duration + RECOVERY);
+    // After a failed getPayload op-node waits for a block time.
+    var retry = rollup.node().map(_ -> rollup.blockClock().blockTime()).orElse(Duration.ZERO);
+    var until = world.stage().clock().now().plus(retry).plusMillis((long) duration + RECOVERY);
     world.invariants().excuseDelay(rollup.chain(), until);
   }
 }

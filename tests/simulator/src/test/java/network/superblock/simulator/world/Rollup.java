@@ -8,7 +8,7 @@ import network.superblock.simulator.ethereum.ExecutionClient;
 
 /** A rollup with everything that its operator runs. */
 record Rollup(
-    ChainId chain, BlockClock blockClock, ClientConnection connection, Service sequencer) {
+    ChainId chain, BlockClock blockClock, ClientConnection connection, Service sequencer, Optional<OpNode> node) {
 
   ExecutionClient client() {
     return connection.client();

@@ -41,8 +41,8 @@ final class Scene {
   private final List<Consumer<Object>> watchers = new ArrayList<>();
   private int faults;
 
-  private Scene(Parts parts, long seed, int downtime) {
-    this.world = new World(Plan.quiet(seed, 3), parts);
+  private Scene(Parts parts, Plan plan, int downtime) {
+    this.world = new World(plan, parts);
     this.downtime = downtime;
     this.xt = world.users().request(XtKind.PING_PONG, List.of(A, B));
     var topics = world.stage().topics();
@@ -76,12 +76,22 @@ final class Scene {
   /** As {@link #playFor}, with parts that somebody watches. */
   static void playWith(Parts parts, int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
     for (var seed = 1; seed <= SEEDS; seed++) {
-      var scene = new Scene(parts, seed, downtime);
-      fault.accept(scene);
-      scene.world.run();
-      assertThat(scene.faults).as("the fault has happened, seed %d", seed).isPositive();
-      outcome.accept(scene);
+      new Scene(parts, Plan.quiet(seed, 3), downtime).run(fault, outcome);
     }
+  }
+
+  /** As {@link #playFor}, where A is an OP rollup, and then B too. */
+  static void playOnOpStack(int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
+    for (var seed = 1; seed <= SEEDS; seed++) {
+      new Scene(Parts.SOUND, Plan.quiet(seed, 3).withOpRollups(seed), downtime).run(fault, outcome);
+    }
+  }
+
+  private void run(Consumer<Scene> fault, Consumer<Scene> outcome) {
+    fault.accept(this);
+    world.run();
+    assertThat(faults).as("the fault has happened, seed %d", world.plan().seed()).isPositive();
+    outcome.accept(this);
   }
 
   /** Strikes a service in each way: it crashes, it is paused, it reaches nothing. */

@@ -131,6 +131,7 @@ public final class World {
     var last = new Slot((long) plan.faultySlots() + plan.calmSlots());
     var faulty = (int) Duration.between(START, endOfFaults()).toMillis();
     services().forEach(Service::start);
+    rollups.forEach(rollup -> rollup.node().ifPresent(OpNode::start));
     users.beBusyUntil(faulty);
     accidents.happenUntil(faulty);
     liars.appearUntil(faulty);
@@ -254,17 +255,13 @@ public final class World {
   private void awaitBlocks() {
     stage.clock().after(SECOND, this::awaitBlocks);
     var due = stage.clock().now();
-    stage
-        .clock()
-        .after(
-            Invariants.TOLERANCE.toMillis() + 1,
-            () -> {
-              for (var rollup : rollups) {
-                if (isDue(rollup, due)) {
-                  invariants.requireBlock(rollup.chain(), due);
-                }
-              }
-            });
+    for (var rollup : rollups) {
+      if (isDue(rollup, due)) {
+        var hold = rollup.node().flatMap(_ -> OpRules.DEFAULT.maxBlockDelay()).orElse(Duration.ZERO);
+        var millis = Invariants.TOLERANCE.plus(hold).toMillis() + 1;
+        stage.clock().after(millis, () -> invariants.requireBlock(rollup.chain(), due));
+      }
+    }
   }
 
   private static boolean isDue(Rollup rollup, Instant time) {
@@ -289,6 +286,11 @@ public final class World {
     registry.register(chain, genesis.ref());
     var client = new ExecutionClient(genesis, stage.transactions(), stage.blocks(), this::adopted);
     var connection = new ClientConnection(stage.clock(), dice.split(), client);
+    var node =
+        Optional.of(chain)
+            .filter(_ -> isOpStack(chain))
+            .map(_ -> new OpNode(stage.clock(), dice.split(), client, stage.blocks(), blockTime));
+    node.ifPresent(it -> invariants.follow(chain, it));
     var schedule = stage.rules().schedule();
     var starts = new AtomicInteger();
     var sequencer =
@@ -303,7 +305,8 @@ public final class World {
                           name,
                           schedule,
                           true,
-                          parts.bindings().apply(stage.transactions()));
+                          parts.bindings().apply(stage.transactions()),
+ node.map(_ -> OpRules.DEFAULT));
                   var shipped = new Sequencer(rules, head.ref(), head.timestamp());
                   new SequencerProcess(
                       process,
@@ -313,10 +316,15 @@ public final class World {
                       parts.sequencer().apply(shipped),
                       message -> liars.instead(chain, message),
                       blockClock,
+node,
                       connection,
                       head);
                 }));
-    return new Rollup(chain, blockClock, connection, sequencer);
+    return new Rollup(chain, blockClock, connection, sequencer, node);
+  }
+
+  private boolean isOpStack(ChainId chain) {
+    return chain.value() <= plan.opRollups();
   }
 
   private Service service(Consumer<RunningProcess> program) {

@@ -1,0 +1,100 @@
+package network.superblock.simulator.invariant;
+
+/**
+ * The publisher follows each OP rollup's chain. That chain holds each committed xT once, in the
+ * order of the log, unless the xT is broken. Only a broken xT suspends a pair.
+ */
+final class OpChains extends Invariant {
+
+  private final Blocks blocks;
+  private final Map<ChainId, OpNode> nodes;
+  private final Map<InstanceId, Set<ChainId>> participants = new HashMap<>();
+  private final Map<ChainId, List<XtId>> committed = new HashMap<>();
+  private final Map<ChainId, Set<XtId>> broken = new HashMap<>();
+  private final Map<ChainId, ExecutedBlock> heads = new HashMap<>();
+  private final Set<Hash32> accepted = new HashSet<>();
+  private final Set<ChainPair> brokenPairs = new HashSet<>();
+  private Set<ChainPair> suspended = Set.of();
+
+  OpChains(Blocks blocks, Map<ChainId, OpNode> nodes) {
+    super("an OP rollup holds each committed xT once, or the xT is broken");
+    this.blocks = blocks;
+    this.nodes = nodes;
+  }
+
+  @Override
+  void recorded(SlotRecord record) {
+    if (record instanceof SlotRecord.Opens opens) {
+      suspended = opens.opening().ledger().suspended().keySet();
+      require(brokenPairs.containsAll(suspended), () -> suspended + " are suspended for nothing");
+    }
+    if (record instanceof SlotRecord.StartSc start) {
+      var chains = start.bundle().chains();
+      participants.put(start.instance(), chains);
+      require(
+          Collections.disjoint(suspended, ChainPair.among(chains)),
+          () -> start.instance() + " starts for a suspended pair");
+    }
+    if (record instanceof SlotRecord.Decided decided && decided.decision().isCommit()) {
+      for (var chain : participants.getOrDefault(decided.instance(), Set.of())) {
+        committed.computeIfAbsent(chain, _ -> new ArrayList<>()).addAll(decided.xts());
+      }
+    }
+  }
+
+  @Override
+  void judged(BlockVerdict verdict) {
+    var chain = verdict.chain();
+    var node = nodes.get(chain);
+    if (verdict instanceof BlockVerdict.Accepted && node != null) {
+      accepted.add(verdict.hash());
+    }
+    if (verdict instanceof BlockVerdict.Broken report) {
+      require(node != null, () -> on(chain, "is on our own clock, and breaks " + report));
+      report.xts().forEach(xt -> brokenOn(chain).add(xt.xt()));
+      brokenPairs.addAll(ChainPair.among(report.participants()));
+    }
+    if (verdict instanceof BlockVerdict.Finalized) {
+      require(
+          node != null && blocks.isInChainOf(node.finalized(), blocks.of(verdict.hash())),
+          () -> on(chain, "has not finalized " + verdict));
+    }
+  }
+
+  @Override
+  void adopted(ExecutedBlock block) {
+    if (!nodes.containsKey(block.chain())) {
+      return;
+    }
+    heads.put(block.chain(), block);
+    if (!block.xts().isEmpty()) {
+      var held = blocks.xtsUpTo(block);
+      var asked = committedOn(block.chain()).stream().filter(held::contains).toList();
+      require(held.equals(asked), () -> on(block.chain(), "holds " + held + ", not " + asked));
+    }
+  }
+
+  @Override
+  void ended() {
+    nodes.forEach((chain, node) -> {
+      var held = blocks.xtsUpTo(requireNonNull(heads.get(chain)));
+      for (var xt : committedOn(chain)) {
+        require(
+            held.contains(xt) || brokenOn(chain).contains(xt),
+            () -> on(chain, "has neither put back nor broken " + xt));
+      }
+      require(
+          accepted.contains(node.finalized().hash()),
+          () -> on(chain, "has finalized " + node.finalized().ref() + ", which is not accepted"));
+    });
+    require(suspended.containsAll(brokenPairs), () -> "not all are suspended: " + brokenPairs);
+  }
+
+  private List<XtId> committedOn(ChainId chain) {
+    return committed.getOrDefault(chain, List.of());
+  }
+
+  private Set<XtId> brokenOn(ChainId chain) {
+    return broken.computeIfAbsent(chain, _ -> new HashSet<>());
+  }
+}
