@@ -21,7 +21,7 @@ class OpStackTest {
     "op-doubt, OpRollup, Hold EndOfHold EndOfDoubt Recover ForwardBlindly Bypass GiveUp",
     "op-rewind, OpRollup, Rewind DeriveAgain GiveUp EndOfPatience ReadBroken",
     "op-finality, OpRollup, Rewind DeriveAgain Recover Finalize ReadFinalized",
-    "suspended-pairs, SuspendedPairs, Break Reset Rewind Cut",
+    "suspended-pairs, SuspendedPairs, Break Reset Rewind Cut Resume",
   })
   void everyHistoryIsSafe(String configuration, String module, String actions) {
     var result = new Tlc(directory, module).check(configuration);
@@ -43,6 +43,21 @@ class OpStackTest {
     var result = new Tlc(directory, "OpRollup").check(configuration, fault);
 
     assertThat(result.violated()).hasValue(property);
+  }
+
+  @Tag("acceptance")
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a broken xT suspends no pair",
+    "a reset suspends no pair",
+    "a rollup that owes an xT is not left out",
+    "a pair resumes while an xT is owed",
+    "a pair resumes before its resets settle",
+  })
+  void settlementWouldStopWithoutEachRule(String fault) {
+    var result = new Tlc(directory, "SuspendedPairs").check("suspended-pairs", fault);
+
+    assertThat(result.violated()).hasValue("RootsAgree");
   }
 
   @Tag("nightly")

@@ -1,5 +1,6 @@
 package network.superblock.simulator;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import network.superblock.simulator.world.Report;
 import network.superblock.simulator.world.World;

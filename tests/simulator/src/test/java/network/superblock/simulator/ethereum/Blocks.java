@@ -1,8 +1,11 @@
 package network.superblock.simulator.ethereum;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
 
 /** Every block that any client ever built: what comes of executing its bytes. */
 public final class Blocks {

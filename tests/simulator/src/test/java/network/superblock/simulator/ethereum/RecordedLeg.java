@@ -1,5 +1,14 @@
 package network.superblock.simulator.ethereum;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.sequencer.Footprint;
+
 /**
  * An xT as it stands in a block's top.
  *

@@ -1,7 +1,10 @@
 package network.superblock.simulator.invariant;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.binding.LegBinding;

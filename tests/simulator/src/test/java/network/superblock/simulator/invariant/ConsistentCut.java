@@ -8,6 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.RollupLedger.Membership;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Opens;

@@ -3,6 +3,8 @@ package network.superblock.simulator.invariant;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.binding.BindingSource;
@@ -13,6 +15,7 @@ import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ExecutedBlock;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Topics;
+import network.superblock.simulator.opstack.OpNode;
 
 /** All invariants, told of everything that happens. */
 public final class Invariants {

@@ -1,5 +1,25 @@
 package network.superblock.simulator.invariant;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ChainPair;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.simulator.opstack.OpNode;
+
 /**
  * The publisher follows each OP rollup's chain. That chain holds each committed xT once, in the
  * order of the log, unless the xT is broken. Only a broken xT suspends a pair.

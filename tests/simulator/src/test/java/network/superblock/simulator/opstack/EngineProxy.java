@@ -1,5 +1,22 @@
 package network.superblock.simulator.opstack;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.PayloadAnswer;
+import network.superblock.protocol.sequencer.SequencerEffect;
+import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.simulator.ethereum.ExecutionClient;
+import network.superblock.simulator.invariant.Violation;
+
 /** The port of one sequencer process. It turns op-node's calls into the sequencer's inputs. */
 public final class EngineProxy {
 

@@ -1,5 +1,29 @@
 package network.superblock.simulator.opstack;
 
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import network.superblock.protocol.sequencer.ClientOrder;
+import network.superblock.protocol.sequencer.OpAttributes;
+import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.simulator.Dice;
+import network.superblock.simulator.clock.RunningProcess;
+import network.superblock.simulator.clock.VirtualClock;
+import network.superblock.simulator.ethereum.Blocks;
+import network.superblock.simulator.ethereum.ExecutedBlock;
+import network.superblock.simulator.ethereum.ExecutionClient;
+import network.superblock.simulator.invariant.Violation;
+
 /**
  * An op-node that sequences. It starts a job on each head, asks for the payload shortly before the
  * block is due, and makes that block the head. It skips no height, and catches up when it is late.

@@ -13,9 +13,11 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.CircBatch;
+import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.IdleReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.Vote;
@@ -35,6 +37,8 @@ import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Receiver;
 import network.superblock.simulator.kafka.Signed;
 import network.superblock.simulator.kafka.Topics;
+import network.superblock.simulator.opstack.EngineProxy;
+import network.superblock.simulator.opstack.OpNode;
 
 /** One run of a rollup's sequencer. */
 public final class SequencerProcess {

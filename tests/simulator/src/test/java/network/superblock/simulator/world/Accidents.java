@@ -1,8 +1,10 @@
 package network.superblock.simulator.world;
 
+import java.time.Duration;
 import java.util.List;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.Service;
+import network.superblock.simulator.opstack.OpNode;
 
 /** Crashes, pauses, outages and wrong clocks. With the calm slots everything is back. */
 final class Accidents {
