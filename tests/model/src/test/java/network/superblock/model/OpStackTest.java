@@ -38,17 +38,18 @@ class OpStackTest {
     "dependent transactions do not wait, op-doubt, NoNeedlessBreak",
     "a decision for an earlier parent is ignored, op-rewind, NothingForgotten",
     "finality goes by block number, op-finality, FinalStays",
+    "a broken xT suspends no pair, suspended-pairs, RootsAgree",
   })
   void everyPromiseNeedsItsRule(String fault, String configuration, String property) {
-    var result = new Tlc(directory, "OpRollup").check(configuration, fault);
+    var module = configuration.startsWith("op-") ? "OpRollup" : "SuspendedPairs";
+    var result = new Tlc(directory, module).check(configuration, fault);
 
     assertThat(result.violated()).hasValue(property);
   }
 
-  @Tag("acceptance")
+  @Tag("nightly")
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "a broken xT suspends no pair",
     "a reset suspends no pair",
     "a rollup that owes an xT is not left out",
     "a pair resumes while an xT is owed",
