@@ -2,6 +2,9 @@ package network.superblock.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
 
   private static final int FIRST_TIER_SEEDS = 300;
+  private static final int FIRST_TIER_OP_SEEDS = 150;
   private static final int SEEDS = 1_000;
 
   @Test
@@ -23,6 +27,34 @@ class SimulationTest {
     } else {
       LongStream.rangeClosed(1, FIRST_TIER_SEEDS).forEach(s -> Simulation.run(s, Parts.SOUND));
     }
+  }
+
+  @Test
+  void soDoesEveryHistoryWithOpRollups() {
+    var seed = Long.getLong("seed");
+    if (seed != null) {
+      Simulation.runOnOpStack(seed, Parts.SOUND, Optional.of(System.out::println));
+    } else {
+      assertThat(brokenOnOpStack(Integer.getInteger("seeds", FIRST_TIER_OP_SEEDS))).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void manySeedsWithOpRollups() {
+    assertThat(brokenOnOpStack(Integer.getInteger("seeds", 20_000))).isEmpty();
+  }
+
+  private static List<String> brokenOnOpStack(int seeds) {
+    var broken = new ArrayList<String>();
+    for (var seed = 1; seed <= seeds; seed++) {
+      try {
+        Simulation.runOnOpStack(seed, Parts.SOUND, Optional.empty());
+      } catch (SimulationFailedException e) {
+        broken.add(String.valueOf(e.getMessage()));
+      }
+    }
+    return broken;
   }
 
   @Test

@@ -175,8 +175,11 @@ public final class ExecutionClient {
     if (!xts.isEmpty()) {
       call(execution, new Call.End());
     }
-    if (order.around() instanceof ClientOrder.Around.OldPool) {
+    if (order.around() instanceof ClientOrder.Around.OldPools(var later)) {
       RecordedLeg.poolOf(first, transactions).forEach(raw -> takes(execution, raw));
+      for (var block : later) {
+        RecordedLeg.poolOf(blocks.of(block.hash()), transactions).forEach(raw -> takes(execution, raw));
+      }
     }
     return new ClientAnswer.Built(seal(order.attributes(), execution, xts).built(), List.of());
   }

@@ -24,13 +24,12 @@ import network.superblock.simulator.ethereum.ExecutedBlock;
  * Every superblock is a consistent cut: what one of its blocks or their ancestors hold of an xT,
  * the others hold as well, and what one rollup wrote the other has read. So no token is minted that
  * was not burned. Settled heads never go back but by a settlement rollback or a rewind.
- * Broken xTs and suspended pairs do not count.
+ * A suspended pair does not count.
  */
 final class ConsistentCut extends Invariant {
 
   private final Blocks blocks;
   private final Set<ChainId> opStack;
-  private final Set<XtId> broken = new HashSet<>();
   private final Set<ChainPair> suspended = new HashSet<>();
   private final Map<XtId, Set<ChainId>> participants = new HashMap<>();
   private final SortedMap<ChainId, ExecutedBlock> settled = new TreeMap<>();
@@ -69,8 +68,7 @@ final class ConsistentCut extends Invariant {
 
   @Override
   void judged(BlockVerdict verdict) {
-    if (verdict instanceof BlockVerdict.Broken report) {
-      report.xts().forEach(xt -> broken.add(xt.xt()));
+    if (verdict instanceof BlockVerdict.Broken) {
       expectInvention();
     }
   }
@@ -148,7 +146,7 @@ final class ConsistentCut extends Invariant {
       for (var xt : xts) {
         for (var peer : participants.getOrDefault(xt, Set.of())) {
           require(
-              retired.contains(peer) || broken.contains(xt) || held.getOrDefault(peer, Set.of()).contains(xt),
+              retired.contains(peer) || isSuspended(chain, peer) || held.getOrDefault(peer, Set.of()).contains(xt),
               () -> where + " holds " + xt + " on " + chain + " and not on " + peer);
         }
       }

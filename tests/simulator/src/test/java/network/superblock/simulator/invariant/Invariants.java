@@ -2,6 +2,7 @@ package network.superblock.simulator.invariant;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ public final class Invariants {
   private final BlocksOnTime blocksOnTime = new BlocksOnTime();
   private final SentBlocks sentBlocks;
   private final ConsistentCut cut;
+  private final OpChains opChains;
   private final List<Invariant> all;
   private final SortedMap<ChainId, OpNode> opNodes = new TreeMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
@@ -33,12 +35,13 @@ public final class Invariants {
   public Invariants(Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis) {
     this.sentBlocks = new SentBlocks(blocks);
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
+    this.opChains = new OpChains(blocks, opNodes);
     this.all =
         List.of(
             new OneDecision(),
             new CountedVotes(),
             new CommittedXts(blocks, opNodes.keySet()),
- new OpChains(blocks, opNodes),
+ opChains,
             new BoundXts(blocks, bindings, opNodes.keySet()),
             cut,
             new SuperblockChain(genesis),
@@ -64,6 +67,11 @@ public final class Invariants {
   public void follow(ChainId chain, OpNode node) {
     opNodes.put(chain, node);
     distrust(chain);
+  }
+
+  /** Says whether a broken xT keeps two of the chains from trading. */
+  public boolean isAnyPairBroken(Collection<ChainId> chains) {
+    return opChains.isAnyPairBroken(chains);
   }
 
   /** A block is its client's new head. */

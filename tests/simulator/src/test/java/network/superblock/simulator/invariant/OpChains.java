@@ -3,6 +3,7 @@ package network.superblock.simulator.invariant;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,6 +109,10 @@ final class OpChains extends Invariant {
           () -> on(chain, "has finalized " + node.finalized().ref() + ", which is not accepted"));
     });
     require(suspended.containsAll(brokenPairs), () -> "not all are suspended: " + brokenPairs);
+  }
+
+  boolean isAnyPairBroken(Collection<ChainId> chains) {
+    return !Collections.disjoint(brokenPairs, ChainPair.among(chains));
   }
 
   private List<XtId> committedOn(ChainId chain) {

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.block.BlockCheck;
 import network.superblock.protocol.block.BlockJudge;
@@ -24,8 +26,10 @@ import network.superblock.protocol.message.BlockRequest;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
@@ -47,13 +51,15 @@ public final class BlockStore {
   /** What the database holds of one rollup. */
   private static final class Rollup {
     private final BlockJudge judge;
+    private final StoredRewinds rewinds;
     private ChainState state;
     private long place;
     private final IdentityHashMap<L2Block, ProtocolMessage> received = new IdentityHashMap<>();
     private final Map<ProtocolMessage, BlockVerdict> verdicts = new HashMap<>();
     private final List<BlockVerdict> unsentVerdicts = new ArrayList<>();
 
-    Rollup(ChainId chain, ChainRules rules) {
+    Rollup(ChainId chain, ChainRules rules, Blocks executed) {
+rewinds = new StoredRewinds(executed);
       judge = new BlockJudge(rules);
       state = ChainState.unknown(chain);
     }
@@ -80,6 +86,7 @@ public final class BlockStore {
       Topics topics,
       List<ChainId> chains,
       SortedSet<ChainId> verified,
+Predicate<ChainId> isOpStack,
       BlockCheck check,
       Blocks executed,
       Dice dice) {
@@ -87,7 +94,9 @@ public final class BlockStore {
     this.verifyingClient = new VerifyingClient(executed, dice);
     for (var chain : chains) {
       var checkedBy = verified.contains(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
-      rollups.put(chain, new Rollup(chain, new ChainRules(check, checkedBy, CLOCK_TOLERANCE)));
+var kind = isOpStack.test(chain) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
+var rules = new ChainRules(check, checkedBy, CLOCK_TOLERANCE, kind);
+rollups.put(chain, new Rollup(chain, rules, executed));
       topics
           .verdicts()
           .of(chain)
@@ -146,6 +155,15 @@ public final class BlockStore {
               .ifPresent(block -> topics.verdicts().of(chain).send(running(), block));
       case L2Block block -> judge(rollup, signed, block);
       case CandidateBlock candidate -> judge(rollup, signed, candidate.block());
+      case RewindReport report -> {
+var history = rollup.rewinds.historyFor(rollup.state, report);
+on(chain, new ChainInput.RewindRead(signed.term(), report, history));
+}
+case FinalityReport report -> {
+if (rollup.rewinds.isAccepted(report.block())) {
+on(chain, new ChainInput.FinalizedRead(report.block()));
+}
+}
       default -> throw new IllegalArgumentException("no message of blocks: " + signed);
     }
     for (var waiting : List.copyOf(readingOn)) {
@@ -185,9 +203,9 @@ public final class BlockStore {
         case ChainEffect.Execute(var block) ->
             verifyingClient.execute(running(), block, answer -> on(chain, answer));
         case ChainEffect.PublishVerdict(var block, var verdict) -> tell(rollup, block, verdict);
-        case ChainEffect.Announce(var verdict) ->
-            topics.verdicts().of(chain).send(running(), verdict);
-        case ChainEffect.Adopt _, ChainEffect.Keep _ -> {}
+case ChainEffect.Announce(var verdict) -> announce(rollup, verdict);
+case ChainEffect.Keep(var placement) -> rollup.rewinds.keep(placement);
+        case ChainEffect.Adopt _ -> {}
         case ChainEffect.ReadToEnd(var record) -> {
           var answer = new ChainInput.ReadUpTo(record);
           var end = topics.blocks().of(chain).end();
@@ -209,6 +227,15 @@ public final class BlockStore {
         rollup.verdicts.put(message, verdict);
       }
       blocks.put(block.hash(), block);
+    }
+    announce(rollup, verdict);
+  }
+
+  private void announce(Rollup rollup, BlockVerdict verdict) {
+    rollup.rewinds.note(verdict);
+    // A dropped block may come back, and is then judged anew.
+    if (verdict instanceof BlockVerdict.Rewound) {
+      rollup.verdicts.values().removeIf(old -> old instanceof BlockVerdict.Accepted block && !rollup.rewinds.isAccepted(block.head().ref()));
     }
     rollup.unsentVerdicts.add(verdict);
     topics.verdicts().of(verdict.chain()).send(running(), verdict);

@@ -3,6 +3,7 @@ package network.superblock.simulator.store;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.block.BlockCheck;
@@ -14,6 +15,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ExecutedBlock;
@@ -30,12 +32,29 @@ public final class SimulatedBlockCheck implements BlockCheck {
   @Override
   public BlockValidity check(ExpectedBlock expected, L2Block message) {
     var block = blocks.of(message.hash());
-    return fault(expected, message, block)
+    return headerFault(expected, message, block).or(() -> topFault(expected, block))
         .<BlockValidity>map(fault -> new BlockValidity.Invalid(fault, ""))
         .orElseGet(() -> valid(expected, block));
   }
 
-  private static Optional<BlockFault> fault(
+  @Override
+  public BlockValidity checkWithoutXts(ExpectedBlock expected, L2Block message) {
+    var block = blocks.of(message.hash());
+    var fault = headerFault(expected, message, block);
+    if (fault.isPresent()) {
+      return new BlockValidity.Invalid(fault.get(), "");
+    }
+    var before = blocks.parentOf(block).after().mailbox();
+    var after = block.after().mailbox();
+    var disturbed = new TreeSet<>(after.pairs().keySet());
+    disturbed.removeIf(peer -> after.towards(peer).equals(before.towards(peer)));
+    return new BlockValidity.Valid(
+        new ChainHead(block.number(), block.hash(), block.timestamp(), MailboxRoots.EMPTY),
+        new TreeMap<>(),
+        new PairChanges(new TreeSet<>(), disturbed));
+  }
+
+  private static Optional<BlockFault> headerFault(
       ExpectedBlock expected, L2Block message, ExecutedBlock block) {
     var parent = expected.parent();
     if (!block.parentHash().equals(parent.hash()) || !message.parentHash().equals(parent.hash())) {
@@ -51,6 +70,10 @@ public final class SimulatedBlockCheck implements BlockCheck {
     if (block.timestamp().isAfter(expected.latest())) {
       return Optional.of(BlockFault.FROM_THE_FUTURE);
     }
+    return Optional.empty();
+  }
+
+  private static Optional<BlockFault> topFault(ExpectedBlock expected, ExecutedBlock block) {
     var asked = expected.xts().stream().map(XtRequest::id).toList();
     if (!asked.containsAll(block.xts())) {
       return Optional.of(BlockFault.NOT_DECIDED);

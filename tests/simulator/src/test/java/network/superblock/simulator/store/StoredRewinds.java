@@ -1,5 +1,22 @@
 package network.superblock.simulator.store;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.ChainState;
+import network.superblock.protocol.block.Placement;
+import network.superblock.protocol.block.RewindHistory;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ChainHead;
+import network.superblock.protocol.message.RewindReport;
+import network.superblock.simulator.ethereum.Blocks;
+
 /** Holds what the store's database knows about one rollup for the case of a rewind. */
 final class StoredRewinds {
 

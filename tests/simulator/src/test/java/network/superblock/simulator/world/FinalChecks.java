@@ -29,12 +29,12 @@ final class FinalChecks {
     world.users().kinds().forEach((xt, kind) -> requireOwnFate(kind, statuses.get(xt)));
     for (var xt : world.users().mustSettle()) {
       require(
-          isSettled(requireNonNull(statuses.get(xt))),
+          isSettled(requireNonNull(statuses.get(xt))) || world.users().isShutOut(xt),
           "a good xT that meets no fault is settled",
           xt + " is " + statuses.get(xt));
     }
     statuses.forEach(
-        (xt, status) -> require(hasEnded(status), "every xT comes to an end", xt + ": " + status));
+        (xt, status) -> require(hasEnded(status) || world.users().isShutOut(xt), "every xT comes to an end", xt + ": " + status));
   }
 
   /** No neighbour can make a good xT abort, or carry a bad one into a block. */

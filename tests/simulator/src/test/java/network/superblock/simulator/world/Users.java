@@ -5,6 +5,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ final class Users {
   private final List<XtId> mustSettle = new ArrayList<>();
   private final Map<ChainId, List<Bytes>> locals = new TreeMap<>();
   private final Map<XtId, XtKind> kinds = new LinkedHashMap<>();
+  private final Map<XtId, XtRequest> submitted = new HashMap<>();
   private int number;
 
   Users(World world, Dice dice) {
@@ -60,6 +62,12 @@ final class Users {
       mustSettle.add(xt.id());
       submit(xt, Duration.ofMinutes(5));
     }
+  }
+
+  /** Says whether the xT names a suspended pair. Nobody resumes a pair in a simulation. */
+  boolean isShutOut(XtId xt) {
+    var request = submitted.get(xt);
+    return request != null && world.invariants().isAnyPairBroken(request.chains());
   }
 
   List<XtId> mustSettle() {
@@ -103,6 +111,7 @@ final class Users {
 
   /** Tries until the queue takes it. */
   void submit(XtRequest xt, Duration expiresIn) {
+    submitted.put(xt.id(), xt);
     var tip = dice.between(1, 100);
     if (!world.queue().run(() -> bindAndSubmit(xt, tip, expiresIn))) {
       after(300, () -> submit(xt, expiresIn));

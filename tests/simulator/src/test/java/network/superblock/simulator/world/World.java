@@ -103,6 +103,7 @@ public final class World {
             stage.topics(),
             stage.chains(),
             stage.verified(),
+this::isOpStack,
             parts
                 .check()
                 .apply(
@@ -166,7 +167,7 @@ public final class World {
   }
 
   private boolean hasOpenXts() {
-    return xts.statuses().values().stream().anyMatch(status -> !FinalChecks.hasEnded(status));
+    return xts.statuses().entrySet().stream().anyMatch(xt -> !FinalChecks.hasEnded(xt.getValue()) && !users.isShutOut(xt.getKey()));
   }
 
   /** Tells every record of every topic, and every accident. */
