@@ -165,8 +165,7 @@ public record LedgerState(
                   head.getKey(),
                   RollupLedgers.settling(
                       requireNonNull(settled.get(head.getKey())),
-                      head.getValue(),
-                      b.xts().keySet()));
+                      head.getValue(), slot));
         }
         yield new LedgerState(
             b.number(),

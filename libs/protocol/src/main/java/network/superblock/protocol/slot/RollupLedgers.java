@@ -174,10 +174,12 @@ final class RollupLedgers {
   }
 
   /** Settles at {@code head}. A follower may know fewer accepted blocks than the leader did. */
-  static RollupLedger settling(RollupLedger r, ChainHead head, Collection<InstanceId> xts) {
+  static RollupLedger settling(RollupLedger r, ChainHead head, Slot slot) {
     var accepted = new TreeMap<>(r.accepted());
     accepted.values().removeIf(block -> block.number().compareTo(head.number()) <= 0);
-    var owed = without(r.outstanding(), xts);
+    // The head holds all xTs up to the slot, also put-back ones that an earlier superblock lists.
+    var owed = new TreeMap<>(r.outstanding());
+    owed.keySet().removeIf(xt -> !xt.slot().isAfter(slot));
     return new RollupLedger(
         r.anchor(),
         r.membership(),

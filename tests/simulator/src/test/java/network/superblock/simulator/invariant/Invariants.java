@@ -32,10 +32,10 @@ public final class Invariants {
   private final SortedMap<ChainId, OpNode> opNodes = new TreeMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
 
-  public Invariants(Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis) {
+  public Invariants(Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int patience) {
     this.sentBlocks = new SentBlocks(blocks);
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
-    this.opChains = new OpChains(blocks, opNodes);
+    this.opChains = new OpChains(blocks, opNodes, patience);
     this.all =
         List.of(
             new OneDecision(),

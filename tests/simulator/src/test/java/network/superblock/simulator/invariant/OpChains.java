@@ -23,11 +23,12 @@ import network.superblock.simulator.opstack.OpNode;
 
 /**
  * The publisher follows each OP rollup's chain. That chain holds each committed xT once, in the
- * order of the log, unless the xT is broken. Only a broken xT suspends a pair.
+ * order of the log, unless the xT is broken. Only a broken xT or endless rewinds suspend a pair.
  */
 final class OpChains extends Invariant {
 
   private final Blocks blocks;
+  private final int patience;
   private final Map<ChainId, OpNode> nodes;
   private final Map<InstanceId, Set<ChainId>> participants = new HashMap<>();
   private final Map<ChainId, List<XtId>> committed = new HashMap<>();
@@ -37,16 +38,22 @@ final class OpChains extends Invariant {
   private final Set<ChainPair> brokenPairs = new HashSet<>();
   private Set<ChainPair> suspended = Set.of();
 
-  OpChains(Blocks blocks, Map<ChainId, OpNode> nodes) {
+  OpChains(Blocks blocks, Map<ChainId, OpNode> nodes, int patience) {
     super("an OP rollup holds each committed xT once, or the xT is broken");
     this.blocks = blocks;
     this.nodes = nodes;
+this.patience = patience;
   }
 
   @Override
   void recorded(SlotRecord record) {
     if (record instanceof SlotRecord.Opens opens) {
       suspended = opens.opening().ledger().suspended().keySet();
+      opens.opening().ledger().rollups().forEach((chain, rollup) -> {
+        if (rollup.missedSeals() >= patience && rollup.rewinds().count() > 0) {
+          suspended.stream().filter(pair -> pair.first().equals(chain) || pair.second().equals(chain)).forEach(brokenPairs::add);
+        }
+      });
       require(brokenPairs.containsAll(suspended), () -> suspended + " are suspended for nothing");
     }
     if (record instanceof SlotRecord.StartSc start) {

@@ -97,7 +97,7 @@ public final class World {
     this.stage = stageOf(plan, settings, dice);
     this.invariants =
         new Invariants(
-            stage.topics(), stage.blocks(), stage.transactions(), stage.genesis().hash());
+            stage.topics(), stage.blocks(), stage.transactions(), stage.genesis().hash(), stage.rules().patience());
     this.blockStore =
         new BlockStore(
             stage.topics(),
