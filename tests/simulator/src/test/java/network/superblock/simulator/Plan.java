@@ -41,7 +41,7 @@ public record Plan(
     return new Plan(
         seed,
         dice.pick(List.of(2, 2, 3, 3, 4)),
- /* opRollups= */ 0,
+        /* opRollups= */ 0,
         dice.between(3, 5),
         CALM_SLOTS,
         dice.between(4, 10),
@@ -59,7 +59,7 @@ public record Plan(
     return new Plan(
         seed,
         rollups,
- /* opRollups= */ 0,
+        /* opRollups= */ 0,
         /* faultySlots= */ 4,
         CALM_SLOTS,
         /* xts= */ 0,

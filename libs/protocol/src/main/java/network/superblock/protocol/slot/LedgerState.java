@@ -164,8 +164,7 @@ public record LedgerState(
               settled.plus(
                   head.getKey(),
                   RollupLedgers.settling(
-                      requireNonNull(settled.get(head.getKey())),
-                      head.getValue(), slot));
+                      requireNonNull(settled.get(head.getKey())), head.getValue(), slot));
         }
         yield new LedgerState(
             b.number(),

@@ -149,7 +149,8 @@ public final class ExecutionClient {
 
   /** Builds a block without a top on the head, and does not adopt it. */
   public ExecutedBlock ownBlock(BlockAttributes attributes, Pool pool) {
-    return blocks.of(((ClientAnswer.Built) build(attributes, List.of(), pool)).block().ref().hash());
+    return blocks.of(
+        ((ClientAnswer.Built) build(attributes, List.of(), pool)).block().ref().hash());
   }
 
   private ClientAnswer repeat(ClientOrder.Repeat order) {
@@ -178,7 +179,8 @@ public final class ExecutionClient {
     if (order.around() instanceof ClientOrder.Around.OldPools(var later)) {
       RecordedLeg.poolOf(first, transactions).forEach(raw -> takes(execution, raw));
       for (var block : later) {
-        RecordedLeg.poolOf(blocks.of(block.hash()), transactions).forEach(raw -> takes(execution, raw));
+        RecordedLeg.poolOf(blocks.of(block.hash()), transactions)
+            .forEach(raw -> takes(execution, raw));
       }
     }
     return new ClientAnswer.Built(seal(order.attributes(), execution, xts).built(), List.of());
@@ -189,7 +191,8 @@ public final class ExecutionClient {
     for (var raw : leg.transactions()) {
       var transaction = transactions.read(raw);
       if (execution.refusal(transaction).isPresent()
-          || !(execution.run(raw, transaction) instanceof BlockExecution.Result.Succeeded(var more))) {
+          || !(execution.run(raw, transaction)
+              instanceof BlockExecution.Result.Succeeded(var more))) {
         return false;
       }
       accesses.addAll(more);

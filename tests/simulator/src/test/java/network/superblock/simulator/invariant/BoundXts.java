@@ -25,7 +25,7 @@ final class BoundXts extends Invariant {
   BoundXts(Blocks blocks, BindingSource bindings, Set<ChainId> opStack) {
     super("each xT in a block is bound and in time");
     this.blocks = blocks;
- this.opStack = opStack;
+    this.opStack = opStack;
     this.bindings = bindings;
   }
 

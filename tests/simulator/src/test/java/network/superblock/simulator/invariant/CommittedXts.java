@@ -35,7 +35,7 @@ final class CommittedXts extends Invariant {
   CommittedXts(Blocks blocks, Set<ChainId> opStack) {
     super("each committed xT is in one block of each participant, in the log's order");
     this.blocks = blocks;
- this.opStack = opStack;
+    this.opStack = opStack;
   }
 
   @Override
@@ -45,14 +45,18 @@ final class CommittedXts extends Invariant {
     }
     if (record instanceof Decided decided && decided.decision() instanceof Decision.Commit) {
       for (var chain : participants.getOrDefault(decided.xts().getFirst(), Set.of())) {
-if (!opStack.contains(chain)) {        committed.computeIfAbsent(chain, _ -> new ArrayList<>()).addAll(decided.xts());}
+        if (!opStack.contains(chain)) {
+          committed.computeIfAbsent(chain, _ -> new ArrayList<>()).addAll(decided.xts());
+        }
       }
     }
   }
 
   @Override
   void judged(BlockVerdict verdict) {
-    if (!(verdict instanceof Accepted block) || opStack.contains(block.chain()) || !judged.add(block.hash())) {
+    if (!(verdict instanceof Accepted block)
+        || opStack.contains(block.chain())
+        || !judged.add(block.hash())) {
       return;
     }
     var held = blocks.of(block.hash()).xts();

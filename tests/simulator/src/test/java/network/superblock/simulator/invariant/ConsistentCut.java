@@ -23,8 +23,8 @@ import network.superblock.simulator.ethereum.ExecutedBlock;
 /**
  * Every superblock is a consistent cut: what one of its blocks or their ancestors hold of an xT,
  * the others hold as well, and what one rollup wrote the other has read. So no token is minted that
- * was not burned. Settled heads never go back but by a settlement rollback or a rewind.
- * A suspended pair does not count.
+ * was not burned. Settled heads never go back but by a settlement rollback or a rewind. A suspended
+ * pair does not count.
  */
 final class ConsistentCut extends Invariant {
 
@@ -40,7 +40,7 @@ final class ConsistentCut extends Invariant {
   ConsistentCut(Blocks blocks, Set<ChainId> opStack) {
     super("every superblock is a consistent cut");
     this.blocks = blocks;
- this.opStack = opStack;
+    this.opStack = opStack;
   }
 
   /** Nobody checks a rollup that lies: tokens may be minted that were not burned. */
@@ -121,7 +121,7 @@ final class ConsistentCut extends Invariant {
   }
 
   private void settle(Built built) {
- suspended.addAll(built.suspended());
+    suspended.addAll(built.suspended());
     built
         .heads()
         .forEach((chain, head) -> {
@@ -146,7 +146,9 @@ final class ConsistentCut extends Invariant {
       for (var xt : xts) {
         for (var peer : participants.getOrDefault(xt, Set.of())) {
           require(
-              retired.contains(peer) || isSuspended(chain, peer) || held.getOrDefault(peer, Set.of()).contains(xt),
+              retired.contains(peer)
+                  || isSuspended(chain, peer)
+                  || held.getOrDefault(peer, Set.of()).contains(xt),
               () -> where + " holds " + xt + " on " + chain + " and not on " + peer);
         }
       }
@@ -154,10 +156,11 @@ final class ConsistentCut extends Invariant {
     settled.forEach((chain, head) ->
         settled.forEach((peer, other) ->
             require(
-isSuspended(chain, peer) ||                head.after()
-                    .mailbox()
-                    .towards(peer)
-                    .mirrors(other.after().mailbox().towards(chain)),
+                isSuspended(chain, peer)
+                    || head.after()
+                        .mailbox()
+                        .towards(peer)
+                        .mirrors(other.after().mailbox().towards(chain)),
                 () -> where + ": the mailboxes of " + chain + " and " + peer + " differ")));
     var minted = settled.values().stream().mapToLong(head -> head.after().minted()).sum();
     require(

@@ -32,7 +32,8 @@ public final class Invariants {
   private final SortedMap<ChainId, OpNode> opNodes = new TreeMap<>();
   private LeaderFilter filter = LeaderFilter.atStart();
 
-  public Invariants(Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int patience) {
+  public Invariants(
+      Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int patience) {
     this.sentBlocks = new SentBlocks(blocks);
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
     this.opChains = new OpChains(blocks, opNodes, patience);
@@ -41,7 +42,7 @@ public final class Invariants {
             new OneDecision(),
             new CountedVotes(),
             new CommittedXts(blocks, opNodes.keySet()),
- opChains,
+            opChains,
             new BoundXts(blocks, bindings, opNodes.keySet()),
             cut,
             new SuperblockChain(genesis),

@@ -42,18 +42,24 @@ final class OpChains extends Invariant {
     super("an OP rollup holds each committed xT once, or the xT is broken");
     this.blocks = blocks;
     this.nodes = nodes;
-this.patience = patience;
+    this.patience = patience;
   }
 
   @Override
   void recorded(SlotRecord record) {
     if (record instanceof SlotRecord.Opens opens) {
       suspended = opens.opening().ledger().suspended().keySet();
-      opens.opening().ledger().rollups().forEach((chain, rollup) -> {
-        if (rollup.missedSeals() >= patience && rollup.rewinds().count() > 0) {
-          suspended.stream().filter(pair -> pair.first().equals(chain) || pair.second().equals(chain)).forEach(brokenPairs::add);
-        }
-      });
+      opens
+          .opening()
+          .ledger()
+          .rollups()
+          .forEach((chain, rollup) -> {
+            if (rollup.missedSeals() >= patience && rollup.rewinds().count() > 0) {
+              suspended.stream()
+                  .filter(pair -> pair.first().equals(chain) || pair.second().equals(chain))
+                  .forEach(brokenPairs::add);
+            }
+          });
       require(brokenPairs.containsAll(suspended), () -> suspended + " are suspended for nothing");
     }
     if (record instanceof SlotRecord.StartSc start) {

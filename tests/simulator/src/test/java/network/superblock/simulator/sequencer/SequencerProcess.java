@@ -226,8 +226,8 @@ public final class SequencerProcess {
 
   private void plan(BlockAttributes attributes) {
     if (proxy.isPresent()) {
- return;
-}
+      return;
+    }
     var plan = ++plans;
     on(new SequencerInput.NextBlockPlanned(attributes));
     process.at(
@@ -243,7 +243,8 @@ public final class SequencerProcess {
     var partition =
         switch (message) {
           case Vote _, VoteWithdrawn _, IdleReport _ -> topics.votes().of(chain);
-          case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ -> topics.blocks().of(chain);
+          case L2Block _, CandidateBlock _, BlockRequest _, RewindReport _, FinalityReport _ ->
+              topics.blocks().of(chain);
           case CircBatch circ -> topics.mailbox().of(circ.destination());
           default -> throw new IllegalArgumentException("no sequencer sends " + message);
         };

@@ -59,7 +59,7 @@ public final class BlockStore {
     private final List<BlockVerdict> unsentVerdicts = new ArrayList<>();
 
     Rollup(ChainId chain, ChainRules rules, Blocks executed) {
-rewinds = new StoredRewinds(executed);
+      rewinds = new StoredRewinds(executed);
       judge = new BlockJudge(rules);
       state = ChainState.unknown(chain);
     }
@@ -86,7 +86,7 @@ rewinds = new StoredRewinds(executed);
       Topics topics,
       List<ChainId> chains,
       SortedSet<ChainId> verified,
-Predicate<ChainId> isOpStack,
+      Predicate<ChainId> isOpStack,
       BlockCheck check,
       Blocks executed,
       Dice dice) {
@@ -94,9 +94,9 @@ Predicate<ChainId> isOpStack,
     this.verifyingClient = new VerifyingClient(executed, dice);
     for (var chain : chains) {
       var checkedBy = verified.contains(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
-var kind = isOpStack.test(chain) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
-var rules = new ChainRules(check, checkedBy, CLOCK_TOLERANCE, kind);
-rollups.put(chain, new Rollup(chain, rules, executed));
+      var kind = isOpStack.test(chain) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
+      var rules = new ChainRules(check, checkedBy, CLOCK_TOLERANCE, kind);
+      rollups.put(chain, new Rollup(chain, rules, executed));
       topics
           .verdicts()
           .of(chain)
@@ -156,14 +156,14 @@ rollups.put(chain, new Rollup(chain, rules, executed));
       case L2Block block -> judge(rollup, signed, block);
       case CandidateBlock candidate -> judge(rollup, signed, candidate.block());
       case RewindReport report -> {
-var history = rollup.rewinds.historyFor(rollup.state, report);
-on(chain, new ChainInput.RewindRead(signed.term(), report, history));
-}
-case FinalityReport report -> {
-if (rollup.rewinds.isAccepted(report.block())) {
-on(chain, new ChainInput.FinalizedRead(report.block()));
-}
-}
+        var history = rollup.rewinds.historyFor(rollup.state, report);
+        on(chain, new ChainInput.RewindRead(signed.term(), report, history));
+      }
+      case FinalityReport report -> {
+        if (rollup.rewinds.isAccepted(report.block())) {
+          on(chain, new ChainInput.FinalizedRead(report.block()));
+        }
+      }
       default -> throw new IllegalArgumentException("no message of blocks: " + signed);
     }
     for (var waiting : List.copyOf(readingOn)) {
@@ -203,8 +203,8 @@ on(chain, new ChainInput.FinalizedRead(report.block()));
         case ChainEffect.Execute(var block) ->
             verifyingClient.execute(running(), block, answer -> on(chain, answer));
         case ChainEffect.PublishVerdict(var block, var verdict) -> tell(rollup, block, verdict);
-case ChainEffect.Announce(var verdict) -> announce(rollup, verdict);
-case ChainEffect.Keep(var placement) -> rollup.rewinds.keep(placement);
+        case ChainEffect.Announce(var verdict) -> announce(rollup, verdict);
+        case ChainEffect.Keep(var placement) -> rollup.rewinds.keep(placement);
         case ChainEffect.Adopt _ -> {}
         case ChainEffect.ReadToEnd(var record) -> {
           var answer = new ChainInput.ReadUpTo(record);
@@ -235,7 +235,12 @@ case ChainEffect.Keep(var placement) -> rollup.rewinds.keep(placement);
     rollup.rewinds.note(verdict);
     // A dropped block may come back, and is then judged anew.
     if (verdict instanceof BlockVerdict.Rewound) {
-      rollup.verdicts.values().removeIf(old -> old instanceof BlockVerdict.Accepted block && !rollup.rewinds.isAccepted(block.head().ref()));
+      rollup
+          .verdicts
+          .values()
+          .removeIf(old ->
+              old instanceof BlockVerdict.Accepted block
+                  && !rollup.rewinds.isAccepted(block.head().ref()));
     }
     rollup.unsentVerdicts.add(verdict);
     topics.verdicts().of(verdict.chain()).send(running(), verdict);

@@ -32,7 +32,8 @@ public final class SimulatedBlockCheck implements BlockCheck {
   @Override
   public BlockValidity check(ExpectedBlock expected, L2Block message) {
     var block = blocks.of(message.hash());
-    return headerFault(expected, message, block).or(() -> topFault(expected, block))
+    return headerFault(expected, message, block)
+        .or(() -> topFault(expected, block))
         .<BlockValidity>map(fault -> new BlockValidity.Invalid(fault, ""))
         .orElseGet(() -> valid(expected, block));
   }

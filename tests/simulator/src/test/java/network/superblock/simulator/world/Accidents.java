@@ -28,11 +28,16 @@ final class Accidents {
       world.stage().clock().after(dice.between(1_000, millis), this::happen);
     }
     for (var rollup : world.rollups()) {
-      rollup.node().ifPresent(node -> {
-        for (var i = dice.between(0, 3); i > 0; i--) {
-          world.stage().clock().after(dice.between(1_000, millis), () -> befallNode(rollup, node));
-        }
-      });
+      rollup
+          .node()
+          .ifPresent(node -> {
+            for (var i = dice.between(0, 3); i > 0; i--) {
+              world
+                  .stage()
+                  .clock()
+                  .after(dice.between(1_000, millis), () -> befallNode(rollup, node));
+            }
+          });
     }
   }
 
@@ -91,7 +96,9 @@ final class Accidents {
     if (dice.chance(0.5)) {
       rollup.connection().goAwayFor(duration);
       var lost = dice.between(0, 3);
-      rollup.node().ifPresentOrElse(node -> node.deriveAgain(lost), () -> rollup.client().loseBlocks(lost));
+      rollup
+          .node()
+          .ifPresentOrElse(node -> node.deriveAgain(lost), () -> rollup.client().loseBlocks(lost));
     } else {
       int slowness = dice.pick(List.of(80, 300, 5_000));
       rollup.connection().becomeSlowerFor(duration, slowness);

@@ -33,8 +33,11 @@ final class FinalChecks {
           "a good xT that meets no fault is settled",
           xt + " is " + statuses.get(xt));
     }
-    statuses.forEach(
-        (xt, status) -> require(hasEnded(status) || world.users().isShutOut(xt), "every xT comes to an end", xt + ": " + status));
+    statuses.forEach((xt, status) ->
+        require(
+            hasEnded(status) || world.users().isShutOut(xt),
+            "every xT comes to an end",
+            xt + ": " + status));
   }
 
   /** No neighbour can make a good xT abort, or carry a bad one into a block. */

@@ -89,7 +89,9 @@ class OpNodeFaultsTest {
     for (var rewind : rewinds) {
       Scene.playOnOpStack(
           0,
-          s -> onceIncluded(s, () -> s.after(later, () -> rewind.accept(node(s), OpNode.FINAL_DEPTH))),
+          s ->
+              onceIncluded(
+                  s, () -> s.after(later, () -> rewind.accept(node(s), OpNode.FINAL_DEPTH))),
           s -> {
             assertWhole(s);
             assertThat(s.said(BlockVerdict.Rewound.class)).anyMatch(it -> !it.lost().isEmpty());
@@ -99,7 +101,8 @@ class OpNodeFaultsTest {
 
   @Test
   void aBlockThatOpNodeDerivesAgainIsNotPutBackTwice() {
-    Scene.playOnOpStack(0, s -> onceIncluded(s, () -> node(s).deriveAgain(3)), OpNodeFaultsTest::assertWhole);
+    Scene.playOnOpStack(
+        0, s -> onceIncluded(s, () -> node(s).deriveAgain(3)), OpNodeFaultsTest::assertWhole);
   }
 
   @Test
@@ -134,10 +137,11 @@ class OpNodeFaultsTest {
                   s.after(3_000, () -> s.world().users().submit(other, Duration.ofMinutes(5)));
                 }),
         s -> {
-          assertThat(s.status()).matches(it -> it.toString().startsWith("Broken"));
+          assertThat(s.said(BlockVerdict.Broken.class)).isNotEmpty();
           assertThat(s.said(SlotRecord.Opens.class).getLast().opening().ledger().suspended())
               .containsOnlyKeys(ChainPair.of(A, B));
-          assertThat(s.world().xts().statuses().get(others.getLast())).matches(FinalChecks::isSettled);
+          assertThat(s.world().xts().statuses().get(others.getLast()))
+              .matches(FinalChecks::isSettled);
         });
   }
 
@@ -168,6 +172,7 @@ class OpNodeFaultsTest {
             .getLast()
             .parentHash();
     return s.said(L2Block.class).stream()
-        .anyMatch(block -> block.parentHash().equals(parent) && block.includedXts().contains(s.xt()));
+        .anyMatch(
+            block -> block.parentHash().equals(parent) && block.includedXts().contains(s.xt()));
   }
 }

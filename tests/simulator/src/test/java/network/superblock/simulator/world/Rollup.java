@@ -10,7 +10,11 @@ import network.superblock.simulator.opstack.OpNode;
 
 /** A rollup with everything that its operator runs. */
 record Rollup(
-    ChainId chain, BlockClock blockClock, ClientConnection connection, Service sequencer, Optional<OpNode> node) {
+    ChainId chain,
+    BlockClock blockClock,
+    ClientConnection connection,
+    Service sequencer,
+    Optional<OpNode> node) {
 
   ExecutionClient client() {
     return connection.client();

@@ -97,13 +97,17 @@ public final class World {
     this.stage = stageOf(plan, settings, dice);
     this.invariants =
         new Invariants(
-            stage.topics(), stage.blocks(), stage.transactions(), stage.genesis().hash(), stage.rules().patience());
+            stage.topics(),
+            stage.blocks(),
+            stage.transactions(),
+            stage.genesis().hash(),
+            stage.rules().patience());
     this.blockStore =
         new BlockStore(
             stage.topics(),
             stage.chains(),
             stage.verified(),
-this::isOpStack,
+            this::isOpStack,
             parts
                 .check()
                 .apply(
@@ -167,7 +171,8 @@ this::isOpStack,
   }
 
   private boolean hasOpenXts() {
-    return xts.statuses().entrySet().stream().anyMatch(xt -> !FinalChecks.hasEnded(xt.getValue()) && !users.isShutOut(xt.getKey()));
+    return xts.statuses().entrySet().stream()
+        .anyMatch(xt -> !FinalChecks.hasEnded(xt.getValue()) && !users.isShutOut(xt.getKey()));
   }
 
   /** Tells every record of every topic, and every accident. */
@@ -261,7 +266,8 @@ this::isOpStack,
     var due = stage.clock().now();
     for (var rollup : rollups) {
       if (isDue(rollup, due)) {
-        var hold = rollup.node().flatMap(_ -> OpRules.DEFAULT.maxBlockDelay()).orElse(Duration.ZERO);
+        var hold =
+            rollup.node().flatMap(_ -> OpRules.DEFAULT.maxBlockDelay()).orElse(Duration.ZERO);
         var millis = Invariants.TOLERANCE.plus(hold).toMillis() + 1;
         stage.clock().after(millis, () -> invariants.requireBlock(rollup.chain(), due));
       }
@@ -310,7 +316,7 @@ this::isOpStack,
                           schedule,
                           true,
                           parts.bindings().apply(stage.transactions()),
- node.map(_ -> OpRules.DEFAULT));
+                          node.map(_ -> OpRules.DEFAULT));
                   var shipped = new Sequencer(rules, head.ref(), head.timestamp());
                   new SequencerProcess(
                       process,
@@ -320,7 +326,7 @@ this::isOpStack,
                       parts.sequencer().apply(shipped),
                       message -> liars.instead(chain, message),
                       blockClock,
-node,
+                      node,
                       connection,
                       head);
                 }));
