@@ -291,6 +291,48 @@ tests:
               action: The rollup's sequencer lies, or one of the two clients has a fault. superblock tail block-verdict names the block.
               runbook: docs/operators/alerts.md#executiondisputed
       - { eval_time: 8m, alertname: ExecutionDisputed, exp_alerts: [] }
+  - name: a committed xT is missing from an OP rollup and cannot be put back
+    interval: 5s
+    input_series:
+      - { series: 'superblock_blocks_verdicts_total{verdict="broken",reason="none"}', values: '_x12 1x100' }
+    alert_rule_test:
+      - { eval_time: 50s, alertname: XtBroken, exp_alerts: [] }
+      - eval_time: 70s
+        alertname: XtBroken
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              summary: A committed xT is missing from an OP rollup and cannot be put back.
+              action: superblock tail block-verdict names it. Tell the teams of its rollups.
+              runbook: docs/operators/alerts.md#xtbroken
+  - name: two rollups run no xT with each other
+    interval: 5s
+    input_series:
+      - { series: 'superblock_pair_suspended{chain="1",peer="2"}', values: '_x12 1x100' }
+    alert_rule_test:
+      - { eval_time: 50s, alertname: PairSuspended, exp_alerts: [] }
+      - eval_time: 70s
+        alertname: PairSuspended
+        exp_alerts:
+          - exp_labels: { severity: page, chain: "1", peer: "2" }
+            exp_annotations:
+              summary: Two rollups run no xT with each other.
+              action: Find the cause, make good any loss, and have both admins run superblock rollup resume.
+              runbook: docs/operators/alerts.md#pairsuspended
+  - name: a sequencer has reported a rewind that the network cannot follow
+    interval: 5s
+    input_series:
+      - { series: 'superblock_blocks_verdicts_total{verdict="rejected",reason="below_finalized"}', values: '_x12 1x100' }
+    alert_rule_test:
+      - { eval_time: 50s, alertname: RewindRefused, exp_alerts: [] }
+      - eval_time: 70s
+        alertname: RewindRefused
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              summary: A sequencer has reported a rewind that the network cannot follow.
+              action: superblock tail block-verdict names the rollup. Compare its chain with a node that reads only L1.
+              runbook: docs/operators/alerts.md#rewindrefused
   - name: a verifying client starts again, another one stays away
     interval: 5s
     input_series:

@@ -140,6 +140,27 @@ groups:
           summary: A verifying client found a block invalid that its rollup's client had built.
           action: The rollup's sequencer lies, or one of the two clients has a fault. superblock tail block-verdict names the block.
           runbook: docs/operators/alerts.md#executiondisputed
+      - alert: XtBroken
+        expr: sum(superblock_blocks_verdicts_total{verdict="broken"}) - (sum(superblock_blocks_verdicts_total{verdict="broken"} offset 5m) or vector(0)) > 0
+        labels: { severity: page }
+        annotations:
+          summary: A committed xT is missing from an OP rollup and cannot be put back.
+          action: superblock tail block-verdict names it. Tell the teams of its rollups.
+          runbook: docs/operators/alerts.md#xtbroken
+      - alert: PairSuspended
+        expr: max by (chain, peer) (superblock_pair_suspended) > 0
+        labels: { severity: page }
+        annotations:
+          summary: Two rollups run no xT with each other.
+          action: Find the cause, make good any loss, and have both admins run superblock rollup resume.
+          runbook: docs/operators/alerts.md#pairsuspended
+      - alert: RewindRefused
+        expr: sum(superblock_blocks_verdicts_total{reason=~"below_finalized|invalid_rewind"}) - (sum(superblock_blocks_verdicts_total{reason=~"below_finalized|invalid_rewind"} offset 5m) or vector(0)) > 0
+        labels: { severity: page }
+        annotations:
+          summary: A sequencer has reported a rewind that the network cannot follow.
+          action: superblock tail block-verdict names the rollup. Compare its chain with a node that reads only L1.
+          runbook: docs/operators/alerts.md#rewindrefused
       - alert: VerifyingClientSilent
         expr: max by (chain) (superblock_verifying_client_silent) > 0
         for: 30s

@@ -128,6 +128,14 @@ test('an xT of a list tells where it stopped without its history', () => {
   assert.equal(places(listed('EXPIRED')), 'done failed next next next next next');
 });
 
+test('a rewind and a broken xT are told, and the xT stops after its commit', () => {
+  const dropped = (number) => ({ type: 'block/event', news: { kind: 'DROPPED', at: at(21), chainId: 77777, number, hash: XT } });
+  const state = play(xtEvent(1, 'SETTLED'), dropped(5), dropped(6), xtEvent(2, 'BROKEN', { final: true }));
+  assert.equal(places(state), 'done done done failed next next next');
+  assert.equal(state.log.length, 2);
+  assert.match(state.log.map((line) => line.text).join(), /drops its blocks from #5 on/);
+});
+
 test('a requeued xT starts again and counts its tries', () => {
   const state = play(xtEvent(1, 'STARTED'), xtEvent(2, 'QUEUED', { event: 'REQUEUED', reason: { kind: 'TIMEOUT', chains: [88888] } }), xtEvent(3, 'STARTED', { attempts: 2 }));
   assert.equal(places(state), 'done now next next next next next');

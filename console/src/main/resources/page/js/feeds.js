@@ -4,7 +4,7 @@ import { ask } from './ask.js';
 import { STATUS_OF } from './state/superblocks.js';
 
 const XT_EVENTS = ['QUEUED', 'REQUEUED', 'PUT_OFF', 'REORGED', 'ROLLED_BACK', 'STARTED', 'COMMITTED', 'ABORTED', 'INCLUDED',
-  'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'WITHDRAWING'];
+  'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'WITHDRAWING', 'REWOUND', 'BROKEN'];
 const SLOT_EVENTS = ['StartSlot', 'RollBackAndStartSlot', 'StartSc', 'Decided', 'RequestSeal', 'SlotClosed', 'AdoptCandidate'];
 const SEQUENCER_EVENTS = ['vote', 'withdrawal', 'block', 'alarm'];
 const GATEWAY_EVENTS = ['SyncChanged', 'PeerBanned'];
@@ -24,7 +24,7 @@ export function feedsOf(service, dispatch) {
     case 'blocks':
       return {
         // The sequencers tell of the others.
-        types: ['REJECTED'],
+        types: ['REJECTED', 'DROPPED'],
         onEvent: (_, news) => dispatch({ type: 'block/event', news }),
         refresh: async () => {},
       };

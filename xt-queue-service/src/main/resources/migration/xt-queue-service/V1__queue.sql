@@ -79,6 +79,13 @@ CREATE TABLE inclusion (
   hash bytea NOT NULL,
   PRIMARY KEY (slot, sequence, chain)
 );
+CREATE INDEX inclusion_by_block ON inclusion (chain, number);
+
+-- Each OP rollup has a row: the highest accepted block that it has finalized, and its rewinds.
+CREATE TABLE rollup_finality (chain bigint PRIMARY KEY, finalized bigint NOT NULL, rewinds bigint NOT NULL);
+
+-- The pairs of rollups that run no xT in the last slot of the log. The lower chain id comes first.
+CREATE TABLE suspended_pair (first bigint NOT NULL, second bigint NOT NULL, PRIMARY KEY (first, second));
 
 -- The queue's order, for each chain and lane: the xTs in QUEUED that have a lane and no offer.
 CREATE TABLE candidate (

@@ -74,6 +74,11 @@ final class TestRollup {
     return block.seal();
   }
 
+  /** Abandons the blocks above an earlier head. */
+  void rewindTo(ChainHead common) {
+    head = common;
+  }
+
   /** A new head that differs from others by a local transaction. */
   L2Block moveOn(String local) {
     return adopt(next().local(local));

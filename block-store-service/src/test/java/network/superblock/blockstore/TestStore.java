@@ -6,12 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
+import network.superblock.contracts.RegisteredRollup;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Role;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.message.CandidateBlock;
@@ -38,6 +41,11 @@ final class TestStore {
   /** Takes part in xTs and is away: what it owes is nobody's concern here. */
   static final ChainId PARTNER = new ChainId(33333);
 
+  /** These two are OP rollups, and only the second has a trusted node. */
+  static final ChainId OP = new ChainId(44444);
+
+  static final ChainId WATCHED = new ChainId(55555);
+
   static final Sender SUPERBLOCKS = new Sender.Publisher(Role.SUPERBLOCK_SERVICE, "a");
   static final Duration RETENTION = Duration.ofHours(1);
 
@@ -49,6 +57,7 @@ final class TestStore {
   final TestL1 l1;
   final TestPublisher publisher;
   final VerdictReader verdicts;
+  final FinalizingNode node;
   private final List<TestRollup> rollups;
   private @Nullable ConfigurableApplicationContext context;
 
@@ -59,13 +68,12 @@ final class TestStore {
     this.l1 =
         network.startL1(
             List.of(SLOTS, SUPERBLOCKS, identityOf("a"), identityOf("b")),
-            Stream.of(rollups)
-                .map(each -> TestNetwork.rollup(each.chain(), each.anchor().ref(), each.mailbox()))
-                .toList());
+            Stream.of(rollups).map(each -> registered(each)).toList());
     l1.mine((int) TestPublisher.L1_BLOCK.number());
     this.publisher =
         new TestPublisher(record -> network.send(SLOTS, Topic.SLOT, TERM, record), rollups);
     this.verdicts = network.closing(new VerdictReader(network.bootstrapServers()));
+    this.node = network.closing(new FinalizingNode());
     publisher.lead(TERM, SLOTS.name());
   }
 
@@ -79,7 +87,9 @@ final class TestStore {
               afterAllBlocks(TestNetwork.start()),
               new TestRollup(A),
               new TestRollup(B),
-              new TestRollup(PARTNER));
+              new TestRollup(PARTNER),
+              new TestRollup(OP),
+              new TestRollup(WATCHED));
       shared.start();
     }
     return shared;
@@ -120,6 +130,7 @@ final class TestStore {
         .service(BlockStoreApplication.class, identityOf(name))
         .withDatabase()
         .withL1(l1)
+        .set("block-store.trusted-nodes." + WATCHED, node.url())
         .set("block-store.retention", RETENTION.toString());
   }
 
@@ -152,6 +163,22 @@ final class TestStore {
   /** Writes to the block topic as the rollup's sequencer. */
   void send(ChainId chain, ProtocolMessage message) {
     network.send(new Sender.Sequencer(chain), Topic.BLOCK, message);
+  }
+
+  private static RegisteredRollup registered(TestRollup rollup) {
+    var usual = TestNetwork.rollup(rollup.chain(), rollup.anchor().ref(), rollup.mailbox());
+    var kind = Set.of(OP, WATCHED).contains(rollup.chain()) ? RollupKind.OP_STACK : usual.kind();
+    return new RegisteredRollup(
+        usual.chain(),
+        kind,
+        usual.admin(),
+        usual.anchor(),
+        usual.sequencer(),
+        usual.coordinator(),
+        usual.mailbox(),
+        usual.endpoint(),
+        usual.startingSlot(),
+        usual.active());
   }
 
   private static Sender identityOf(String replica) {

@@ -76,7 +76,7 @@ final class VerdictReader implements AutoCloseable {
     return await(L2Block.class, _ -> true, count);
   }
 
-  private <T extends ProtocolMessage> List<T> await(Class<T> type, Predicate<T> wanted, int count) {
+  <T extends ProtocolMessage> List<T> await(Class<T> type, Predicate<T> wanted, int count) {
     Supplier<List<T>> found =
         () -> {
           poll();

@@ -19,6 +19,7 @@ export function lanes(state, action) {
     case 'slot/event':
       return publisher(state, action.kind, action.news);
     case 'block/event':
+      if (action.news.kind === 'DROPPED') return state;
       return mark(state, action.news.chainId, { at: action.news.at, xts: [] }, 'rejected');
     default:
       return state;

@@ -73,8 +73,9 @@ function sequencerLine(chain, kind, news) {
   return null;
 }
 
-// An xT came back to a status that it had before.
-const BACK = { REQUEUED: 'is queued again', PUT_OFF: 'will run again', REORGED: 'has lost its L1 block', ROLLED_BACK: 'must settle again' };
+// An xT came back to a status that it had before, or has lost a leg.
+const BACK = { REQUEUED: 'is queued again', PUT_OFF: 'will run again', REORGED: 'has lost its L1 block', ROLLED_BACK: 'must settle again',
+  REWOUND: 'must be put back', BROKEN: 'is broken, and its rollups stop trading' };
 
 function xtLine(news) {
   if (news.event === 'QUEUED') return said(news.at, `queued ${news.xtId}`, `xT ${short(news.xtId)} is queued`);
@@ -90,8 +91,9 @@ function superblockLine(kind, news) {
   return said(news.at, `${kind} ${news.slot}`, `superblock ${news.number} ${words}`, bad ? 'bad' : status === 'FINALIZED' ? 'good' : 'plain');
 }
 
-const blockLine = (news) =>
-  said(news.at, `rejected ${news.hash}`, `block ${news.chainId} #${news.number} rejected: ${news.detail ?? news.reason}`, 'bad');
+const blockLine = (news) => news.kind === 'DROPPED'
+  ? said(news.at, `dropped ${news.chainId}`, `${news.chainId} rewinds and drops its blocks from #${news.number} on`, 'bad')
+  : said(news.at, `rejected ${news.hash}`, `block ${news.chainId} #${news.number} rejected: ${news.detail ?? news.reason}`, 'bad');
 
 function serviceLine({ label, status, at, again }) {
   const iso = new Date(at).toISOString();

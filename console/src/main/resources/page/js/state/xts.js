@@ -4,7 +4,7 @@ const KEPT = 12;
 const EVENTS_KEPT = 40;
 
 export const STEPS = ['QUEUED', 'STARTED', 'COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'];
-const FAILURES = new Set(['ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED']);
+const FAILURES = new Set(['ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'BROKEN']);
 
 export const noXts = { order: [], byId: {} };
 
@@ -76,6 +76,7 @@ function placeOf(index, reached, failed, status) {
 
 function lastStep(xt) {
   const places = xt.events.map((each) => STEPS.indexOf(each.status));
+  if (xt.status === 'BROKEN') return STEPS.indexOf('COMMITTED');
   // A list tells no events. An aborted xT has failed at the vote, or in the queue's simulation of it.
   return Math.max(xt.status === 'ABORTED' ? 1 : 0, ...places);
 }
@@ -89,6 +90,7 @@ const LABELS = {
   SETTLED: 'in a superblock',
   PUBLISHED: 'on L1',
   FINALIZED: 'final on L1',
+  BROKEN: 'broken: a rollup could not put it back',
   ABORTED: 'aborted',
   EXPIRED: 'expired',
   WITHDRAWN: 'withdrawn',

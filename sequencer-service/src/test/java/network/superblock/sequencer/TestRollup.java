@@ -59,7 +59,7 @@ public final class TestRollup implements AutoCloseable {
   private static final Wei TIP_CAP = Wei.of(4_000_000_000L);
 
   // The first keys of the test mnemonic, which the genesis funds.
-  private static final SigningKey DEPLOYER =
+  static final SigningKey DEPLOYER =
       key("ac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80");
   static final SigningKey COORDINATOR =
       key("59c6995e998f97a5a0044966f0945389dc9e86dae88c7a8412f4603b6b78690d");

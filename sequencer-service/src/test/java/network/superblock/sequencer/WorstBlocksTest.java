@@ -17,8 +17,10 @@ import java.util.stream.IntStream;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.AccessListEntry;
 import network.superblock.ethereum.transaction.SignedTransaction;
@@ -152,6 +154,31 @@ class WorstBlocksTest {
     assertThat(block.size()).isLessThan(20_000);
     assertThat(builder.carryOut(new ClientOrder.Adopt(block)))
         .isInstanceOf(ClientAnswer.HeadIs.class);
+  }
+
+  /** The admin's reset is an ordinary transaction, and the verdict must see it all the same. */
+  @Test
+  void aResetOfTheRootsBeforeManyLogs() {
+    var parent = head();
+    var peer = new ChainId(5);
+    var reset = rollup.leg(TestRollup.DEPLOYER, rollup.mailbox(), MailboxContract.resetRoots(peer));
+    var transactions = new ArrayList<>(List.of(reset.raw()));
+    transactions.addAll(sign(creations(1, EMPTY_LOGS, 14_000_000)));
+    var payload = ((BuildResult.Built) rollup.client().build(next(), transactions)).payload();
+    assertThat(rollup.client().adopt(payload)).isEqualTo(new PayloadStatus.Valid());
+
+    var read =
+        (ClientAnswer.BlockRead)
+            builder.carryOut(new ClientOrder.ReadBlock(payload.header().number()));
+    var block = accepted(parent, read.block(), new TreeMap<>());
+
+    assertThat(block.evidence().receipts()).hasSize(1);
+    var expected =
+        new ExpectedBlock(rollup.chain(), parent, new TreeMap<>(), read.block().timestamp());
+    var valid =
+        (BlockValidity.Valid)
+            new BlockValidation(rollup.mailbox(), TestNetwork.SCHEDULE).check(expected, block);
+    assertThat(valid.pairs().reset()).containsExactly(peer);
   }
 
   /** Adopts a block of these transactions, and returns it as it is sent after an outage. */

@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -25,8 +27,14 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.LostBundle;
+import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -94,6 +102,56 @@ final class TestPublisher implements AutoCloseable {
     for (var chain : List.of(A, B)) {
       network.send(STORE, Topic.BLOCK_VERDICT, publisher.makeBlock(chain));
     }
+  }
+
+  /** Returns the leader's ledger of a rollup. */
+  RollupLedger rollup(ChainId chain) {
+    return Objects.requireNonNull(publisher.state().ledger().rollups().get(chain));
+  }
+
+  /** Has a block accepted in which the rollup's admin resets the roots towards a peer. */
+  void reset(ChainId chain, ChainId peer) {
+    var parent = rollup(chain).head();
+    var head =
+        new ChainHead(
+            parent.number().next(),
+            hash("reset after " + parent.ref()),
+            parent.timestamp(),
+            MailboxRoots.EMPTY);
+    var pairs = new PairChanges(new TreeSet<>(Set.of(peer)), new TreeSet<>());
+    tell(
+        new BlockVerdict.Accepted(
+            chain,
+            head,
+            parent.hash(),
+            List.of(),
+            BlockVerdict.CheckedBy.EVIDENCE,
+            rollup(chain).rewinds().count(),
+            pairs));
+  }
+
+  /**
+   * Drops the rollup's blocks above {@code common}, in which the xT was, and names its instance.
+   */
+  InstanceId rewind(ChainId chain, ChainHead common, XtId xt) {
+    var instance =
+        publisher.written().stream()
+            .filter(record -> record instanceof StartSc start && start.bundle().ids().contains(xt))
+            .map(record -> ((StartSc) record).instance())
+            .toList()
+            .getLast();
+    var lost =
+        new TreeMap<>(Map.of(instance, new LostBundle(rollup(chain).head().ref(), List.of(xt))));
+    tell(
+        new BlockVerdict.Rewound(
+            chain, common, rollup(chain).rewinds().count() + 1, lost, new TreeSet<>()));
+    return instance;
+  }
+
+  /** Tells the leader and the queue the block store's word on an OP rollup. */
+  void tell(BlockVerdict verdict) {
+    publisher.read(verdict);
+    network.send(STORE, Topic.BLOCK_VERDICT, verdict);
   }
 
   /** Takes what the queue has written so far. */

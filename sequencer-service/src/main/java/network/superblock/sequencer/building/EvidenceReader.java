@@ -2,13 +2,16 @@ package network.superblock.sequencer.building;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
@@ -22,6 +25,13 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
 
   /** Shows that a block without a top has not opened the mailbox. */
   BlockEvidence withoutTop(Payload block) {
+    var receipts = mayReset(block) ? client.receipts(block) : List.<Bytes>of();
+    var shown = resetsEnd(block, receipts);
+    if (shown > 0) {
+      var hidesBegin =
+          shown < receipts.size() && block.header().mayHaveLog(mailbox, MailboxEvent.BEGUN);
+      return showing(block, receipts, shown, hidesBegin ? Set.of(MailboxLayout.BEGINS) : Set.of());
+    }
     if (!block.header().mayHaveLog(mailbox, MailboxEvent.BEGUN)) {
       return BlockEvidence.NONE;
     }
@@ -42,16 +52,44 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
    * @param roots the storage slots of the mailbox's roots towards the xTs' other rollups
    */
   BlockEvidence withTop(Payload block, List<Bytes> receipts, int topEnd, Collection<Hash32> roots) {
-    var hasPool = receipts.size() > topEnd;
+    var shown = Math.max(topEnd, resetsEnd(block, receipts));
     var slots = new TreeSet<>(roots);
-    if (hasPool) {
+    if (shown < receipts.size()) {
       slots.add(MailboxLayout.BEGINS);
     }
+    return showing(block, receipts, shown, slots);
+  }
+
+  private BlockEvidence showing(Payload block, List<Bytes> receipts, int shown, Set<Hash32> slots) {
+    var later =
+        shown < receipts.size() ? OrderedRoot.proveFirst(receipts, shown) : List.<Hash32>of();
+    if (slots.isEmpty()) {
+      return new BlockEvidence(receipts.subList(0, shown), later, List.of(), List.of());
+    }
     var proof = client.prove(block, mailbox, List.copyOf(slots));
-    return new BlockEvidence(
-        receipts.subList(0, topEnd),
-        hasPool ? OrderedRoot.proveFirst(receipts, topEnd) : List.of(),
-        proof.account(),
-        proof.slots());
+    return new BlockEvidence(receipts.subList(0, shown), later, proof.account(), proof.slots());
+  }
+
+  private boolean mayReset(Payload block) {
+    return block.header().mayHaveLog(mailbox, MailboxLayout.ROOTS_RESET);
+  }
+
+  /** Counts the receipts up to the last reset of the roots, which the block store must see. */
+  private int resetsEnd(Payload block, List<Bytes> receipts) {
+    var end = mayReset(block) ? receipts.size() : 0;
+    while (end > 0 && !resets(receipts.get(end - 1))) {
+      end--;
+    }
+    return end;
+  }
+
+  private boolean resets(Bytes receipt) {
+    try {
+      return Receipt.decode(receipt).logs().stream()
+          .anyMatch(log ->
+              log.contract().equals(mailbox) && MailboxEvent.resetPeer(log.topics()).isPresent());
+    } catch (MalformedRlpException malformed) {
+      throw new IllegalStateException("the client has given a malformed receipt", malformed);
+    }
   }
 }

@@ -32,6 +32,7 @@ import network.superblock.protocol.message.CandidateRef;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RollupLedger;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
@@ -186,7 +187,9 @@ public final class ManualPublisher {
             new ChainHead(parent.number().next(), hash("after " + parent), now, changed),
             parent.hash(),
             List.copyOf(rollup(chain).outstanding().keySet()),
-            CheckedBy.EVIDENCE);
+            CheckedBy.EVIDENCE,
+            rollup(chain).rewinds().count(),
+            PairChanges.NONE);
     read(block);
     return block;
   }

@@ -1,14 +1,18 @@
 package network.superblock.xtqueue.admission;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.AdmissionRefusal;
 import network.superblock.protocol.queue.Clearance;
@@ -50,7 +54,8 @@ public final class BatchAdmission {
       List<KnownXt> known,
       Map<Address, Integer> waitingOfSigners,
       ReputationBook reputations,
-      NonceBook nonces) {}
+      NonceBook nonces,
+      Set<ChainPair> suspended) {}
 
   private final QueueRules rules;
   private final Stored stored;
@@ -83,6 +88,12 @@ public final class BatchAdmission {
     }
     if (xt.objection().isPresent()) {
       return xt.objection().get();
+    }
+    var pair = suspendedAmong(xt.signed().chains());
+    if (pair.isPresent()) {
+      return new Refused(
+          AdmissionRefusal.PAIR_SUSPENDED,
+          "Chains " + pair.get() + " are suspended until both admins resume the pair");
     }
     var objection = objectionTo(request, before != null);
     if (objection.isPresent()) {
@@ -123,6 +134,12 @@ public final class BatchAdmission {
     xt.signers().forEach(signer -> ofSigners.put(signer, waitingOfSigners.getOrDefault(signer, 0)));
     var isVerified = request.accounts().covers(xt.nonces());
     return rules.objectionTo(standing, isVerified, stored.waiting() + entered.size(), ofSigners);
+  }
+
+  private Optional<ChainPair> suspendedAmong(Collection<ChainId> chains) {
+    return stored.suspended().isEmpty()
+        ? Optional.empty()
+        : ChainPair.among(chains).stream().filter(stored.suspended()::contains).findFirst();
   }
 
   private void enter(XtId id, Request request) {

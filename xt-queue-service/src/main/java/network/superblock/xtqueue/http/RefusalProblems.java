@@ -18,6 +18,8 @@ final class RefusalProblems {
       case EMPTY_LEG -> invalid(refusal, "A chain is named without a transaction");
       case UNKNOWN_CHAIN -> invalid(refusal, "A chain is not registered");
       case INACTIVE_CHAIN -> invalid(refusal, "A chain takes no part now");
+      case PAIR_SUSPENDED ->
+          type(refusal, HttpStatus.CONFLICT, "Two of the chains do not trade now");
       case MALFORMED_TRANSACTION -> invalid(refusal, "A transaction cannot be read");
       case WRONG_CHAIN -> invalid(refusal, "A transaction is signed for another chain");
       case TOO_MANY_CHAINS -> invalid(refusal, "Too many chains");

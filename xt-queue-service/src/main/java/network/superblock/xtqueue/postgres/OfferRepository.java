@@ -36,7 +36,7 @@ public interface OfferRepository extends Repository<XtRow, Long> {
 
   /**
    * Finds the best xTs for each chain and lane with room, among those whose rollups are all in the
-   * slot.
+   * slot and may trade with each other.
    *
    * <p>After two aborts an xT runs only once a slot, and from the fifth on each wait is twice as
    * long. Only its deadline ends it, and until then it must not keep its rollups busy.
@@ -48,6 +48,7 @@ public interface OfferRepository extends Repository<XtRow, Long> {
         SELECT x.* FROM candidate c, LATERAL (
           SELECT id, rank, chains, queued_at, lane, was_offered FROM xt x
           WHERE seq = c.xt AND chains <@ (SELECT chains FROM queue) AND expires_at > :now
+            AND NOT EXISTS (SELECT FROM suspended_pair p WHERE ARRAY[p.first, p.second] <@ chains)
             AND (attempts < 2 OR slot + 2 ^ greatest(attempts - 4, 0) <= (SELECT slot FROM queue))
           LIMIT 1) x
         WHERE c.chain = room.chain AND c.lane = room.lane

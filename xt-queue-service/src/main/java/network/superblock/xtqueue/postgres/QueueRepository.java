@@ -21,9 +21,14 @@ interface QueueRepository extends Repository<XtRow, Long> {
   String XTS = "SELECT" + XtRow.COLUMNS + "FROM xt ";
   String WITH_IDS = "WHERE id = ANY (ARRAY(SELECT jsonb_array_elements_text(:ids)::bytea))";
 
-  record QueueRow(int waiting, boolean paused) {}
+  record QueueRow(int waiting, boolean paused, boolean hasSuspended) {}
 
-  @Query("SELECT waiting, paused_since IS NOT NULL AS paused FROM queue FOR UPDATE")
+  @Query(
+      """
+      SELECT waiting, paused_since IS NOT NULL AS paused,
+        EXISTS (SELECT FROM suspended_pair) AS has_suspended
+      FROM queue FOR UPDATE
+      """)
   Mono<QueueRow> lock();
 
   @Query("SELECT waiting > 0 FROM queue")
@@ -155,7 +160,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
         INSERT INTO candidate SELECT unnest(chains), lane, rank, seq FROM changed
         WHERE status = 'QUEUED' AND offered_slot IS NULL AND lane IS NOT NULL ON CONFLICT DO NOTHING
       ), freed AS (
-        DELETE FROM xt_nonce WHERE xt = ANY (ARRAY(SELECT seq FROM changed WHERE status IN
+        DELETE FROM xt_nonce WHERE xt = ANY (ARRAY(
+          SELECT seq FROM changed WHERE status = 'BROKEN' OR status IN
       """
           + XtRow.FAILED
           + """

@@ -7,17 +7,23 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.protocol.Slot;
+import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.Inclusion;
 import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.Reputation;
+import network.superblock.protocol.queue.RollupFinality;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.queue.SuperblockEntry;
 import network.superblock.protocol.queue.XtEvent;
@@ -54,6 +60,7 @@ public final class QueueStore {
 
   private final QueueRepository rows;
   private final SignerBooks signers;
+  private final RollupRepository rollups;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
   private final XtQueueProperties queue;
@@ -62,11 +69,13 @@ public final class QueueStore {
   QueueStore(
       QueueRepository rows,
       SignerBooks signers,
+      RollupRepository rollups,
       TopicPositions positions,
       TransactionalOperator transactions,
       XtQueueProperties queue) {
     this.rows = rows;
     this.signers = signers;
+    this.rollups = rollups;
     this.positions = positions;
     this.transactions = transactions;
     this.queue = queue;
@@ -79,7 +88,10 @@ public final class QueueStore {
     var now = requests.getLast().xt().receivedAt();
     var work =
         rows.lock()
-            .flatMap(row -> known.flatMap(xts -> signers.load(requests, row, xts)))
+            .flatMap(row ->
+                known
+                    .zipWith(suspended(row))
+                    .flatMap(found -> signers.load(requests, row, found.getT1(), found.getT2())))
             .flatMap(stored -> {
               var batch = new BatchAdmission(queue.queueRules(), stored);
               var answers = requests.stream().map(batch::admit).toList();
@@ -88,6 +100,12 @@ public final class QueueStore {
                   .then(Mono.just(answers));
             });
     return result(transactions.transactional(work));
+  }
+
+  private Mono<Set<ChainPair>> suspended(QueueRepository.QueueRow queue) {
+    return queue.hasSuspended()
+        ? rollups.suspended().collect(Collectors.toSet())
+        : Mono.just(Set.of());
   }
 
   private Flux<Void> replace(List<BatchAdmission.Replacement> replacements, Instant now) {
@@ -149,7 +167,9 @@ public final class QueueStore {
   public XtEventApplier fold(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
     var saveSlot =
         Mono.justOrEmpty(batch.openedSlot())
-            .flatMap(open -> rows.saveOpenSlot(open.slot(), new JsonRows(open.chains())));
+            .flatMap(open ->
+                rows.saveOpenSlot(open.slot(), new JsonRows(open.chains()))
+                    .then(rollups.saveSuspended(new JsonRows(batch.suspended()))));
     var work =
         positions
             .save(lease, after)
@@ -179,12 +199,14 @@ public final class QueueStore {
   }
 
   private Mono<XtEventApplier> load(RecordBatch batch) {
-    var instances = new JsonRows(batch.instances);
+
     var xts =
         Flux.concat(
             new JsonRows(batch.xts).ifAny(rows::withIds),
             new JsonRows(batch.inBlocks).ifAny(rows::inInstances),
-            Flux.fromIterable(batch.onL1).concatMap(rows::inSuperblock));
+            Flux.fromIterable(batch.onL1).concatMap(rows::inSuperblock),
+            Flux.fromIterable(batch.finalized.entrySet())
+                .concatMap(each -> rollups.newlyFinalized(each.getKey(), each.getValue())));
     var superblocks = new JsonRows(batch.superblocks).ifAny(rows::superblocks);
     if (batch.openedSlot().isPresent()) {
       xts = xts.concatWith(rows.offered());
@@ -193,11 +215,32 @@ public final class QueueStore {
       xts = xts.concatWith(rows.afterSuperblock(batch.lastValid()));
       superblocks = superblocks.concatWith(rows.builtAfter(batch.lastValid()));
     }
+    return Mono.zip(xts.collectList(), superblocks.collectList(), rollups.finality().collectList())
+        .flatMap(found -> load(batch, found.getT1(), found.getT2(), found.getT3()));
+  }
+
+  /** Adds what the fold needs to tell whether the OP rollups have finalized the loaded xTs. */
+  private Mono<XtEventApplier> load(
+      RecordBatch batch,
+      List<XtRow> xts,
+      List<SuperblockRow> superblocks,
+      List<RollupFinality> finality) {
+    var instances = new HashSet<>(batch.instances);
+    var numbers = new HashSet<SuperblockNumber>();
+    if (!batch.finalized.isEmpty() || (!finality.isEmpty() && !batch.superblocks.isEmpty())) {
+      for (var xt : xts) {
+        xt.columns().instance().ifPresent(instances::add);
+        Optional.ofNullable(xt.columns().superblock()).ifPresent(numbers::add);
+      }
+    }
+    var entries =
+        new JsonRows(numbers)
+            .ifAny(rollups::built)
+            .concatWith(Flux.fromIterable(superblocks))
+            .map(SuperblockRow::entry);
     return Mono.zip(
-            xts.collectList(),
-            superblocks.map(SuperblockRow::entry).collectList(),
-            instances.ifAny(rows::inclusions).collectList())
-        .map(found -> foldOf(found.getT1(), found.getT2(), found.getT3()));
+            entries.collectList(), new JsonRows(instances).ifAny(rows::inclusions).collectList())
+        .map(found -> foldOf(xts, found.getT1(), found.getT2()).with(finality));
   }
 
   private XtEventApplier foldOf(
@@ -218,6 +261,9 @@ public final class QueueStore {
     return Flux.concat(
             signers.account(changes, now),
             JsonRows.of(changes, XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
+            Flux.fromIterable(fold.rewoundTo().entrySet())
+                .concatMap(each -> rollups.dropInclusions(each.getKey(), each.getValue())),
+            new JsonRows(fold.changedFinality()).ifAny(rollups::saveFinality),
             new JsonRows(fold.newInclusions()).ifAny(rows::addInclusions),
             JsonRows.of(List.copyOf(fold.superblocks()), SuperblockRow::of)
                 .ifAny(all -> rows.saveSuperblocks(all, now)))

@@ -10,10 +10,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.NonceBook;
@@ -64,7 +66,8 @@ final class SignerBooks {
   Mono<BatchAdmission.Stored> load(
       List<BatchAdmission.Request> requests,
       QueueRepository.QueueRow queue,
-      List<BatchAdmission.KnownXt> known) {
+      List<BatchAdmission.KnownXt> known,
+      Set<ChainPair> suspended) {
     var uses = requests.stream().flatMap(each -> each.xt().nonces().stream()).toList();
     var firstNonces = new LinkedHashMap<Account, Long>();
     for (var request : requests) {
@@ -91,7 +94,8 @@ final class SignerBooks {
                 found.getT1().stream()
                     .collect(toMap(row -> row.key().signer(), SignerRow::waiting, Math::max)),
                 bookOf(found.getT1(), found.getT2()),
-                new NonceBook(found.getT3(), found.getT4())));
+                new NonceBook(found.getT3(), found.getT4()),
+                suspended));
   }
 
   /** Stores what the changes mean for the signers. It must come before the xTs are stored. */

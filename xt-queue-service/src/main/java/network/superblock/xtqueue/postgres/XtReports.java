@@ -90,8 +90,15 @@ public final class XtReports {
       Map<InstanceId, List<Inclusion>> inclusions,
       @Nullable List<XtReport.SharedInstance> bundles,
       @Nullable List<EventReport> timeline) {
+    var reason = XtReason.fromJson(row.reason());
+    // The rest of a broken xT's bundle may be in a block of the rollup on which it broke.
+    var brokenOn =
+        reason != null && reason.kind() == XtReason.Kind.BROKEN
+            ? reason.chains()
+            : List.<ChainId>of();
     var blocks =
         row.columns().instance().map(inclusions::get).orElse(List.of()).stream()
+            .filter(each -> !brokenOn.contains(each.chain()))
             .map(each -> new XtReport.XtBlock(each.chain(), each.number(), each.hash()))
             .toList();
     var legs =
@@ -110,7 +117,7 @@ public final class XtReports {
         isQueued ? row.lane() : null,
         (isQueued && row.lane() == null) ? true : null,
         row.replacedBy(),
-        XtReason.fromJson(row.reason()),
+        reason,
         blocks.isEmpty() ? null : blocks,
         legs,
         bundles,

@@ -59,7 +59,11 @@ public record XtReason(
     CUTOVER,
     LEADER_CHANGED,
     /** The superblock that held it was rolled back on L1. */
-    ROLLED_BACK
+    ROLLED_BACK,
+    /** A rewind of an OP rollup has dropped its block. The rollup puts it back. */
+    REWOUND,
+    /** An OP rollup could not put it back. */
+    BROKEN
   }
 
   /**
@@ -111,6 +115,16 @@ public record XtReason(
     if (event instanceof XtEvent.FailedSimulation(var reason)) {
       return Optional.of(of(reason));
     }
+    if (event instanceof XtEvent.LostOn(var chain)) {
+      return Optional.of(
+          about(Kind.REWOUND, "chain " + chain + " has dropped its block", List.of(chain), null));
+    }
+    if (event instanceof XtEvent.BrokeOn(_, var chain, var ranIn, var detail)) {
+      var words =
+          "it ran in block %s of chain %s, which cannot put it back: %s"
+              .formatted(ranIn, chain, detail);
+      return Optional.of(about(Kind.BROKEN, words, List.of(chain), detail));
+    }
     if (event instanceof XtEvent.RolledBackTo) {
       return Optional.of(
           about(Kind.ROLLED_BACK, "its superblock was rolled back on L1", List.of(), null));
@@ -136,7 +150,7 @@ public record XtReason(
     return switch (kind) {
       case VOTED_DOWN -> new AbortReason.VotedDown(chains.getFirst(), toRefusal());
       case MAILBOX_MISMATCH -> new AbortReason.MailboxMismatch(chains.get(0), chains.get(1));
-      case TIMEOUT, CANDIDATE_REJECTED, CUTOVER, LEADER_CHANGED, ROLLED_BACK ->
+      case TIMEOUT, CANDIDATE_REJECTED, CUTOVER, LEADER_CHANGED, ROLLED_BACK, REWOUND, BROKEN ->
           throw new IllegalStateException(kind + " ends no xT");
     };
   }

@@ -37,6 +37,7 @@ public record XtStatusColumns(
       case XtStatus.Settled s -> settled(name, s.blocks(), s.superblock(), null);
       case XtStatus.Published s -> settled(name, s.blocks(), s.superblock(), s.l1Transaction());
       case XtStatus.Finalized s -> settled(name, s.blocks(), s.superblock(), s.l1Transaction());
+      case XtStatus.Broken s -> inInstance(name, null, s.blocks().instance());
       case XtStatus.Aborted _ -> ended(name);
       case XtStatus.Expired _ -> ended(name);
       case XtStatus.Withdrawn _ -> ended(name);
@@ -84,6 +85,7 @@ public record XtStatusColumns(
       case SETTLED -> new XtStatus.Settled(in(blocks), known(superblock));
       case PUBLISHED -> new XtStatus.Published(in(blocks), known(superblock), known(l1Transaction));
       case FINALIZED -> new XtStatus.Finalized(in(blocks), known(superblock), known(l1Transaction));
+      case BROKEN -> new XtStatus.Broken(in(blocks));
       case ABORTED -> new XtStatus.Aborted(known(reason).toAbortReason());
       case EXPIRED -> new XtStatus.Expired();
       case WITHDRAWN -> new XtStatus.Withdrawn();
@@ -123,7 +125,7 @@ public record XtStatusColumns(
   @JsonProperty("final")
   public boolean hasEnded() {
     return switch (status) {
-      case FINALIZED, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> true;
+      case FINALIZED, BROKEN, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> true;
       case QUEUED, WITHDRAWING, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED -> false;
     };
   }
@@ -131,7 +133,7 @@ public record XtStatusColumns(
   /** Says whether the xT was decided 1, which makes its transactions public. */
   public boolean wasCommitted() {
     return switch (status) {
-      case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED -> true;
+      case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED, BROKEN -> true;
       case QUEUED, WITHDRAWING, STARTED, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> false;
     };
   }

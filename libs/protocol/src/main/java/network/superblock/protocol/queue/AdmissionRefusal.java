@@ -9,6 +9,8 @@ public enum AdmissionRefusal {
   UNKNOWN_CHAIN,
   /** The rollup is registered but takes no part now. */
   INACTIVE_CHAIN,
+  /** Two of the chains run no xT with each other until their admins resume the pair. */
+  PAIR_SUSPENDED,
   /** A transaction does not decode or its signature is invalid. */
   MALFORMED_TRANSACTION,
   WRONG_CHAIN,

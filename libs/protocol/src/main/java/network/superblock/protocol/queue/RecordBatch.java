@@ -2,16 +2,23 @@ package network.superblock.protocol.queue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
@@ -41,6 +48,10 @@ public final class RecordBatch {
   /** The status on L1 of these superblocks has changed, which affects all their xTs. */
   public final Set<SuperblockNumber> onL1 = new HashSet<>();
 
+  /** These OP rollups have finalized blocks up to these numbers, which may finalize their xTs. */
+  public final SortedMap<ChainId, BlockNumber> finalized = new TreeMap<>();
+
+  private Set<ChainPair> suspended = Set.of();
   private Optional<OpenSlot> openedSlot = Optional.empty();
   private long lastValid = Long.MAX_VALUE;
 
@@ -60,6 +71,7 @@ public final class RecordBatch {
         var opening = opens.opening();
         openedSlot =
             Optional.of(new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet())));
+        suspended = opening.ledger().suspended().keySet();
         if (opens instanceof RollBackAndStartSlot) {
           lastValid = Math.min(lastValid, opening.ledger().number().value());
         }
@@ -72,6 +84,13 @@ public final class RecordBatch {
         inBlocks.addAll(block.xts());
         instances.addAll(block.xts());
       }
+      case BlockVerdict.Rewound rewind -> {
+        rewind.lost().values().forEach(bundle -> xts.addAll(bundle.xts()));
+        instances.addAll(rewind.lost().keySet());
+      }
+      case BlockVerdict.Broken broken -> broken.xts().forEach(each -> xts.add(each.xt()));
+      case BlockVerdict.Finalized(var chain, var block) ->
+          finalized.merge(chain, block.number(), BinaryOperator.maxBy(Comparator.naturalOrder()));
       default -> {
         return;
       }
@@ -86,6 +105,11 @@ public final class RecordBatch {
   /** Returns the last slot that starts in the batch. A new slot affects all offered xTs. */
   public Optional<OpenSlot> openedSlot() {
     return openedSlot;
+  }
+
+  /** Lists the pairs that are suspended in the {@link #openedSlot() opened slot}. */
+  public Set<ChainPair> suspended() {
+    return suspended;
   }
 
   /** Returns the number above which a rollback in the batch voids all superblocks. */

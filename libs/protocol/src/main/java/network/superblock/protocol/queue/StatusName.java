@@ -10,6 +10,7 @@ public enum StatusName {
   SETTLED,
   PUBLISHED,
   FINALIZED,
+  BROKEN,
   ABORTED,
   EXPIRED,
   WITHDRAWN,
@@ -25,6 +26,7 @@ public enum StatusName {
       case XtStatus.Settled _ -> SETTLED;
       case XtStatus.Published _ -> PUBLISHED;
       case XtStatus.Finalized _ -> FINALIZED;
+      case XtStatus.Broken _ -> BROKEN;
       case XtStatus.Aborted _ -> ABORTED;
       case XtStatus.Expired _ -> EXPIRED;
       case XtStatus.Withdrawn _ -> WITHDRAWN;

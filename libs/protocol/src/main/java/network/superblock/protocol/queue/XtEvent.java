@@ -31,6 +31,19 @@ public sealed interface XtEvent {
    */
   record IncludedIn(InstanceId instance, ChainId chain, BlockRef block) implements XtEvent {}
 
+  /** A rewind of an OP rollup has dropped the block that held the xT. */
+  record LostOn(ChainId chain) implements XtEvent {}
+
+  /**
+   * An OP rollup will never execute the xT. This event may arrive before the start and the
+   * decision.
+   *
+   * @param ranIn the block in which the xT ran before
+   * @param detail says how the next run differed
+   */
+  record BrokeOn(InstanceId instance, ChainId chain, Hash32 ranIn, String detail)
+      implements XtEvent {}
+
   record SettledBy(InstanceId instance, SuperblockNumber superblock) implements XtEvent {}
 
   record PublishedOnL1(SuperblockNumber superblock, Hash32 transaction) implements XtEvent {}

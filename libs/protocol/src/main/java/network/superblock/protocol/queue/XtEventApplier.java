@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,7 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
@@ -49,6 +55,9 @@ public final class XtEventApplier {
   private final Map<InstanceId, Set<Inclusion>> inclusions = new HashMap<>();
   private final List<Inclusion> newInclusions = new ArrayList<>();
   private final List<XtTransition> transitions = new ArrayList<>();
+  private final SortedMap<ChainId, RollupFinality> finality = new TreeMap<>();
+  private final SortedMap<ChainId, RollupFinality> changedFinality = new TreeMap<>();
+  private final SortedMap<ChainId, BlockNumber> rewoundTo = new TreeMap<>();
 
   public XtEventApplier(
       XtLifecycle lifecycle,
@@ -63,6 +72,15 @@ public final class XtEventApplier {
     entries.putAll(loaded);
     superblocks.forEach(this::put);
     inclusions.forEach(each -> inclusionsOf(each.instance()).add(each));
+  }
+
+  /**
+   * Tells the applier which rollups may rewind. For each loaded xT of theirs that may become final,
+   * it needs the superblock and the inclusions.
+   */
+  public XtEventApplier with(Collection<RollupFinality> rollups) {
+    rollups.forEach(each -> finality.put(each.chain(), each));
+    return this;
   }
 
   public XtEventApplier on(RecordBatch batch) {
@@ -83,6 +101,17 @@ public final class XtEventApplier {
       case SlotRecord.Decided decided -> decide(decided, at);
       case SlotClosed(_, Outcome.Built built, _) -> settle(built, at);
       case BlockVerdict.Accepted block -> accept(block, at);
+      case BlockVerdict.Rewound rewind -> rewind(rewind, at);
+      case BlockVerdict.Broken broken ->
+          broken
+              .xts()
+              .forEach(each ->
+                  apply(
+                      each.xt(),
+                      new XtEvent.BrokeOn(
+                          broken.instance(), broken.chain(), broken.hash(), each.detail()),
+                      at));
+      case BlockVerdict.Finalized(var chain, var block) -> finalizeUpTo(chain, block.number(), at);
       case SuperblockStatus status -> {
         var known = superblocks.get(status.hash());
         update(
@@ -137,6 +166,16 @@ public final class XtEventApplier {
     return newInclusions;
   }
 
+  /** Lists the OP rollups that have finalized a block or have rewound. */
+  public Collection<RollupFinality> changedFinality() {
+    return changedFinality.values();
+  }
+
+  /** The stored inclusions above these blocks must go before the new ones are stored. */
+  public SortedMap<ChainId, BlockNumber> rewoundTo() {
+    return rewoundTo;
+  }
+
   public Collection<SuperblockEntry> superblocks() {
     return superblocks.values();
   }
@@ -174,6 +213,9 @@ public final class XtEventApplier {
   }
 
   private void accept(BlockVerdict.Accepted block, Instant at) {
+    if (block.rewinds() < finalityOf(block.chain()).rewinds()) {
+      return;
+    }
     for (var instance : block.xts()) {
       var inclusion =
           new Inclusion(
@@ -196,6 +238,61 @@ public final class XtEventApplier {
     if (entry(id).instance().equals(Optional.of(in.instance()))) {
       apply(id, new XtEvent.IncludedIn(in.instance(), in.chain(), in.block()), at);
     }
+  }
+
+  private void rewind(BlockVerdict.Rewound rewind, Instant at) {
+    var chain = rewind.chain();
+    var known = finalityOf(chain);
+    if (rewind.rewinds() <= known.rewinds()) {
+      return;
+    }
+    put(new RollupFinality(chain, known.finalized(), rewind.rewinds()));
+    var head = rewind.head().number();
+    rewoundTo.merge(chain, head, BinaryOperator.minBy(Comparator.naturalOrder()));
+    Predicate<Inclusion> isDropped =
+        each -> each.chain().equals(chain) && each.number().compareTo(head) > 0;
+    inclusions.values().forEach(each -> each.removeIf(isDropped));
+    newInclusions.removeIf(isDropped);
+    for (var bundle : rewind.lost().values()) {
+      bundle.xts().forEach(id -> apply(id, new XtEvent.LostOn(chain), at));
+    }
+  }
+
+  private void finalizeUpTo(ChainId chain, BlockNumber block, Instant at) {
+    var known = finalityOf(chain);
+    if (block.compareTo(known.finalized()) < 0) {
+      return;
+    }
+    put(new RollupFinality(chain, block, known.rewinds()));
+    for (var superblock : List.copyOf(superblocks.values())) {
+      if (superblock.onL1().orElse(null) instanceof SuperblockStatus.Finalized) {
+        update(superblock, at);
+      }
+    }
+  }
+
+  /** An xT of a final superblock stays published until no rewind can take a leg of it. */
+  private void finalizeXts(SuperblockStatus.Finalized superblock, Instant at) {
+    var finalized = new FinalizedOnL1(superblock.number(), superblock.l1Transaction());
+    var published = new PublishedOnL1(superblock.number(), superblock.l1Transaction());
+    for (var id : loaded.keySet()) {
+      apply(id, isFirm(entry(id)) ? finalized : published, at);
+    }
+  }
+
+  private boolean isFirm(XtEntry xt) {
+    var blocks = xt.instance().map(inclusions::get).orElse(Set.of());
+    return xt.constraints().participants().stream()
+        .filter(finality::containsKey)
+        .allMatch(chain ->
+            blocks.stream()
+                .anyMatch(each ->
+                    each.chain().equals(chain)
+                        && each.number().compareTo(finalityOf(chain).finalized()) <= 0));
+  }
+
+  private RollupFinality finalityOf(ChainId chain) {
+    return finality.getOrDefault(chain, new RollupFinality(chain, new BlockNumber(0), 0));
   }
 
   private void settle(Outcome.Built built, Instant at) {
@@ -230,8 +327,7 @@ public final class XtEventApplier {
       case SuperblockStatus.Sent _ -> {}
       case SuperblockStatus.Included s ->
           applyToAll(new PublishedOnL1(s.number(), s.l1Transaction()), at);
-      case SuperblockStatus.Finalized s ->
-          applyToAll(new FinalizedOnL1(s.number(), s.l1Transaction()), at);
+      case SuperblockStatus.Finalized s -> finalizeXts(s, at);
       case SuperblockStatus.Reorged s -> applyToAll(new ReorgedOut(s.number()), at);
     }
   }
@@ -254,6 +350,11 @@ public final class XtEventApplier {
 
   private void put(SuperblockEntry superblock) {
     superblocks.put(superblock.hash(), superblock);
+  }
+
+  private void put(RollupFinality rollup) {
+    finality.put(rollup.chain(), rollup);
+    changedFinality.put(rollup.chain(), rollup);
   }
 
   private Set<XtId> xtsOf(InstanceId instance) {

@@ -110,7 +110,19 @@ public final class XtLifecycle {
       case When(Published s, RolledBackTo e) when isVoid(s.superblock(), e) -> unsettled(s);
       case When(Finalized s, RolledBackTo e) when isVoid(s.superblock(), e) -> unsettled(s);
 
+      case When(Committed s, XtEvent.LostOn e) -> new Committed(s.blocks().without(e.chain()));
+      case When(Included s, XtEvent.LostOn e) -> new Committed(s.blocks().without(e.chain()));
+      case When(Settled s, XtEvent.LostOn e) ->
+          new Settled(s.blocks().without(e.chain()), s.superblock());
+      case When(Published s, XtEvent.LostOn e) ->
+          new Published(s.blocks().without(e.chain()), s.superblock(), s.l1Transaction());
+      case When(Finalized _, XtEvent.BrokeOn _), When(XtStatus.Broken _, XtEvent.BrokeOn _) ->
+          status;
+      case When(Final s, XtEvent.BrokeOn e) -> new XtStatus.Broken(s.blocks().without(e.chain()));
+      case When(_, XtEvent.BrokeOn e) -> new XtStatus.Broken(XtBlocks.none(e.instance()));
+
       case When(_, StartedAs _),
+          When(_, XtEvent.LostOn _),
           When(_, DecidedAs _),
           When(_, XtEvent.PutOff _),
           When(_, IncludedIn _),

@@ -26,7 +26,7 @@ public sealed interface XtStatus {
   /** Its participants vote. */
   record Started(int attempts, InstanceId instance) implements XtStatus {}
 
-  /** It was decided 1, and that is final: it will be in a block of each participant. */
+  /** It was decided 1, and never runs again. Unless it breaks, each participant executes it. */
   sealed interface Final extends XtStatus {
     XtBlocks blocks();
   }
@@ -52,6 +52,12 @@ public sealed interface XtStatus {
       more.put(chain, block);
       return new XtBlocks(instance, more);
     }
+
+    XtBlocks without(ChainId chain) {
+      var rest = new TreeMap<>(byChain);
+      rest.remove(chain);
+      return new XtBlocks(instance, rest);
+    }
   }
 
   /** Some participants' blocks with the xT are still to come. */
@@ -66,8 +72,12 @@ public sealed interface XtStatus {
   record Published(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
       implements Final {}
 
+  /** Its superblock is final on L1, and each OP rollup has finalized the block with its leg. */
   record Finalized(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
       implements Final {}
+
+  /** An OP rollup could not put it back, so only its other rollups have executed it. */
+  record Broken(XtBlocks blocks) implements Final {}
 
   /** It was decided 0 through its own fault, or failed its simulation. */
   record Aborted(AbortReason reason) implements XtStatus {}

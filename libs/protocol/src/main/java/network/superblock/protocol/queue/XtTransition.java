@@ -19,6 +19,9 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
     if (event instanceof XtEvent.RolledBackTo) {
       return "ROLLED_BACK";
     }
+    if (event instanceof XtEvent.LostOn) {
+      return "REWOUND";
+    }
     return StatusName.of(xt.status()).name();
   }
 }

@@ -26,6 +26,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CommittedBundle;
@@ -33,10 +34,13 @@ import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.InputOffsets;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Ledger;
+import network.superblock.protocol.message.LostBundle;
+import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotOpening;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
+import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +68,7 @@ class XtEventApplierTest {
   private final Map<XtId, XtEntry> entries = new HashMap<>();
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();
   private final List<Inclusion> inclusions = new ArrayList<>();
+  private final Map<ChainId, RollupFinality> finality = new HashMap<>();
   private final List<String> transitions = new ArrayList<>();
 
   @BeforeEach
@@ -102,11 +107,87 @@ class XtEventApplierTest {
     assertThat(transitions).last().isEqualTo("ROLLED_BACK");
   }
 
+  static Stream<List<ProtocolMessage>> ordersWithARewind() {
+    var onL1 =
+        new SuperblockStatus.Finalized(
+            SUPERBLOCK, AbiWord.of(13), SLOT, AbiWord.of(14), new L1BlockRef(1, AbiWord.of(15)));
+    return interleaved(
+            List.of(started(), decided(), closed()),
+            List.of(finalized(0), accepted(B), accepted(A), rewound(), finalized(7)))
+        .map(order -> Stream.concat(order.stream(), Stream.of(onL1)).toList());
+  }
+
+  @ParameterizedTest
+  @MethodSource("ordersWithARewind")
+  void anXtIsFinalOnlyOnceItsOpRollupHasFinalizedTheBlockThatPutItBack(
+      List<ProtocolMessage> order) {
+    order.forEach(record -> fold(List.of(record)));
+    fold(List.of(accepted(A), finalized(7)));
+    assertThat(status())
+        .as("after a late copy of the dropped block's verdict")
+        .isInstanceOf(XtStatus.Published.class);
+
+    var head = new ChainHead(new BlockNumber(8), AbiWord.of(8), NOW, MailboxRoots.EMPTY);
+    fold(
+        List.of(
+            new BlockVerdict.Accepted(
+                A, head, AbiWord.of(7), List.of(INSTANCE), CheckedBy.EVIDENCE, 1, PairChanges.NONE),
+            rewound()));
+    assertThat(status()).isInstanceOf(XtStatus.Published.class);
+
+    fold(List.of(finalized(8)));
+    assertThat(status()).isInstanceOf(XtStatus.Finalized.class);
+    assertThat(((XtStatus.Final) status()).blocks().byChain()).containsEntry(A, head.ref());
+  }
+
+  static Stream<List<ProtocolMessage>> ordersWithABreak() {
+    var broken =
+        new BlockVerdict.Broken(
+            A,
+            INSTANCE,
+            XT.chains(),
+            BLOCK.hash(),
+            List.of(new BrokenXt(XT.id(), "it reverts")),
+            true);
+    return interleaved(
+        List.of(started(), decided(), closed()), List.of(accepted(A), rewound(), broken, broken));
+  }
+
+  @ParameterizedTest
+  @MethodSource("ordersWithABreak")
+  void aBrokenXtStaysBrokenWhateverIsReadFirst(List<ProtocolMessage> order) {
+    order.forEach(record -> fold(List.of(record)));
+
+    assertThat(status()).isEqualTo(new XtStatus.Broken(XtStatus.XtBlocks.none(INSTANCE)));
+    assertThat(transitions).containsOnlyOnce("BROKEN").endsWith("BROKEN");
+  }
+
+  private static ProtocolMessage finalized(long number) {
+    return new BlockVerdict.Finalized(A, new BlockRef(new BlockNumber(number), AbiWord.of(number)));
+  }
+
+  private static ProtocolMessage rewound() {
+    var head = new ChainHead(new BlockNumber(6), AbiWord.of(11), NOW, MailboxRoots.EMPTY);
+    return new BlockVerdict.Rewound(
+        A,
+        head,
+        1,
+        new TreeMap<>(Map.of(INSTANCE, new LostBundle(BLOCK, List.of(XT.id())))),
+        new TreeSet<>());
+  }
+
   private void fold(List<ProtocolMessage> records) {
     var batch = new RecordBatch();
     records.forEach(record -> batch.add(record, NOW));
     var result =
-        new XtEventApplier(LIFECYCLE, entries.values(), superblocks.values(), inclusions).on(batch);
+        new XtEventApplier(LIFECYCLE, entries.values(), superblocks.values(), inclusions)
+            .with(finality.values())
+            .on(batch);
+    result.changedFinality().forEach(each -> finality.put(each.chain(), each));
+    result
+        .rewoundTo()
+        .keySet()
+        .forEach(chain -> inclusions.removeIf(each -> each.chain().equals(chain)));
     entries.put(XT.id(), result.entry(XT.id()));
     result.superblocks().forEach(superblock -> superblocks.put(superblock.hash(), superblock));
     inclusions.addAll(result.newInclusions());

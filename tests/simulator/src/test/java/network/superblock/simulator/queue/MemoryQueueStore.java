@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ import network.superblock.protocol.queue.QueueOrder;
 import network.superblock.protocol.queue.QueueRules;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.ReputationBook;
+import network.superblock.protocol.queue.RollupFinality;
 import network.superblock.protocol.queue.Standing;
 import network.superblock.protocol.queue.SuperblockEntry;
 import network.superblock.protocol.queue.XtEntry;
@@ -102,6 +104,7 @@ final class MemoryQueueStore implements OfferPlanner.Store {
   private final List<Inclusion> inclusions = new ArrayList<>();
   private final ReputationBook reputations = new ReputationBook(Map.of(), List.of());
   private boolean trustsAll;
+  private final Map<ChainId, RollupFinality> finality = new TreeMap<>();
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
 
   /** Makes every xT enter as if its signers had a long history. */
@@ -164,14 +167,22 @@ final class MemoryQueueStore implements OfferPlanner.Store {
         superblocks.values().stream()
             .filter(each ->
                 batch.superblocks.contains(each.hash())
+                    || !batch.finalized.isEmpty()
                     || (each.built() && each.number().value() > batch.lastValid()))
             .toList();
     var fold =
         new XtEventApplier(
-            lifecycle,
-            entries(row -> isAffected(row.entry, batch)),
-            affectedSuperblocks,
-            inclusions.stream().filter(each -> batch.instances.contains(each.instance())).toList());
+                lifecycle,
+                entries(row ->
+                    isAffected(row.entry, batch)
+                        || (!batch.finalized.isEmpty()
+                            && row.entry.status() instanceof XtStatus.Published)),
+                affectedSuperblocks,
+                inclusions.stream()
+                    .filter(
+                        each -> !finality.isEmpty() || batch.instances.contains(each.instance()))
+                    .toList())
+            .with(finality.values());
     openSlot = batch.openedSlot().orElse(openSlot);
     return save(fold.on(batch), now);
   }
@@ -264,6 +275,11 @@ final class MemoryQueueStore implements OfferPlanner.Store {
         }
       }
     }
+    fold.rewoundTo()
+        .forEach((chain, head) ->
+            inclusions.removeIf(
+                each -> each.chain().equals(chain) && each.number().compareTo(head) > 0));
+    fold.changedFinality().forEach(each -> finality.put(each.chain(), each));
     inclusions.addAll(fold.newInclusions());
     fold.superblocks().forEach(each -> superblocks.put(each.hash(), each));
     return changes;

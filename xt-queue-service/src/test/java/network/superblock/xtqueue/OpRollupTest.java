@@ -1,0 +1,109 @@
+package network.superblock.xtqueue;
+
+import static network.superblock.xtqueue.Wallet.A;
+import static network.superblock.xtqueue.Wallet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.messages.Role;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.BrokenXt;
+import network.superblock.protocol.message.L1BlockRef;
+import network.superblock.protocol.message.SuperblockStatus;
+import network.superblock.simulator.settlement.L1;
+import network.superblock.testkit.TestNetwork;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The xTs of an OP rollup, between real topics and a real Postgres. */
+@Timeout(240)
+class OpRollupTest {
+  private static final Sender L1 = new Sender.Publisher(Role.SUPERBLOCK_SERVICE, "superblocks");
+
+  private final QueueScene scene = QueueScene.shared();
+  private final QueueClient client = scene.client;
+  private final TestPublisher publisher = scene.publisher;
+
+  @AfterEach
+  void clear() {
+    scene.clear();
+  }
+
+  @Test
+  void anXtIsFinalOnlyWhenTheRollupHasFinalizedTheBlockThatPutItBack() {
+    var common = publisher.rollup(A).head();
+    finalizeUpTo(common.number());
+    try {
+      var xt = scene.submitted(7101);
+      scene.settle(xt);
+      var built = publisher.built();
+      var l1Block = new L1BlockRef(1, TestPublisher.hash("l1"));
+      scene.network.send(
+          L1,
+          Topic.SUPERBLOCK,
+          new SuperblockStatus.Finalized(
+              built.number(), built.hash(), publisher.slot(), l1Block.hash(), l1Block));
+      scene.awaitStatus(xt, "PUBLISHED");
+
+      publisher.rewind(A, common, xt);
+      Awaitility.await()
+          .atMost(TestNetwork.PATIENCE)
+          .until(() -> client.xt(xt).get("blocks").size() == 1);
+      publisher.makeBlocks();
+      Awaitility.await()
+          .atMost(TestNetwork.PATIENCE)
+          .until(() -> client.xt(xt).get("blocks").size() == 2);
+      finalizeUpTo(publisher.rollup(A).head().number());
+
+      scene.awaitStatus(xt, "FINALIZED");
+      assertThat(client.timeline(xt)).endsWith("SETTLED PUBLISHED REWOUND FINALIZED");
+    } finally {
+      // The other tests share the rollup, and expect all its blocks to be firm.
+      finalizeUpTo(new BlockNumber(Integer.MAX_VALUE));
+    }
+  }
+
+  @Test
+  void aBrokenXtFreesItsNoncesAndItsPairGetsNoXtUntilItIsResumed() {
+    var common = publisher.rollup(A).head();
+    var xt = scene.submitted(7102);
+    scene.settle(xt);
+    var instance = publisher.rewind(A, common, xt);
+
+    publisher.tell(
+        new BlockVerdict.Broken(
+            A,
+            instance,
+            new TreeSet<>(Set.of(A, B)),
+            common.hash(),
+            List.of(new BrokenXt(xt, "it reverts")),
+            true));
+    scene.awaitStatus(xt, "BROKEN");
+    assertThat(client.xt(xt).get("final").asBoolean()).isTrue();
+    assertThat(client.xt(xt).at("/reason/summary").asString())
+        .contains(common.hash().toString(), "it reverts");
+    scene.nextSlot();
+    var next = new Wallet(7102).xt(B, A);
+    var refused = client.postJson("/api/v1/xts", QueueClient.json(next));
+    assertThat(refused.body().path("type").asString("")).endsWith("pair-suspended");
+
+    publisher.reset(A, B);
+    publisher.reset(B, A);
+    scene.nextSlot();
+    scene.submit(next);
+    publisher.commitAll(List.of(next.id()));
+  }
+
+  private void finalizeUpTo(BlockNumber number) {
+    publisher.tell(new BlockVerdict.Finalized(A, new BlockRef(number, Hash32.ZERO)));
+  }
+}
