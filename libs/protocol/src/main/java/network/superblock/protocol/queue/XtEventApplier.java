@@ -55,8 +55,8 @@ public final class XtEventApplier {
   private final Map<InstanceId, Set<Inclusion>> inclusions = new HashMap<>();
   private final List<Inclusion> newInclusions = new ArrayList<>();
   private final List<XtTransition> transitions = new ArrayList<>();
-  private final SortedMap<ChainId, RollupFinality> finality = new TreeMap<>();
-  private final SortedMap<ChainId, RollupFinality> changedFinality = new TreeMap<>();
+  private final Map<ChainId, RollupFinality> finality = new TreeMap<>();
+  private final Map<ChainId, RollupFinality> changedFinality = new TreeMap<>();
   private final SortedMap<ChainId, BlockNumber> rewoundTo = new TreeMap<>();
 
   public XtEventApplier(
