@@ -17,7 +17,6 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BrokenXt;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.simulator.settlement.L1;
 import network.superblock.testkit.TestNetwork;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
