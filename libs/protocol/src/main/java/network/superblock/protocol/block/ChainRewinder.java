@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Step;
 import network.superblock.protocol.mailbox.MailboxRoots;
@@ -20,7 +21,8 @@ final class ChainRewinder {
 
   static Step<ChainState, ChainEffect> rewind(
       ChainState.Known chain, RewindReport report, RewindHistory history) {
-    if (history.isRepeated()) {
+    // A dropped block may have come back, and may be abandoned again before it has a verdict.
+    if (history.isRepeated() && !isWaiting(chain, report.dropped())) {
       return Step.to(chain);
     }
     var common = report.common();
@@ -42,6 +44,11 @@ final class ChainRewinder {
       return new Step<>(chain, effects);
     }
     return new Step<>(rest, effects).then(known -> drop(known, head.orElseThrow(), history));
+  }
+
+  private static boolean isWaiting(ChainState chain, Hash32 block) {
+    return chain.waiting().stream()
+        .anyMatch(sent -> sent instanceof ChainInput.BlockSent && sent.block().hash().equals(block));
   }
 
   private static Step<ChainState, ChainEffect> drop(

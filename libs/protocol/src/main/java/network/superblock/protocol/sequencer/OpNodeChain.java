@@ -136,6 +136,10 @@ final class OpNodeChain {
       reports.clear();
       return;
     }
+    // Without the report, the store rejects each new block because its height is taken.
+    if (outbox.rejection().isPresent()) {
+      reports.forEach(topics);
+    }
     outbox
         .probe()
         .ifPresent(block -> {

@@ -228,6 +228,19 @@ class OpJudgeTest {
   }
 
   @Test
+  void takesASecondReportOfABlockThatCameBackAndHasNoVerdictYet() {
+    story = opened(CheckedBy.VERIFYING_CLIENT, RollupKind.OP_STACK);
+    var returned = story.next().seal();
+    story.sends(returned);
+    var history = new RewindHistory(true, Optional.of(ANCHOR), List.of(), true);
+    var report = new RewindReport(CHAIN, ANCHOR.ref(), returned.hash());
+
+    story.when(new ChainInput.RewindRead(story.term, report, history));
+
+    story.when(new ChainInput.FoundValid(returned.hash())).thenNothing();
+  }
+
+  @Test
   void forgetsAnAbandonedBlockThatTheVerifyingClientStillExecutes() {
     story = opened(CheckedBy.VERIFYING_CLIENT, RollupKind.OP_STACK);
     var abandoned = story.next().seal();

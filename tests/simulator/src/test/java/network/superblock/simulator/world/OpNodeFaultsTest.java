@@ -4,20 +4,29 @@ import static network.superblock.simulator.world.Scene.A;
 import static network.superblock.simulator.world.Scene.B;
 import static network.superblock.simulator.world.Scene.C;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.ChainPair;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.queue.XtStatus;
+import network.superblock.protocol.sequencer.SequencerEffect;
+import network.superblock.protocol.sequencer.SequencerInput;
+import network.superblock.simulator.Parts;
+import network.superblock.simulator.invariant.Violation;
 import network.superblock.simulator.opstack.OpNode;
+import network.superblock.simulator.sequencer.SequencerBrain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +127,39 @@ class OpNodeFaultsTest {
                   node(s).reorg(3);
                 }),
         OpNodeFaultsTest::assertWhole);
+  }
+
+  @Test
+  void aReportThatIsLostIsSentAgain() {
+    Scene.playOnOpStack(
+        withoutReports(1), 0, s -> onceIncluded(s, () -> node(s).reorg(3)), OpNodeFaultsTest::assertWhole);
+  }
+
+  @Test
+  void theInvariantsNoticeARewindThatIsNeverReported() {
+    assertThatExceptionOfType(Violation.class)
+        .isThrownBy(() -> Scene.playOnOpStack(
+            withoutReports(Integer.MAX_VALUE), 0, s -> onceIncluded(s, () -> node(s).reorg(3)), _ -> {}))
+        .withMessageContaining("which is not accepted");
+  }
+
+  /** Each sequencer's first reports of a rewind get lost. */
+  private static Parts withoutReports(int count) {
+    return Parts.SOUND.withSequencer(sequencer -> new SequencerBrain() {
+      private int reports;
+
+      @Override
+      public List<SequencerEffect> on(SequencerInput input, Instant now) {
+        var effects = new ArrayList<>(sequencer.on(input, now));
+        effects.removeIf(effect -> effect instanceof SequencerEffect.Send(_, RewindReport _) && ++reports <= count);
+        return effects;
+      }
+
+      @Override
+      public Optional<Instant> wakeAt() {
+        return sequencer.wakeAt();
+      }
+    });
   }
 
   /** Without the sequencer the client mines the lost leg alone, which uses up its nonce. */

@@ -82,8 +82,12 @@ final class Scene {
 
   /** As {@link #playFor}, where A is an OP rollup, and then B too. */
   static void playOnOpStack(int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
+    playOnOpStack(Parts.SOUND, downtime, fault, outcome);
+  }
+
+  static void playOnOpStack(Parts parts, int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
     for (var seed = 1; seed <= SEEDS; seed++) {
-      new Scene(Parts.SOUND, Plan.quiet(seed, 3).withOpRollups(seed), downtime).run(fault, outcome);
+      new Scene(parts, Plan.quiet(seed, 3).withOpRollups(seed), downtime).run(fault, outcome);
     }
   }
 
