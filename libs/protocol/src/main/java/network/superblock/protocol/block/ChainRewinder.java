@@ -48,7 +48,8 @@ final class ChainRewinder {
 
   private static boolean isWaiting(ChainState chain, Hash32 block) {
     return chain.waiting().stream()
-        .anyMatch(sent -> sent instanceof ChainInput.BlockSent && sent.block().hash().equals(block));
+        .anyMatch(
+            sent -> sent instanceof ChainInput.BlockSent && sent.block().hash().equals(block));
   }
 
   private static Step<ChainState, ChainEffect> drop(

@@ -132,7 +132,8 @@ final class ConsistentCut extends Invariant {
               () -> on(chain, "the settled head leaves its chain for " + head));
           for (var peer : settled.keySet()) {
             require(
-                isSuspended(chain, peer) || next.after().mailbox().towards(peer).equals(head.mailbox().towards(peer)),
+                isSuspended(chain, peer)
+                    || next.after().mailbox().towards(peer).equals(head.mailbox().towards(peer)),
                 () -> on(chain, "settles with other mailbox roots: " + head));
           }
         });

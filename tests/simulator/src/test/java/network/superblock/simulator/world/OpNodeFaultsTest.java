@@ -132,34 +132,43 @@ class OpNodeFaultsTest {
   @Test
   void aReportThatIsLostIsSentAgain() {
     Scene.playOnOpStack(
-        withoutReports(1), 0, s -> onceIncluded(s, () -> node(s).reorg(3)), OpNodeFaultsTest::assertWhole);
+        withoutReports(1),
+        0,
+        s -> onceIncluded(s, () -> node(s).reorg(3)),
+        OpNodeFaultsTest::assertWhole);
   }
 
   @Test
   void theInvariantsNoticeARewindThatIsNeverReported() {
     assertThatExceptionOfType(Violation.class)
-        .isThrownBy(() -> Scene.playOnOpStack(
-            withoutReports(Integer.MAX_VALUE), 0, s -> onceIncluded(s, () -> node(s).reorg(3)), _ -> {}))
+        .isThrownBy(() ->
+            Scene.playOnOpStack(
+                withoutReports(Integer.MAX_VALUE),
+                0,
+                s -> onceIncluded(s, () -> node(s).reorg(3)),
+                _ -> {}))
         .withMessageContaining("which is not accepted");
   }
 
   /** Each sequencer's first reports of a rewind get lost. */
   private static Parts withoutReports(int count) {
-    return Parts.SOUND.withSequencer(sequencer -> new SequencerBrain() {
-      private int reports;
+    return Parts.SOUND.withSequencer(sequencer ->
+        new SequencerBrain() {
+          private int reports;
 
-      @Override
-      public List<SequencerEffect> on(SequencerInput input, Instant now) {
-        var effects = new ArrayList<>(sequencer.on(input, now));
-        effects.removeIf(effect -> effect instanceof SequencerEffect.Send(_, RewindReport _) && ++reports <= count);
-        return effects;
-      }
+          @Override
+          public List<SequencerEffect> on(SequencerInput input, Instant now) {
+            var effects = new ArrayList<>(sequencer.on(input, now));
+            effects.removeIf(effect ->
+                effect instanceof SequencerEffect.Send(_, RewindReport _) && ++reports <= count);
+            return effects;
+          }
 
-      @Override
-      public Optional<Instant> wakeAt() {
-        return sequencer.wakeAt();
-      }
-    });
+          @Override
+          public Optional<Instant> wakeAt() {
+            return sequencer.wakeAt();
+          }
+        });
   }
 
   /** Without the sequencer the client mines the lost leg alone, which uses up its nonce. */
@@ -179,7 +188,7 @@ class OpNodeFaultsTest {
                   s.after(3_000, () -> s.world().users().submit(other, Duration.ofMinutes(5)));
                 }),
         s -> {
-          assertThat(s.said(BlockVerdict.Broken.class)).isNotEmpty();
+          assertThat(s.status()).isInstanceOf(XtStatus.Broken.class);
           assertThat(s.said(SlotRecord.Opens.class).getLast().opening().ledger().suspended())
               .containsOnlyKeys(ChainPair.of(A, B));
           assertThat(s.world().xts().statuses().get(others.getLast()))

@@ -85,7 +85,8 @@ final class Scene {
     playOnOpStack(Parts.SOUND, downtime, fault, outcome);
   }
 
-  static void playOnOpStack(Parts parts, int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
+  static void playOnOpStack(
+      Parts parts, int downtime, Consumer<Scene> fault, Consumer<Scene> outcome) {
     for (var seed = 1; seed <= SEEDS; seed++) {
       new Scene(parts, Plan.quiet(seed, 3).withOpRollups(seed), downtime).run(fault, outcome);
     }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -66,8 +67,12 @@ final class Users {
 
   /** Says whether the xT names a suspended pair. Nobody resumes a pair in a simulation. */
   boolean isShutOut(XtId xt) {
+    return world.invariants().isAnyPairBroken(chainsOf(xt));
+  }
+
+  Set<ChainId> chainsOf(XtId xt) {
     var request = submitted.get(xt);
-    return request != null && world.invariants().isAnyPairBroken(request.chains());
+    return request == null ? Set.of() : request.chains();
   }
 
   List<XtId> mustSettle() {

@@ -82,6 +82,7 @@ public final class World {
   private final Users users;
   private final Accidents accidents;
   private final Liars liars;
+  private final OpStatuses opStatuses;
   private final List<Consumer<ExecutedBlock>> adoptionWatchers = new ArrayList<>();
   private Consumer<Object> tell = _ -> {};
   private boolean isCalm;
@@ -131,6 +132,7 @@ public final class World {
     this.users = new Users(this, dice.split());
     this.accidents = new Accidents(this, dice.split());
     this.liars = new Liars(this, dice.split());
+    this.opStatuses = new OpStatuses(this);
   }
 
   /** Lives through all slots; whatever an invariant objects to is thrown. */
@@ -161,6 +163,7 @@ public final class World {
       last = last.next();
     }
     new FinalChecks(this).run();
+    opStatuses.requireBroken();
     return Report.of(events, stage.topics().slot(), xts.statuses());
   }
 
@@ -263,6 +266,7 @@ public final class World {
   /** Each second that block must be there that was due a little before. */
   private void awaitBlocks() {
     stage.clock().after(SECOND, this::awaitBlocks);
+    opStatuses.requireFinality();
     var due = stage.clock().now();
     for (var rollup : rollups) {
       if (isDue(rollup, due)) {
