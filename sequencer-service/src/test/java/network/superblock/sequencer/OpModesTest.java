@@ -9,10 +9,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +46,7 @@ class OpModesTest {
   private final Port port = Port.findFree();
   private final List<BlockRef> heads = new ArrayList<>();
   private TestNetwork network;
+  private ScriptedPublisher publisher;
   private OpChain chain;
   private TestRollup rollup;
   private RunningSequencer sequencer;
@@ -53,6 +60,7 @@ class OpModesTest {
         network.closing(
             OpChain.start(network.closing(OpChain.startL1()), OpChainOptions.of(71_901)));
     rollup = TestRollup.on(chain);
+    publisher = ScriptedPublisher.start(network);
     sequencer = start(Map.of("spring.kafka.bootstrap-servers", "127.0.0.1:1", MAX_DELAY, "1s"));
   }
 
@@ -118,11 +126,42 @@ class OpModesTest {
 
   @Test
   @Order(4)
-  void leavesTheModeOnOnlyWhenTheCommittedXtIsInABlock() {
-    var publisher = ScriptedPublisher.start(network);
+  void claimsTheRollupAgainWithoutAnAlarmWhileItsOpNodeLeads() {
     publisher.open(rollup);
     ask("{\"mode\":\"on\"}");
     sequencer.awaitInStep();
+
+    var term = lastClaim().term().next();
+    var other = new SequencerClaim(rollup.chain(), term, "another member");
+    network.send(new Sender.Sequencer(rollup.chain()), Topic.VOTE, term, other);
+
+    await().atMost(PATIENCE).until(() -> lastClaim().term().compareTo(term) > 0);
+    sequencer.awaitInStep();
+    assertThat(sequencer.alarms()).isEmpty();
+  }
+
+  @Test
+  @Order(5)
+  void keepsTheLegOfARunningXtOutOfTheClientsOwnBlock() {
+    var xt = PingPongXts.next(rollup);
+    var instance = publisher.start(xt);
+    sequencer.awaitState("BUILDING_LOCKED");
+    var leg = xt.transactionsOn(rollup.chain()).getFirst();
+
+    rollup.client().submit(leg);
+    pay();
+    pay();
+
+    var hash = Keccak256.hash(leg).toString();
+    assertThat(rollup.client().read("eth_getTransactionReceipt", hash).isNull()).isTrue();
+    publisher.deliver(instance, xt, PingPongXts.pongTo(xt, rollup));
+    publisher.commit(xt, publisher.vote(instance, VoteNumber.NONE.next()));
+    publisher.blockWith(rollup, instance);
+  }
+
+  @Test
+  @Order(6)
+  void leavesTheModeOnOnlyWhenTheCommittedXtIsInABlock() {
     var xt = PingPongXts.next(rollup);
     var vote = publisher.startAndAwaitVote(xt, rollup);
 
@@ -143,6 +182,14 @@ class OpModesTest {
     // A busy machine must not make the test's own decision late.
     settings.putIfAbsent(MAX_DELAY, "unlimited");
     return RunningSequencer.start(network, rollup, settings);
+  }
+
+  private SequencerClaim lastClaim() {
+    return network.read(Topic.VOTE).stream()
+        .flatMap(
+            it -> it.message() instanceof SequencerClaim claim ? Stream.of(claim) : Stream.empty())
+        .toList()
+        .getLast();
   }
 
   private void pay() {

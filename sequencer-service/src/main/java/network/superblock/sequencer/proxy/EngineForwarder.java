@@ -6,10 +6,12 @@ import static java.util.Objects.requireNonNullElse;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
+import okhttp3.ConnectionSpec;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -37,8 +39,11 @@ final class EngineForwarder implements AutoCloseable {
 
   EngineForwarder(URI engine, EngineToken token) {
     this.engine = HttpUrl.get(engine.toString());
+    // Preparing TLS takes a seventh of the time for which a restart stops the rollup's blocks.
+    var security = this.engine.isHttps() ? ConnectionSpec.MODERN_TLS : ConnectionSpec.CLEARTEXT;
     this.http =
         new OkHttpClient.Builder()
+            .connectionSpecs(List.of(security))
             .addInterceptor(token)
             .addNetworkInterceptor(JsonRpcClient::withoutDelay)
             .followRedirects(false)
