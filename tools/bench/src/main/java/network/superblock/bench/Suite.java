@@ -9,6 +9,7 @@ import network.superblock.bench.decision.DecisionBenchmark;
 import network.superblock.bench.network.IdleBenchmark;
 import network.superblock.bench.preconfirmation.GossipBenchmark;
 import network.superblock.bench.rollups.BundlesBenchmark;
+import network.superblock.bench.rollups.OpStackBenchmark;
 import network.superblock.bench.rollups.RollupsBenchmark;
 
 /** Names the benchmarks on the command line. */
@@ -19,6 +20,7 @@ enum Suite {
   IDLE,
   ROLLUPS,
   BUNDLES,
+  OP_STACK,
   STARVATION,
   DELAY,
   GOSSIP;
@@ -31,6 +33,7 @@ enum Suite {
       case IDLE -> new IdleBenchmark();
       case ROLLUPS -> new RollupsBenchmark();
       case BUNDLES -> new BundlesBenchmark();
+      case OP_STACK -> new OpStackBenchmark();
       case STARVATION -> new StarvationBenchmark();
       case DELAY -> new BlockDelayBenchmark();
       case GOSSIP -> new GossipBenchmark();
@@ -39,6 +42,6 @@ enum Suite {
 
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -45,6 +45,8 @@ public final class DevnetProcess implements AutoCloseable {
           "p2p-gateway",
           "sequencer-service",
           "verifier",
+          "op-node",
+          "op-batcher",
           "geth",
           "anvil",
           "postgres");
@@ -123,6 +125,18 @@ public final class DevnetProcess implements AutoCloseable {
   /** Returns the JSON-RPC of the client that builds each rollup's blocks. */
   public SortedMap<ChainId, URI> nodes() {
     return byChain("nodes");
+  }
+
+  /** Holds an OP rollup's two Engine APIs, and the file with their secret. */
+  public record EnginePorts(URI client, URI proxy, Path jwtSecret) {}
+
+  /** Returns the Engine APIs of the first rollup, which must run on the OP Stack. */
+  public EnginePorts firstEngine() {
+    var json = endpoints.required("firstEngine");
+    return new EnginePorts(
+        URI.create(json.required("client").asString()),
+        URI.create(json.required("proxy").asString()),
+        Path.of(json.required("jwtSecret").asString()));
   }
 
   private SortedMap<ChainId, URI> byChain(String name) {

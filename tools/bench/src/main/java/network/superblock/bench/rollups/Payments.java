@@ -89,15 +89,17 @@ final class Payments implements AutoCloseable {
 
   /** Returns the percentage of payments that were in a block within {@code limit}. */
   double includedWithin(Duration limit, HeadMonitor heads) {
-    var inTime = 0;
-    for (var payment : sent) {
-      var block = heads.node().receipt(payment.transaction()).getBlockNumber();
-      var at = heads.at(block).orElse(Instant.MAX);
-      if (!at.isAfter(payment.at().plus(limit))) {
-        inTime++;
-      }
-    }
+    var inTime = sent.stream().filter(it -> wasInBlock(it, it.at().plus(limit), heads)).count();
     return 100.0 * inTime / sent.size();
+  }
+
+  long includedBefore(Instant end, HeadMonitor heads) {
+    return sent.stream().filter(payment -> wasInBlock(payment, end, heads)).count();
+  }
+
+  private static boolean wasInBlock(Sent payment, Instant at, HeadMonitor heads) {
+    var block = heads.node().receipt(payment.transaction()).getBlockNumber();
+    return !heads.at(block).orElse(Instant.MAX).isAfter(at);
   }
 
   @Override

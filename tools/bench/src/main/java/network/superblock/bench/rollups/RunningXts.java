@@ -40,9 +40,10 @@ final class RunningXts implements AutoCloseable {
   private final SecureRandom random = new SecureRandom();
   private int sent;
 
-  /** These time an xT from its submission to its decision, and to both rollups' receipts. */
+  /** These time an xT from its submission to its decision, its status, and both receipts. */
   Latencies decided = new Latencies();
 
+  Latencies committed = new Latencies();
   Latencies included = new Latencies();
 
   RunningXts(DevnetProcess devnet, Map<ChainId, HeadMonitor> heads) {
@@ -60,6 +61,7 @@ final class RunningXts implements AutoCloseable {
 
   void forget() {
     decided = new Latencies();
+    committed = new Latencies();
     included = new Latencies();
   }
 
@@ -90,10 +92,22 @@ final class RunningXts implements AutoCloseable {
       return;
     }
     decided.add(System.nanoTime() - begin);
+    while (!hasBeenCommitted(xt)) {
+      Thread.sleep(Duration.ofMillis(5));
+    }
+    committed.add(System.nanoTime() - begin);
     for (var chain : Set.of(a, b)) {
       awaitReceipt(xt, chain);
     }
     included.add(System.nanoTime() - begin);
+  }
+
+  private boolean hasBeenCommitted(XtRequest xt) {
+    return queue
+        .report(xt.id())
+        .required("timeline")
+        .findValuesAsString("status")
+        .contains("COMMITTED");
   }
 
   private void awaitReceipt(XtRequest xt, ChainId chain) throws InterruptedException {
