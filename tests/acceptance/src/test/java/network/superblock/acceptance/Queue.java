@@ -39,7 +39,7 @@ public final class Queue implements AutoCloseable {
   }
 
   /** The queue reads the registry by itself, so it may be the last to learn of a new rollup. */
-  XtId submitOnceItsRollupsAreKnown(XtRequest xt) {
+  public XtId submitOnceItsRollupsAreKnown(XtRequest xt) {
     return accepted(
         xt, Await.within(TestDevnet.LIMIT).until(() -> post(xt), it -> it.status() != 422));
   }

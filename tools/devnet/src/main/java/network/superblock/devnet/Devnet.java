@@ -19,7 +19,6 @@ import network.superblock.devnet.network.RollupClient;
 import network.superblock.devnet.service.ServiceHost;
 import network.superblock.devnet.service.ServiceProcess;
 import network.superblock.devnet.service.ServiceRunner;
-import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.devnet.service.SharedJvm;
 import network.superblock.embedded.StartFailedException;
 import network.superblock.embedded.ethereum.NodeOptions;
@@ -59,7 +58,12 @@ public final class Devnet implements AutoCloseable {
     this.services = new ServiceRunner(host(options, progress), shutdown, progress);
     infrastructure.kafkaFailed().thenAccept(services::fail);
     shutdown.add("demo signer", new DemoSigner(ports.of(Use.DEMO_SIGNER), endpoints.sequencers()));
-    services.start(plan.services(), this::startOpNodeOf);
+    services.launch(plan.services());
+    // op-node starts only when its Engine API answers, and that is the sequencer's.
+    for (var rollup : facts.rollups()) {
+      chains().opChain(rollup).ifPresent(chain -> chain.sequence(plan.proxy(rollup).http()));
+    }
+    services.awaitInStep(plan.services());
   }
 
   /**
@@ -89,17 +93,6 @@ public final class Devnet implements AutoCloseable {
             ? Collections.max(List.of(options.l1Interval, OpChain.L1_INTERVAL))
             : options.l1Interval;
     return NodeOptions.l1(Chains.L1_CHAIN, interval).withEpochOf(options.l1Epoch);
-  }
-
-  /** op-node starts only when its Engine API answers, and that is the sequencer's. */
-  private void startOpNodeOf(ServiceSpec ready) {
-    for (var node : chains().rollups()) {
-      if (ready.label().equals(ServicePlan.sequencerLabel(node.rollup()))) {
-        chains()
-            .opChain(node.rollup())
-            .ifPresent(chain -> chain.sequence(plan.proxy(node.rollup()).http()));
-      }
-    }
   }
 
   private static ServiceHost host(DevnetOptions options, Consumer<String> progress) {

@@ -106,6 +106,10 @@ public final class ServicePlan {
       store =
           withEngine(
               store, "block-store.verifying-clients." + node.rollup().chain(), node.verifier());
+      if (infrastructure.chains().opChain(node.rollup()).isPresent()) {
+        // A real network would ask a replica of its own.
+        store = store.with("block-store.trusted-nodes." + node.rollup().chain(), node.node().rpc());
+      }
     }
     return store;
   }
@@ -151,7 +155,7 @@ public final class ServicePlan {
   public ServiceSpec sequencer(RollupNode node) {
     var rollup = node.rollup();
     var port = ports.of(Use.SEQUENCER, rollup);
-    var service = ServiceSpec.of(sequencerLabel(rollup), Program.SEQUENCER_SERVICE, port);
+    var service = ServiceSpec.of("sequencer-" + rollup.chain(), Program.SEQUENCER_SERVICE, port);
     service = withNetwork(service, "sequencer/" + rollup.chain(), rollup.sequencer());
     service =
         infrastructure.chains().opChain(rollup).isPresent()
@@ -164,10 +168,6 @@ public final class ServicePlan {
         .with("superblock.sequencer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
         .with("superblock.sequencer.coordinator-key", rollup.coordinator().privateKey())
         .with("superblock.sequencer.preconfirmation.slasher", SLASHER);
-  }
-
-  static String sequencerLabel(Rollup rollup) {
-    return "sequencer-" + rollup.chain();
   }
 
   /** Returns the port on which an OP rollup's sequencer serves the Engine API to op-node. */

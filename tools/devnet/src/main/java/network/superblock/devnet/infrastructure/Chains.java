@@ -89,7 +89,8 @@ public final class Chains {
     return switch (facts.clientOf(rollup)) {
       case ANVIL -> startAnvil(rollup, genesis);
       case GETH -> startGeths(rollup, genesis);
-      case OP_STACK -> startOpGeths(rollup);
+      case OP_STACK ->
+          startOpRollup(rollup, OpChainOptions.of(genesis.chainId()).with(GenesisState.of(rollup)));
     };
   }
 
@@ -109,11 +110,11 @@ public final class Chains {
     return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
   }
 
-  private RollupNode startOpGeths(Rollup rollup) {
+  /** Starts an OP rollup's two clients in its folder and on its ports, but not op-node. */
+  public RollupNode startOpRollup(Rollup rollup, OpChainOptions rules) {
     var name = "rollup-" + rollup.chain();
     var options =
-        OpChainOptions.of(rollup.chain().value())
-            .with(GenesisState.of(rollup))
+        rules
             .keptIn(data.resolve(name))
             .on(ports.of(Use.NODE, rollup), ports.of(Use.ENGINE, rollup));
     var chain = shutdown.add(name, OpChain.start(l1, options));

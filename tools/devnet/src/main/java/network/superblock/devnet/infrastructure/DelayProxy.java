@@ -1,5 +1,7 @@
 package network.superblock.devnet.infrastructure;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -8,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import network.superblock.embedded.Port;
@@ -17,6 +21,9 @@ import network.superblock.embedded.StartFailedException;
 final class DelayProxy implements AutoCloseable {
   private final ServerSocket server;
   private final Duration delay;
+  private volatile Optional<Hold> hold = Optional.empty();
+
+  private record Hold(String text, CompletableFuture<Void> released) {}
 
   DelayProxy(Port listen, Port target, Duration delay) {
     this.delay = delay;
@@ -28,20 +35,39 @@ final class DelayProxy implements AutoCloseable {
     Thread.ofVirtual().start(() -> accept(target));
   }
 
+  /**
+   * While {@code meanwhile} runs, a connection stalls at the first answer that contains the text.
+   */
+  void holding(String text, Runnable meanwhile) {
+    var released = new CompletableFuture<Void>();
+    hold = Optional.of(new Hold(text, released));
+    try {
+      meanwhile.run();
+    } finally {
+      hold = Optional.empty();
+      released.complete(null);
+    }
+  }
+
+  private void waitIfHeld(byte[] data, int length) {
+    hold.filter(it -> new String(data, 0, length, ISO_8859_1).contains(it.text()))
+        .ifPresent(it -> it.released().join());
+  }
+
   private void accept(Port target) {
     try {
       while (true) {
         var client = server.accept();
         var upstream = new Socket(InetAddress.getLoopbackAddress(), target.number());
-        Thread.ofVirtual().start(() -> forward(client, upstream));
-        Thread.ofVirtual().start(() -> forward(upstream, client));
+        Thread.ofVirtual().start(() -> forward(client, upstream, false));
+        Thread.ofVirtual().start(() -> forward(upstream, client, true));
       }
     } catch (IOException _) {
       // The proxy or its target has closed.
     }
   }
 
-  private void forward(Socket from, Socket to) {
+  private void forward(Socket from, Socket to, boolean isAnswer) {
     try (to;
         var writer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory())) {
       to.setTcpNoDelay(true);
@@ -49,6 +75,9 @@ final class DelayProxy implements AutoCloseable {
       var out = Channels.newChannel(to.getOutputStream());
       var buffer = new byte[64 * 1024];
       for (var length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        if (isAnswer) {
+          waitIfHeld(buffer, length);
+        }
         var chunk = ByteBuffer.wrap(Arrays.copyOf(buffer, length));
         var _ = writer.schedule(() -> out.write(chunk), delay.toNanos(), TimeUnit.NANOSECONDS);
       }

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.supplyAsync;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
@@ -20,6 +21,7 @@ import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.embedded.postgres.PostgresOptions;
+import network.superblock.messages.MessageType;
 
 /** Runs Kafka, Postgres and the chains, with their data in one directory. */
 public final class Infrastructure {
@@ -29,6 +31,7 @@ public final class Infrastructure {
   private final Port kafkaOfRollups;
   private final PostgresDatabase database;
   private final Chains chains;
+  private Optional<DelayProxy> link = Optional.empty();
   private EmbeddedKafka kafka;
   private EmbeddedPostgres postgres;
 
@@ -69,7 +72,8 @@ public final class Infrastructure {
 
   private KafkaOptions withDelayedListener(KafkaOptions options, Duration distance) {
     var hidden = Port.findFree();
-    shutdown.add("delay proxy", new DelayProxy(kafkaOfRollups, hidden, distance));
+    link =
+        Optional.of(shutdown.add("delay proxy", new DelayProxy(kafkaOfRollups, hidden, distance)));
     var controller = Port.findFree().address();
     var listeners = "CONTROLLER://" + controller + ",PLAINTEXT://" + options.port().address();
     return options.with(
@@ -115,6 +119,14 @@ public final class Infrastructure {
     } finally {
       kafka = startKafka();
     }
+  }
+
+  /**
+   * Cuts the sequencers off from the slot topic at the next decision, until {@code meanwhile} has
+   * run. Their votes still arrive. The network must have a distance.
+   */
+  public void withoutDecisions(Runnable meanwhile) {
+    link.orElseThrow().holding(MessageType.DECIDED.wireName(), meanwhile);
   }
 
   /** Stops Postgres while {@code meanwhile} runs. Its data stays. */

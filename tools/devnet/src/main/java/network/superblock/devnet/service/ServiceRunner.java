@@ -38,11 +38,12 @@ public final class ServiceRunner {
    * @throws StartFailedException if one of them does not start
    */
   public void start(List<ServiceSpec> services) {
-    start(services, _ -> {});
+    launch(services);
+    awaitInStep(services);
   }
 
-  /** Starts services, and tells {@code whenReady} of each one as soon as it is ready. */
-  public void start(List<ServiceSpec> services, Consumer<ServiceSpec> whenReady) {
+  /** Starts services, and waits only until they say that they are ready. */
+  public void launch(List<ServiceSpec> services) {
     for (var service : services) {
       progress.accept(
           "starting %s (%d of %d)"
@@ -53,8 +54,12 @@ public final class ServiceRunner {
     progress.accept("waiting until the services are ready");
     for (var service : services) {
       await(service, "ready", "/actuator/health/readiness");
-      whenReady.accept(service);
-      // A sequencer that has not caught up with the publisher votes against every xT.
+    }
+  }
+
+  /** A sequencer that has not caught up with the publisher votes against every xT. */
+  public void awaitInStep(List<ServiceSpec> services) {
+    for (var service : services) {
       if (service.program() == Program.SEQUENCER_SERVICE) {
         await(service, "in step with the publisher", "/api/v1/sequencer");
       }

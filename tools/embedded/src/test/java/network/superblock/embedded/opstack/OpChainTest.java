@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.ethereum.EthereumNode;
+import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
@@ -56,6 +59,26 @@ class OpChainTest {
               chain.isDerivedFromL1(
                   new BlockRef(head.number(), chain.node().finalizedHead().hash())))
           .isFalse();
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void aSavedChainGoesOnAfterItsL1HasRestarted() {
+    var saved = NodeOptions.l1(900, OpChain.L1_INTERVAL).keptIn(data.resolve("l1"));
+    var heads = new ArrayList<BlockRef>();
+    for (var start = 0; start < 2; start++) {
+      try (var l1 = EthereumNode.start(saved);
+          var chain = OpChain.start(l1, OpChainOptions.of(901).keptIn(data.resolve("rollup")))) {
+        chain.sequence(chain.client().engine());
+        chain.deposit(Address.fromHex(USER), Wei.of(7), 100_000, Bytes.EMPTY);
+        var goal = chain.node().unsafeHead().number().value() + 3;
+        await().atMost(LIMIT).until(() -> chain.node().safeHead().number().value() > goal);
+        heads.add(chain.node().unsafeHead());
+        if (start > 0) {
+          assertThat(heads).allMatch(chain::isDerivedFromL1);
+        }
+      }
     }
   }
 

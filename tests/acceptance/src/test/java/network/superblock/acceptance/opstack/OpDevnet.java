@@ -1,0 +1,146 @@
+package network.superblock.acceptance.opstack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.superblock.acceptance.Await;
+import network.superblock.acceptance.TestDevnet;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.cli.SuperblockCommand;
+import network.superblock.devnet.network.RollupClient;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.embedded.opstack.OpChain;
+import network.superblock.embedded.opstack.OpPrograms;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.message.XtRequest;
+import tools.jackson.databind.JsonNode;
+
+/** Runs a network in which A and B are OP rollups, and C is an anvil on our own clock. */
+final class OpDevnet extends TestDevnet {
+  static final ChainId C = Rollup.number(2).chain();
+
+  /** An L1 reorg may replace this many blocks, which are not final yet. */
+  static final int OPEN_L1_BLOCKS = 4;
+
+  private final Path data;
+  private int users;
+
+  private OpDevnet(Path data) {
+    super(
+        options(data)
+            .chains(3)
+            .client(RollupClient.OP_STACK, RollupClient.OP_STACK, RollupClient.ANVIL)
+            .l1Epoch(OPEN_L1_BLOCKS / 2)
+            .distance(Duration.ofNanos(1)));
+    this.data = data;
+  }
+
+  static OpDevnet startIn(Path data) {
+    assumeTrue(OpPrograms.ofThisProcess().areInstalled(), "see CONTRIBUTING.md for the OP Stack");
+    return new OpDevnet(data);
+  }
+
+  /** Takes turns among the demo users, so that tests do not wait for each other's nonces. */
+  DevKey nextUser() {
+    return Accounts.user(users++ % Accounts.USERS);
+  }
+
+  OpChain chain(ChainId id) {
+    var rollup = devnet().facts().rollups().stream().filter(it -> it.chain().equals(id));
+    return devnet().chains().opChain(rollup.findFirst().orElseThrow()).orElseThrow();
+  }
+
+  URI sequencer(ChainId id) {
+    return Optional.ofNullable(devnet().endpoints().sequencers().get(id)).orElseThrow();
+  }
+
+  /** Talks to an OP rollup's op-geth, past our sequencer. */
+  ChainClient client(ChainId id) {
+    return new ChainClient(chain(id).client().node().rpc(), id.value());
+  }
+
+  long height(ChainId id) {
+    return client(id).blockNumber().longValueExact();
+  }
+
+  void awaitBlocks(ChainId id, int count) {
+    var goal = height(id) + count;
+    Await.within(LIMIT).alias(count + " blocks on " + id).until(() -> height(id) >= goal);
+  }
+
+  /** Waits until each leg on an OP rollup has succeeded there, and returns the last one's block. */
+  long awaitMined(XtRequest xt, ChainId id) {
+    var client = client(id);
+    var legs = xt.transactionsOn(id).stream().map(OpDevnet::hashOf).toList();
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            assertThat(client.blockOf(legs.getLast()))
+                .as(() -> "block of the leg on %s: %s".formatted(id, queue().report(xt.id())))
+                .isPresent());
+    legs.forEach(client::receipt);
+    return client.blockOf(legs.getLast()).orElseThrow().longValueExact();
+  }
+
+  /** Asks an op-node that reads only L1 for the rollup's newest block. */
+  void assertL1GivesTheSameChain(ChainId id) {
+    assertThat(chain(id).isDerivedFromL1(chain(id).node().unsafeHead()))
+        .as("chain %s", id)
+        .isTrue();
+  }
+
+  boolean takesPart(ChainId id) {
+    try (var rest = new RestClient(devnet().endpoints().slotService())) {
+      var rollups = rest.get("/api/v1/slots/current").required().at("/slot/rollups");
+      return rollups.valueStream().anyMatch(it -> it.asLong() == id.value());
+    }
+  }
+
+  JsonNode suspendedPairs() {
+    try (var rest = new RestClient(devnet().endpoints().slotService())) {
+      return rest.get("/api/v1/rollups/suspended-pairs").required();
+    }
+  }
+
+  /** Runs {@code superblock rollup ...}, which must end with this code, and returns its output. */
+  static String rollupCommand(int code, String words) {
+    var printed = new StringWriter();
+    var writer = new PrintWriter(printed, true);
+    var arguments = Stream.of(("rollup " + words).split(" "));
+    var ended =
+        SuperblockCommand.commandLine()
+            .setOut(writer)
+            .setErr(writer)
+            .execute(arguments.toArray(String[]::new));
+    assertThat(ended).as("rollup %s printed %s", words, printed).isEqualTo(code);
+    return printed.toString();
+  }
+
+  Path keyFile(DevKey key) {
+    try {
+      return Files.write(data.resolve(key.address() + ".key"), List.of(key.privateKey()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static Hash32 hashOf(Bytes transaction) {
+    return Hash32.of(Keccak256.hash(transaction.toArray()));
+  }
+}

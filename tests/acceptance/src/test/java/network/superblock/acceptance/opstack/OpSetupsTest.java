@@ -1,0 +1,233 @@
+package network.superblock.acceptance.opstack;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import network.superblock.acceptance.Await;
+import network.superblock.acceptance.TestDevnet;
+import network.superblock.acceptance.WholeNetwork;
+import network.superblock.devnet.Devnet;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.demo.Demos;
+import network.superblock.devnet.service.ServiceSpec;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.devnet.setup.GenesisState;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.embedded.Port;
+import network.superblock.embedded.ethereum.Geth;
+import network.superblock.embedded.opstack.OpChain;
+import network.superblock.embedded.opstack.OpChainOptions;
+import network.superblock.embedded.opstack.OpCluster;
+import network.superblock.embedded.opstack.OpPrograms;
+import network.superblock.ethereum.Bytes;
+import network.superblock.protocol.RollupKind;
+import network.superblock.protocol.message.XtRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each test adds an OP rollup with a setup of its own, which trades with the anvil A. */
+@WholeNetwork
+@Tag("nightly")
+@Timeout(900)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // Each test begins with addRollup.
+class OpSetupsTest {
+  private final List<ServiceSpec> sequencers = new ArrayList<>();
+  private final List<XtRequest> sent = new ArrayList<>();
+  private TestDevnet network;
+  private Devnet devnet;
+  private int rollups = 2;
+  private int users;
+
+  private Rollup rollup;
+  private OpChain chain;
+  private ChainClient client;
+
+  private static final class Network extends TestDevnet {
+    Network(Path data) {
+      super(options(data).l1Interval(OpChain.L1_INTERVAL).distance(Duration.ofNanos(1)));
+    }
+  }
+
+  @BeforeAll
+  @Timeout(600)
+  void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
+    assumeTrue(OpPrograms.ofThisProcess().areInstalled(), "see CONTRIBUTING.md for the OP Stack");
+    network = new Network(data);
+    devnet = network.devnet();
+  }
+
+  @AfterEach
+  @Timeout(600)
+  void everyXtIsFinalAndL1GivesTheSameChain() {
+    try {
+      sent.forEach(xt -> network.queue().finalized(xt.id()));
+      assertThat(chain.isDerivedFromL1(client.blockAt(client.blockNumber()))).isTrue();
+    } finally {
+      sequencers.forEach(devnet.services()::stop);
+      sequencers.clear();
+      sent.clear();
+      chain.close();
+    }
+  }
+
+  @AfterAll
+  void stop() {
+    if (network != null) {
+      network.close();
+    }
+  }
+
+  @Test
+  void aForkActivatesWhileXtsRun() {
+    var jovianAfter = Duration.ofSeconds(60);
+    addRollup(options -> options.jovianAfter(jovianAfter));
+    sequenceAlone();
+    var fork = client.timestampOf(BigInteger.ZERO).plus(jovianAfter);
+
+    assertThat(client.timestampOf(awaitMined(submit()))).isBefore(fork);
+    Await.within(LIMIT).until(() -> client.timestampOf(awaitMined(submit())).isAfter(fork));
+  }
+
+  @Test
+  void aPayloadHasTwoMegabytes() {
+    addRollup(options -> options);
+    sequenceAlone();
+    var sender = Accounts.user(Accounts.USERS - 1);
+    var payee = Optional.of(Accounts.owner().address());
+    var zeros = Bytes.of(new byte[120_000]);
+    var nonce = client.nonceOf(sender.address());
+    var large = new ArrayList<Bytes>();
+    for (var i = 0; i < 18; i++) {
+      large.add(client.sign(sender, nonce.add(BigInteger.valueOf(i)), payee, zeros, 1_300_000));
+    }
+
+    // The first nonce goes last, so that all become ready at once.
+    var hashes = large.reversed().stream().map(client::send).toList();
+    awaitMined(submit());
+
+    assertThat(hashes.stream().map(hash -> client.receipt(hash).getBlockNumber()).distinct())
+        .hasSize(1);
+  }
+
+  @Test
+  void theBatcherIsDownUntilTheSequencingWindowEnds() {
+    addRollup(options -> options.sequencingWindow(12));
+    sequenceAlone();
+    network.queue().finalized(submit().id());
+    chain.batcher().stop();
+    var xt = submit();
+    var height = awaitMined(xt);
+    var replaced = client.blockAt(height);
+
+    Await.within(LIMIT)
+        .alias("op-node replaces the xT's block")
+        .ignoreExceptions()
+        .until(() -> !client.blockAt(height).equals(replaced));
+    chain.batcher().start();
+
+    awaitMined(xt);
+  }
+
+  @Test
+  void opConductorChangesTheLeaderWhileAVoteIsOpenAndWhileAnXtIsOwed() {
+    addRollup(options -> options);
+    var members = new ArrayList<OpCluster.Sequencer>();
+    members.add(new OpCluster.Sequencer(chain.client(), devnet.plan().proxy(rollup).http()));
+    members.add(addMember("second"));
+    members.add(addMember("third"));
+    devnet.services().launch(sequencers);
+    var cluster = OpCluster.start(chain, members);
+    var all = cluster.members();
+    awaitMined(submit());
+
+    // The first leader never learns the decision on its vote.
+    devnet
+        .infrastructure()
+        .withoutDecisions(() -> {
+          network.queue().reached(submit().id(), "COMMITTED");
+          cluster.transferLead(all.get(0), all.get(1));
+        });
+    awaitMined(sent.getLast());
+
+    network.queue().reached(submit().id(), "COMMITTED");
+    cluster.transferLead(all.get(1), all.get(2));
+    awaitMined(sent.getLast());
+  }
+
+  private void addRollup(UnaryOperator<OpChainOptions> rules) {
+    rollup = Rollup.number(rollups++);
+    var options = OpChainOptions.of(rollup.chain().value()).with(GenesisState.of(rollup));
+    var node = devnet.chains().startOpRollup(rollup, rules.apply(options));
+    chain = devnet.chains().opChain(rollup).orElseThrow();
+    client = new ChainClient(node.node().rpc(), chain.chainId());
+    sequencers.add(devnet.plan().sequencer(node));
+    var endpoint = sequencers.getFirst().http();
+    ChainSetup.register(
+        network.l1(),
+        List.of(ChainSetup.registration(rollup, RollupKind.OP_STACK, client.genesis(), endpoint)));
+  }
+
+  private void sequenceAlone() {
+    devnet.services().launch(sequencers);
+    chain.sequence(devnet.plan().proxy(rollup).http());
+    devnet.services().awaitInStep(sequencers);
+  }
+
+  /** Plans one more sequencer with the same keys, on an op-geth of its own. */
+  private OpCluster.Sequencer addMember(String name) {
+    Geth geth = chain.startClient(name, Port.FREE, Port.FREE);
+    var first = sequencers.getFirst();
+    var http = Port.findFree();
+    var proxy = Port.findFree();
+    sequencers.add(
+        new ServiceSpec(first.label() + "-" + name, first.program(), http, first.settings())
+            .with("server.port", http.number())
+            .with("superblock.sequencer.node", geth.node().rpc())
+            .with("superblock.sequencer.engine", geth.engine())
+            .with("superblock.sequencer.op-stack.port", proxy.number()));
+    return new OpCluster.Sequencer(geth, proxy.http());
+  }
+
+  private XtRequest submit() {
+    var ofA = Optional.ofNullable(devnet.endpoints().sequencers().get(A)).orElseThrow();
+    var demos =
+        new Demos(Map.of(A, ofA, rollup.chain(), sequencers.getFirst().http()), new SecureRandom());
+    var user = Accounts.user(users++ % (Accounts.USERS - 1));
+    var xt = demos.sign(Demo.PINGPONG, user, A, rollup.chain());
+    network.queue().submitOnceItsRollupsAreKnown(xt);
+    sent.add(xt);
+    return xt;
+  }
+
+  /** Returns the number of the block in which the OP rollup's leg has succeeded. */
+  private BigInteger awaitMined(XtRequest xt) {
+    var leg = OpDevnet.hashOf(xt.transactionsOn(rollup.chain()).getFirst());
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            assertThat(client.blockOf(leg))
+                .as(() -> network.queue().report(xt.id()).toString())
+                .isPresent());
+    return client.receipt(leg).getBlockNumber();
+  }
+}
