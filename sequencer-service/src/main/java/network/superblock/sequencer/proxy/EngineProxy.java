@@ -3,6 +3,7 @@ package network.superblock.sequencer.proxy;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.function.Consumer;
 import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.ethereum.Hash32;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
+import network.superblock.service.failpoint.Failpoints;
 import okhttp3.Interceptor;
 
 /**
@@ -117,7 +119,11 @@ public final class EngineProxy implements AutoCloseable {
     return switch (call.kind()) {
       case FORK_CHOICE -> chooseFork(call);
       case GET_PAYLOAD -> getPayload(call);
-      case NEW_PAYLOAD, OTHER -> client.forward(call);
+      case NEW_PAYLOAD -> {
+        Failpoints.reach("sequencer.engine.payload-sent");
+        yield client.forward(call);
+      }
+      case OTHER -> client.forward(call);
     };
   }
 
@@ -127,11 +133,21 @@ public final class EngineProxy implements AutoCloseable {
     follower.forkChosen();
     job.filter(it -> !head().equals(Optional.of(it.parent())))
         .map(Job::timestamp)
-        .ifPresent(due -> meters.ifPresent(it -> it.blockMade(due)));
+        .ifPresent(this::blockMade);
+    var started = turns.latest().flatMap(ForkChoice::job);
+    if (started.isPresent() && !started.equals(job)) {
+      Failpoints.reach("sequencer.engine.job-started");
+    }
     return answer;
   }
 
+  private void blockMade(Instant due) {
+    Failpoints.reach("sequencer.engine.head-chosen");
+    meters.ifPresent(it -> it.blockMade(due));
+  }
+
   private EngineAnswer getPayload(EngineCall call) {
+    Failpoints.reach("sequencer.engine.payload-requested");
     var job = turns.job(call.json().at("/params/0").asString(""));
     try {
       return follower.getPayload(call, job, () -> client.forward(call));

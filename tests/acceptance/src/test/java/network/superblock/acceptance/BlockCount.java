@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import network.superblock.devnet.rest.RestClient;
 import network.superblock.testkit.RunningService;
 
 /** Counts the blocks that a rollup's execution client adopts, by its sequencer's metrics. */
 public final class BlockCount {
 
-  private static final double BLOCK_SECONDS = 1;
   private static final Pattern BUCKET =
       Pattern.compile("superblock_sequencer_block_delay_seconds_bucket.*le=\"([^\"]+)\".* (\\d+)");
 
@@ -18,11 +18,15 @@ public final class BlockCount {
   private record Blocks(long all, long late) {}
 
   private final URI sequencer;
+  private final long blockSeconds;
   private final Blocks before;
   private final long began;
 
   private BlockCount(URI sequencer) {
     this.sequencer = sequencer;
+    try (var rest = new RestClient(sequencer)) {
+      this.blockSeconds = rest.get("/api/v1/sequencer").required().get("blockTime").asLong();
+    }
     this.before = read();
     this.began = System.nanoTime();
   }
@@ -38,7 +42,7 @@ public final class BlockCount {
 
   /** Asserts that the rollup has never been a whole block behind since the start. */
   public void assertOnTime() {
-    var due = (long) (Duration.ofNanos(System.nanoTime() - began).toSeconds() / BLOCK_SECONDS);
+    var due = Duration.ofNanos(System.nanoTime() - began).toSeconds() / blockSeconds;
     var now = read();
     assertThat(now.late() - before.late()).as("late blocks of %s", sequencer).isZero();
     // A rollup that still stands has not counted its late blocks yet. One may be under way.
@@ -55,7 +59,7 @@ public final class BlockCount {
       var count = Long.parseLong(bucket.group(2));
       if (bucket.group(1).equals("+Inf")) {
         all = count;
-      } else if (Double.parseDouble(bucket.group(1)) <= BLOCK_SECONDS) {
+      } else if (Double.parseDouble(bucket.group(1)) <= blockSeconds) {
         onTime = Math.max(onTime, count);
       }
     }

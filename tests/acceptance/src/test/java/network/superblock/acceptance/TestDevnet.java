@@ -87,6 +87,16 @@ public class TestDevnet implements AutoCloseable {
         .on(ListenAddress.FREE);
   }
 
+  /** Lets an outage last a fixed time. */
+  public static void sleep(Duration length) {
+    try {
+      Thread.sleep(length);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
   public Devnet devnet() {
     return devnet;
   }
@@ -173,7 +183,7 @@ public class TestDevnet implements AutoCloseable {
         .required();
   }
 
-  JsonNode storedBlock(ChainId chain, BigInteger number) {
+  public JsonNode storedBlock(ChainId chain, BigInteger number) {
     return blocks.get("/api/v1/chains/%s/blocks/%s".formatted(chain, number)).required();
   }
 

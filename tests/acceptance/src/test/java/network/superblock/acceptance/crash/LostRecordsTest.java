@@ -106,7 +106,7 @@ class LostRecordsTest {
             network.signal("CONT", publisher);
             DataDirectory.delete(network.slotTopic());
             copy(old, network.slotTopic());
-            ProcessDevnet.sleep(outage);
+            TestDevnet.sleep(outage);
           });
     } finally {
       network.signal("CONT", publisher);

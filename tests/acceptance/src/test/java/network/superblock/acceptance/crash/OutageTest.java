@@ -177,9 +177,9 @@ class OutageTest {
 
   /** Lets the outage last, and notes who has no receipt at its end. */
   private void waitOut(Duration length) {
-    ProcessDevnet.sleep(length.minus(TO_RECEIPT));
+    TestDevnet.sleep(length.minus(TO_RECEIPT));
     var taken = payers.stream().collect(toMap(payer -> payer, Payer::taken));
-    ProcessDevnet.sleep(TO_RECEIPT);
+    TestDevnet.sleep(TO_RECEIPT);
     withoutReceipt =
         taken.entrySet().stream()
             .filter(it -> !it.getKey().hasReceiptAfter(it.getValue()))

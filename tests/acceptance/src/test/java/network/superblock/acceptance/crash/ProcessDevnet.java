@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -169,16 +168,6 @@ public final class ProcessDevnet extends TestDevnet {
   /** Whether the xT's timeline at the queue has this event. */
   boolean hasBeen(XtId xt, String event) {
     return Queue.namesOf(queue().report(xt)).contains(event);
-  }
-
-  /** Lets an outage last a fixed time. */
-  static void sleep(Duration length) {
-    try {
-      Thread.sleep(length);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
   }
 
   /** Sends a signal such as {@code STOP} to a service's process. */

@@ -78,7 +78,7 @@ class ServiceCrashTest {
     network.awaitReached(SEQUENCER, "sequencer.xt-block-adopted");
     network.kill(SEQUENCER);
     try {
-      ProcessDevnet.sleep(TestDevnet.SLOT.multipliedBy(3));
+      TestDevnet.sleep(TestDevnet.SLOT.multipliedBy(3));
       assertThat(network.hasBeen(xt.id(), "COMMITTED")).isTrue();
       assertThat(network.hasBeen(xt.id(), "SETTLED")).as("settled without a leg").isFalse();
     } finally {

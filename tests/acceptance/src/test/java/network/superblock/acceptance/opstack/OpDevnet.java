@@ -11,8 +11,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.TestDevnet;
@@ -29,7 +32,17 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
+import network.superblock.messages.envelope.EnvelopeSigner;
+import network.superblock.messages.envelope.EnvelopeVerifier;
+import network.superblock.messages.log.ReceivedRecord;
+import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.testkit.RawTopics;
 import tools.jackson.databind.JsonNode;
 
 /** Runs a network in which A and B are OP rollups, and C is an anvil on our own clock. */
@@ -116,6 +129,41 @@ final class OpDevnet extends TestDevnet {
     try (var rest = new RestClient(devnet().endpoints().slotService())) {
       return rest.get("/api/v1/rollups/suspended-pairs").required();
     }
+  }
+
+  /** Waits until A has backed a vote for the xT, and returns the candidate block. */
+  L2Block candidateOfA(XtRequest xt) {
+    Callable<Optional<L2Block>> find =
+        () ->
+            recordsOfA().stream()
+                .flatMap(it ->
+                    it.message() instanceof CandidateBlock candidate
+                        ? Stream.of(candidate.block())
+                        : Stream.empty())
+                .filter(block -> block.includedXts().contains(xt.id()))
+                .findFirst();
+    return Await.within(LIMIT).alias("A votes").until(find, Optional::isPresent).orElseThrow();
+  }
+
+  /** Writes to the block topic with the key and the term of A's sequencer. */
+  void sendAsSequencerOfA(ProtocolMessage message) {
+    var signer =
+        new EnvelopeSigner(
+            id(), new Sender.Sequencer(A), Rollup.number(0).sequencer().signingKey());
+    try (var topics = new RawTopics(devnet().endpoints().kafka())) {
+      topics.write(signer.sign(Topic.BLOCK, recordsOfA().getLast().term(), message), Instant.now());
+    }
+  }
+
+  private List<ReceivedRecord> recordsOfA() {
+    var key = Set.of(Rollup.number(0).sequencer().address());
+    try (var topics = new RawTopics(devnet().endpoints().kafka())) {
+      return topics.read(Topic.BLOCK, new EnvelopeVerifier(id(), _ -> key));
+    }
+  }
+
+  private NetworkId id() {
+    return new NetworkId(devnet().facts().id());
   }
 
   /** Runs {@code superblock rollup ...}, which must end with this code, and returns its output. */

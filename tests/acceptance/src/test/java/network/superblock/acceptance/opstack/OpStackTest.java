@@ -3,81 +3,52 @@ package network.superblock.acceptance.opstack;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.B;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.sleep;
 import static network.superblock.acceptance.opstack.OpDevnet.C;
 import static network.superblock.acceptance.opstack.OpDevnet.hashOf;
-import static network.superblock.acceptance.opstack.OpDevnet.rollupCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
-import network.superblock.acceptance.WholeNetwork;
-import network.superblock.contracts.RelayContract;
-import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.embedded.opstack.OpChain;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.Hash32;
-import network.superblock.ethereum.abi.AbiWord;
-import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Runs xTs and faults on one network with OP rollups. Finality takes half a minute, so the tests
- * share that wait: at the end each xT must be final, and L1 alone must give the same chains.
- */
-@WholeNetwork
-@Timeout(600)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class OpStackTest {
-  private static final long GAS = 1_000_000;
+/** Runs xTs on OP rollups, also through kills, late decisions and a rewind. */
+class OpStackTest extends OnOpDevnet {
+  /** This contract counts its calls. One with an argument reverts unless that is the count. */
+  private static final Bytes COUNTER =
+      Bytes.fromHex("0x5f543615815f351417600f575f5ffd5b6001015f55");
 
-  /** Creates a contract that reverts if the block's number is above the first word of its input. */
-  private static final Bytes DEADLINE = Bytes.fromHex("0x6b5f354311600857005b5f5ffd5f52600c6014f3");
+  /** op-node gives a call up after 10 s. */
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(12);
 
-  private final List<XtRequest> committed = new ArrayList<>();
-  private OpDevnet network;
-  private SequencerProcess sequencerOfA;
-
-  @BeforeAll
-  @Timeout(600)
-  void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
-    network = OpDevnet.startIn(data);
-    sequencerOfA = new SequencerProcess(network.devnet(), A, data);
-    sequencerOfA.awaitInStep();
+  enum Fault {
+    KILL,
+    PAUSE,
+    RESTART
   }
 
-  @AfterAll
-  @Timeout(600)
-  void everyXtIsFinalAndL1GivesTheSameChains() {
-    try (var running = network;
-        var _ = sequencerOfA) {
-      if (running != null) {
-        running.assertL1GivesTheSameChain(A);
-        running.assertL1GivesTheSameChain(B);
-        committed.forEach(xt -> running.queue().finalized(xt.id()));
-        assertThat(running.suspendedPairs()).isEmpty();
-      }
-    }
+  /** Says what the rollup owes when the fault comes. */
+  enum Owed {
+    NOTHING,
+    A_COMMITTED_XT,
+    A_COMMITTED_XT_THAT_IT_HAS_NOT_READ
   }
 
   @Test
@@ -127,20 +98,11 @@ class OpStackTest {
   }
 
   @Test
-  void aSequencerThatIsKilledAfterTheCommitIncludesTheXt() throws IOException {
-    survives("sequencer.read.Decided", "halt");
-  }
-
-  @Test
-  void aDecisionThatComesTwoBlocksLateIsPutBack() {
-    decidesLate(2);
-  }
-
-  @Test
   void anL1ReorgCostsNoLegItsNonce() {
     var xt = submit(Demo.PINGPONG, A, B);
     var height = BigInteger.valueOf(network.awaitMined(xt, A));
     network.awaitMined(xt, B);
+    var mailbox = mailboxStorage();
     var replaced = network.client(A).blockAt(height);
 
     OpChain.reorgL1(OpDevnet.OPEN_L1_BLOCKS, List.of(network.chain(A), network.chain(B)));
@@ -149,163 +111,160 @@ class OpStackTest {
         .alias("op-node replaces the xT's block")
         .ignoreExceptions()
         .until(() -> !network.client(A).blockAt(height).equals(replaced));
-    network.awaitMined(xt, A);
-    network.awaitMined(xt, B);
+    awaitMined(xt);
+    assertThat(mailboxStorage()).isEqualTo(mailbox);
     commitsAnXt();
+  }
+
+  @Test
+  void aSequencerThatIsKilledBeforeItAnswersWithAnXtIncludesIt() {
+    survives("payload-requested", Fault.KILL, Owed.A_COMMITTED_XT);
+  }
+
+  @Test
+  void aCommitThatComesLateIsPutBackWhileOtherUsersGoOn() {
+    decidesLate(0, true);
+  }
+
+  static Stream<Arguments> everyFaultAtEveryCall() {
+    return Stream.of("job-started", "payload-requested", "payload-sent", "head-chosen")
+        .flatMap(call ->
+            Stream.of(Fault.values())
+                .flatMap(fault ->
+                    Stream.of(Owed.values()).map(owed -> Arguments.of(call, fault, owed))));
   }
 
   @Tag("nightly")
   @ParameterizedTest
-  @CsvSource({
-    "sequencer.sending.Vote, halt",
-    "sequencer.sent.Vote, halt",
-    "sequencer.sent.Vote, pause",
-    "sequencer.read.Decided, pause"
-  })
-  void survives(String point, String action) throws IOException {
-    sequencerOfA.arm(point, action);
-    var xt = submit(Demo.PINGPONG, A, B);
-    sequencerOfA.awaitReached(point);
-    if (action.equals("pause")) {
-      network.awaitBlocks(B, 3);
-      sequencerOfA.release(point);
+  @MethodSource("everyFaultAtEveryCall")
+  void survives(String call, Fault fault, Owed owed) {
+    var point = "sequencer.engine." + call;
+    var xt = network.sign(Demo.PINGPONG, network.nextUser());
+    Runnable strike =
+        () -> {
+          sequencerOfA.awaitReached(point);
+          strike(fault);
+          sequencerOfA.release(point);
+        };
+
+    switch (owed) {
+      case NOTHING -> {
+        sequencerOfA.pauseAt(point);
+        strike.run();
+        sequencerOfA.awaitInStep();
+        submit(xt);
+      }
+      case A_COMMITTED_XT -> {
+        var decision = "sequencer.read.Decided";
+        sequencerOfA.pauseAt(decision);
+        submit(xt);
+        sequencerOfA.awaitReached(decision);
+        sequencerOfA.pauseAt(point);
+        sequencerOfA.release(decision);
+        strike.run();
+      }
+      case A_COMMITTED_XT_THAT_IT_HAS_NOT_READ ->
+          network
+              .devnet()
+              .infrastructure()
+              .withoutDecisions(() -> {
+                network.queue().reached(submit(xt).id(), "COMMITTED");
+                sequencerOfA.pauseAt(point);
+                strike.run();
+              });
     }
 
-    network.awaitMined(xt, A);
-    network.awaitMined(xt, B);
+    awaitMined(xt);
     sequencerOfA.awaitInStep();
   }
 
+  private void strike(Fault fault) {
+    switch (fault) {
+      case KILL -> {
+        sequencerOfA.signal("KILL");
+        sequencerOfA.restart();
+      }
+      case PAUSE -> {
+        sequencerOfA.signal("STOP");
+        sleep(LONG_PAUSE);
+        sequencerOfA.signal("CONT");
+      }
+      case RESTART -> sequencerOfA.restart();
+    }
+  }
+
+  /** The decision stays away for this many seconds after a block has gone without the xT. */
   @Tag("nightly")
   @ParameterizedTest
-  @ValueSource(ints = {5, 30})
-  void decidesLate(int blocks) {
-    var xt = network.demos().sign(Demo.PINGPONG, network.nextUser(), A, B);
+  @CsvSource({"0, false", "10, true", "10, false", "60, true", "60, false"})
+  void decidesLate(int seconds, boolean commits) {
     var client = network.client(A);
-    network
-        .devnet()
-        .infrastructure()
-        .withoutDecisions(() -> {
-          commit(xt);
-          network.awaitBlocks(A, blocks);
+    var counter = deployOnA(COUNTER);
+    var xt = guardedBy(counter, 0, trustedUser(), commits);
+    var user = network.nextUser();
+    var rival =
+        client.sign(user, client.nonceOf(user.address()), Optional.of(counter), Bytes.EMPTY, GAS);
+
+    withoutTheDecisionOn(
+        xt,
+        commits,
+        () -> {
+          client.send(rival);
           var stranger = Optional.of(Accounts.l1Publisher().address());
           client.transact(network.nextUser(), stranger, Bytes.EMPTY, GAS);
-          assertThat(client.blockOf(hashOf(xt.transactionsOn(A).getFirst()))).isEmpty();
+          sleep(Duration.ofSeconds(seconds));
+          assertThat(client.blockOf(hashOf(rival))).isEmpty();
+          assertThat(sequencerOfA.status().get("waitingTransactions").findValuesAsString("account"))
+              .containsExactly(counter.toString());
         });
 
-    network.awaitMined(xt, A);
-    network.awaitMined(xt, B);
+    client.receipt(hashOf(rival));
+    assertEnded(xt, commits);
   }
 
-  @Test
   @Tag("nightly")
-  void anXtThatCannotBePutBackSuspendsOnlyItsPairUntilTheAdminsResumeIt() {
-    var created = network.client(A).transact(network.nextUser(), Optional.empty(), DEADLINE, GAS);
-    var lastBlock = network.height(A) + 5;
-    var xt = expiringAt(lastBlock, Address.fromHex(created.getContractAddress()));
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void decidesOneSecondLate(boolean commits) {
+    var xt = guardedBy(deployOnA(COUNTER), 0, trustedUser(), commits);
+
+    withoutTheDecisionOn(xt, commits, () -> sleep(Duration.ofSeconds(1)));
+
+    assertEnded(xt, commits);
+  }
+
+  private void withoutTheDecisionOn(XtRequest xt, boolean commits, Runnable meanwhile) {
     network
         .devnet()
         .infrastructure()
         .withoutDecisions(() -> {
-          network.queue().submit(xt);
-          network.queue().reached(xt.id(), "COMMITTED");
-          Await.within(LIMIT).until(() -> network.height(A) > lastBlock);
+          if (commits) {
+            submit(xt);
+          } else {
+            network.queue().submit(xt);
+          }
+          network.queue().reached(xt.id(), commits ? "COMMITTED" : "ABORTED");
+          network.candidateOfA(xt);
+          meanwhile.run();
         });
+  }
 
-    network.queue().reached(xt.id(), "BROKEN");
-    Await.within(LIMIT).until(() -> network.suspendedPairs().size() == 1);
-    network.queue().finalized(submit(Demo.PINGPONG, A, C).id());
-
-    for (var pair : List.of(List.of(A, B), List.of(B, A))) {
-      rollupCommand(
-          0,
-          "resume --partner %s --node %s --key-file %s --url %s"
-              .formatted(
-                  pair.getLast(),
-                  network.chain(pair.getFirst()).client().node().rpc(),
-                  network.keyFile(Accounts.owner()),
-                  network.devnet().endpoints().console()));
+  private void assertEnded(XtRequest xt, boolean commits) {
+    if (commits) {
+      awaitMined(xt);
+    } else {
+      commitsAnXt();
+      assertThat(network.client(A).blockOf(hashOf(xt.transactionsOn(A).getFirst()))).isEmpty();
     }
-    Await.within(LIMIT).until(() -> network.suspendedPairs().isEmpty());
-    commitsAnXt();
   }
 
-  @Test
-  @Tag("nightly")
-  void opNodeIsPointedAtTheClientWithoutWarningAndLaterAtUsAgain() {
-    var chain = network.chain(B);
-    commitsAnXt();
-
-    chain.node().pointAt(chain.client().engine());
-    network.awaitBlocks(B, 5);
-    chain
-        .node()
-        .pointAt(network.devnet().plan().proxy(network.devnet().facts().rollups().get(1)).http());
-
-    commitsAnXt();
-  }
-
-  @Test
-  @Tag("nightly")
-  void opGethIsKilledRightAfterAnXt() {
-    var xt = submit(Demo.PINGPONG, A, B);
-    network.awaitMined(xt, B);
-
-    network.chain(B).client().node().kill();
-    network.chain(B).client().node().awaitAnswer();
-
-    network.awaitMined(xt, B);
-    commitsAnXt();
-  }
-
-  @Test
-  @Tag("nightly")
-  void aDepositArrivesInABlockWithATop() {
-    Await.within(LIMIT)
-        .until(() -> {
-          network.chain(A).deposit(Accounts.owner().address(), Wei.of(1), GAS, Bytes.EMPTY);
-          var height = network.awaitMined(submit(Demo.PINGPONG, A, B), A);
-          var block =
-              network.client(A).control("eth_getBlockByNumber", "0x%x".formatted(height), true);
-          return block.at("/transactions/1/type").asString().equals("0x7e");
-        });
-  }
-
-  private XtRequest expiringAt(long lastBlock, Address deadline) {
-    var user = network.nextUser();
-    var relay = ChainSetup.ON_ROLLUPS.relay();
-    var labels = List.of(Bytes.of((byte) 1));
-    var onA = network.client(A).nonceOf(user.address());
-    var onB = network.client(B).nonceOf(user.address());
-    var send = RelayContract.send(B, relay, Hash32.ZERO, labels, Bytes.EMPTY);
-    var receive = RelayContract.receiveAll(A, relay, Hash32.ZERO, labels);
-    var limit = AbiWord.of(lastBlock).bytes();
-    var key = user.signingKey();
+  /** Returns the hash of all that A's mailbox stores, which is mainly its roots. */
+  private String mailboxStorage() {
+    var mailbox = ChainSetup.ON_ROLLUPS.mailbox().toString();
     return network
-        .demos()
-        .newXt()
-        .add(A, key, ChainClient.unsigned(onA, Optional.of(deadline), limit, GAS))
-        .add(A, key, ChainClient.unsigned(onA.add(BigInteger.ONE), Optional.of(relay), send, GAS))
-        .add(B, key, ChainClient.unsigned(onB, Optional.of(relay), receive, GAS))
-        .sign();
-  }
-
-  private void commitsAnXt() {
-    var xt = submit(Demo.PINGPONG, A, B);
-    network.awaitMined(xt, A);
-    network.awaitMined(xt, B);
-  }
-
-  private void commit(XtRequest xt) {
-    network.queue().submit(xt);
-    committed.add(xt);
-    network.queue().reached(xt.id(), "COMMITTED");
-  }
-
-  private XtRequest submit(Demo demo, ChainId from, ChainId to) {
-    var xt = network.demos().sign(demo, network.nextUser(), from, to);
-    network.queue().submit(xt);
-    committed.add(xt);
-    return xt;
+        .client(A)
+        .control("eth_getProof", mailbox, List.of(), "latest")
+        .required("storageHash")
+        .asString();
   }
 }

@@ -2,60 +2,90 @@ package network.superblock.acceptance.opstack;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import network.superblock.acceptance.Await;
 import network.superblock.devnet.Devnet;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.service.ServiceProcess;
 import network.superblock.devnet.service.ServiceSpec;
 import network.superblock.ethereum.ChainId;
+import tools.jackson.databind.JsonNode;
 
 /** Moves one sequencer out of the network's JVM, so that a test can kill it at a failpoint. */
 final class SequencerProcess implements AutoCloseable {
   private final ServiceSpec service;
-  private final ServiceProcess process;
-  private final Path failpoints;
+  private final Path data;
+  private ServiceProcess process;
 
   SequencerProcess(Devnet devnet, ChainId chain, Path data) {
     this.service = devnet.plan().service("sequencer-" + chain);
-    this.failpoints = data.resolve("failpoints").resolve(service.label());
+    this.data = data;
     devnet.stop(service.label());
-    this.process =
-        new ServiceProcess(service, data, true, System.out::println, System.out::println);
+    this.process = launch();
   }
 
-  /** Makes the process {@code halt} or {@code pause} at a point. After a halt it starts again. */
-  void arm(String point, String action) throws IOException {
-    Files.deleteIfExists(reached(point));
-    var draft = Files.writeString(failpoints.resolve(point + ".new"), action);
-    Files.move(draft, failpoints.resolve(point), ATOMIC_MOVE);
+  private ServiceProcess launch() {
+    return new ServiceProcess(service, data, true, System.out::println, System.out::println);
   }
 
-  void awaitReached(String point) {
-    Await.within(LIMIT).alias("it comes to " + point).until(() -> Files.exists(reached(point)));
-  }
-
-  /** Ends a pause. */
-  void release(String point) throws IOException {
-    Files.delete(reached(point));
-  }
-
-  void awaitInStep() {
-    try (var rest = new RestClient(service.http())) {
-      Await.within(LIMIT)
-          .ignoreException(UncheckedIOException.class)
-          .until(
-              () -> rest.get("/api/v1/sequencer"),
-              it -> it.status() == 200 && !it.body().hasNonNull("outOfStep"));
+  /** Makes the thread that comes to a point wait there until {@link #release}. */
+  void pauseAt(String point) {
+    try {
+      var draft = Files.writeString(failpoint(point + ".new"), "pause");
+      Files.move(draft, failpoint(point), ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
-  private Path reached(String point) {
-    return failpoints.resolve(point + ".reached");
+  void awaitReached(String point) {
+    Await.within(LIMIT)
+        .pollInterval(Duration.ofMillis(10))
+        .alias("it comes to " + point)
+        .until(() -> Files.exists(failpoint(point + ".reached")));
+  }
+
+  void release(String point) {
+    assertThat(failpoint(point + ".reached").toFile().delete()).isTrue();
+  }
+
+  /** Sends a signal such as {@code STOP}. */
+  void signal(String name) {
+    try {
+      var pid = Files.readString(data.resolve("processes").resolve(service.label() + ".pid"));
+      var kill = new ProcessBuilder("kill", "-" + name, pid).start();
+      assertThat(kill.onExit().join().exitValue()).isZero();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Stops the process as an operator does, if it still runs, and starts a new one. */
+  void restart() {
+    process.close();
+    process = launch();
+  }
+
+  JsonNode status() {
+    try (var rest = new RestClient(service.http())) {
+      return rest.get("/api/v1/sequencer").required();
+    }
+  }
+
+  void awaitInStep() {
+    Await.within(LIMIT)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(status().path("outOfStep").asString("")).isEmpty());
+  }
+
+  private Path failpoint(String file) {
+    return data.resolve("failpoints").resolve(service.label()).resolve(file);
   }
 
   @Override

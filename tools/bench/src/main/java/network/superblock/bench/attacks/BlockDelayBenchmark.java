@@ -26,9 +26,6 @@ import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.transaction.Transaction;
-import network.superblock.protocol.message.XtRequest;
 
 /**
  * Measures how late a rollup's blocks are under each {@link HostileInput}, beyond what a geth
@@ -91,7 +88,9 @@ public final class BlockDelayBenchmark implements Benchmark {
       var rollup = entrances(demos.rollup(chain), heads, keys);
       var network =
           new HostileInput.Network(
-              requireNonNull(devnet.sequencers().get(chain)), queue, leg -> xt(demos, keys, leg));
+              requireNonNull(devnet.sequencers().get(chain)),
+              queue,
+              leg -> HostileInput.xt(demos, keys, leg));
       return delays(
           heads,
           fraction,
@@ -102,18 +101,11 @@ public final class BlockDelayBenchmark implements Benchmark {
     }
   }
 
-  private static XtRequest xt(Demos demos, FreshKeys keys, List<Transaction> leg) {
-    var xt = demos.newXt();
-    leg.forEach(transaction -> xt.add(ATTACKED.chain(), keys.next(), transaction));
-    var other = Rollup.number(1).chain();
-    return xt.add(other, keys.next(), FreshKeys.running(Bytes.EMPTY, 100_000)).sign();
-  }
-
-  private static HostileInput.Rollup entrances(
+  private static HostileInput.Entrances entrances(
       ChainClient sequencer, HeadMonitor heads, FreshKeys keys) {
     var creation = Bytecode.creationOf(new Bytecode().op(Op.INVALID).bytes());
     var burner = sequencer.transact(Accounts.owner(), Optional.empty(), creation, 100_000);
-    return new HostileInput.Rollup(
+    return new HostileInput.Entrances(
         sequencer, heads.node(), keys, Address.fromHex(burner.getContractAddress()));
   }
 

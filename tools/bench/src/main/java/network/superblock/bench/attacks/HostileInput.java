@@ -13,8 +13,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import network.superblock.bench.attacks.Bytecode.Op;
 import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.rest.XtApi;
+import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -24,7 +26,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 
 /** The inputs that try to make a rollup's blocks late. */
-enum HostileInput {
+public enum HostileInput {
   NOTHING("no attacker"),
   CALL_BOMB("a leg passes 500 kB to each of 150 calls, also in two simulations"),
   LOGS("132,000 empty logs"),
@@ -45,7 +47,7 @@ enum HostileInput {
    * @param node the client's own JSON-RPC, which stands for the mempool's other entrances
    * @param burner a contract that uses all the gas that it gets
    */
-  record Rollup(ChainClient sequencer, ChainClient node, FreshKeys keys, Address burner) {
+  public record Entrances(ChainClient sequencer, ChainClient node, FreshKeys keys, Address burner) {
 
     ChainId chain() {
       return new ChainId(node.chainId());
@@ -57,7 +59,8 @@ enum HostileInput {
    *
    * @param xt makes an xT of a new account, with these transactions on the attacked rollup
    */
-  record Network(URI sequencer, RestClient queue, Function<List<Transaction>, XtRequest> xt) {}
+  public record Network(
+      URI sequencer, RestClient queue, Function<List<Transaction>, XtRequest> xt) {}
 
   private final String description;
 
@@ -74,7 +77,7 @@ enum HostileInput {
   }
 
   /** Sends the ordinary transactions, which a client without a network would have to mine too. */
-  void fillMempool(Rollup rollup) {
+  public void fillMempool(Entrances rollup) {
     switch (this) {
       case LOGS -> logs(rollup);
       case REQUESTS -> {
@@ -96,7 +99,7 @@ enum HostileInput {
   }
 
   /** Attacks through xTs, simulations and calls, and returns after {@code time}. */
-  void attack(Network network, Duration time) throws IOException, InterruptedException {
+  public void attack(Network network, Duration time) throws IOException, InterruptedException {
     var end = System.nanoTime() + time.toNanos();
     var sockets = new ArrayList<Socket>();
     try {
@@ -116,6 +119,14 @@ enum HostileInput {
         socket.close();
       }
     }
+  }
+
+  /** Makes an xT of new accounts, with {@code leg} on the devnet's first rollup. */
+  public static XtRequest xt(Demos demos, FreshKeys keys, List<Transaction> leg) {
+    var xt = demos.newXt();
+    leg.forEach(transaction -> xt.add(Rollup.number(0).chain(), keys.next(), transaction));
+    return xt.add(Rollup.number(1).chain(), keys.next(), FreshKeys.running(Bytes.EMPTY, 100_000))
+        .sign();
   }
 
   private static void callBomb(Network network) {
@@ -139,7 +150,7 @@ enum HostileInput {
     }
   }
 
-  private static void logs(Rollup rollup) {
+  private static void logs(Entrances rollup) {
     var program = new Bytecode().repeat(33_000, each -> each.op(Op.LOG0, 0, 0));
     for (var i = 0; i < 4; i++) {
       send(rollup, FreshKeys.running(program.bytes(), 13_900_000));
@@ -147,7 +158,7 @@ enum HostileInput {
   }
 
   /** A first transfer below the base fee holds the others back, until it is replaced. */
-  private static void transfers(Rollup rollup) {
+  private static void transfers(Entrances rollup) {
     var key = rollup.keys().next();
     BiConsumer<Integer, Wei> transfer =
         (nonce, fee) -> {
@@ -174,7 +185,7 @@ enum HostileInput {
         body.accessList());
   }
 
-  private static void send(Rollup rollup, Transaction body) {
+  private static void send(Entrances rollup, Transaction body) {
     rollup
         .sequencer()
         .send(SignedTransaction.sign(body, rollup.keys().next(), rollup.chain()).raw());

@@ -106,7 +106,7 @@ final class RunningXts implements AutoCloseable {
     return queue
         .report(xt.id())
         .required("timeline")
-        .findValuesAsString("status")
+        .findValuesAsString("event")
         .contains("COMMITTED");
   }
 

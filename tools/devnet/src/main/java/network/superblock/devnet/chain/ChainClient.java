@@ -153,8 +153,16 @@ public final class ChainClient {
   }
 
   private Optional<TransactionReceipt> find(Hash32 transaction) {
-    return ask(web3 -> web3.ethGetTransactionReceipt(transaction.toString()))
-        .getTransactionReceipt();
+    try {
+      return ask(web3 -> web3.ethGetTransactionReceipt(transaction.toString()))
+          .getTransactionReceipt();
+    } catch (IllegalStateException e) {
+      // A new geth answers so for an unknown transaction until it has indexed its first block.
+      if (String.valueOf(e.getMessage()).contains("transaction indexing is in progress")) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   private <R extends Response<?>> R ask(Function<Web3j, Request<?, R>> method) {

@@ -7,12 +7,10 @@ import static network.superblock.clients.execution.TestClient.CHAIN;
 import static network.superblock.clients.execution.TestClient.DAVE;
 import static network.superblock.clients.execution.TestClient.PAUPER;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.math.BigInteger;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +24,8 @@ import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.TestClient;
-import network.superblock.clients.execution.WrongClientException;
-import network.superblock.clients.execution.geth.EngineToken;
 import network.superblock.clients.execution.geth.GethClient;
 import network.superblock.clients.execution.rpc.Hex;
-import network.superblock.clients.jsonrpc.TestNodes;
 import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.BlockNumber;
@@ -45,7 +40,6 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.ethereum.trie.PatriciaTrie;
-import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.sequencer.BlockAttributes;
 import network.superblock.protocol.sequencer.Footprint;
 import org.junit.jupiter.api.AfterAll;
@@ -317,52 +311,6 @@ class OpClientTest {
         .isInstanceOf(PayloadStatus.Invalid.class);
   }
 
-  @Test
-  void noticesATransactionThatOpRethHasLeftOut() {
-    var reth = through(new RethStandIn());
-    var attributes = node.plan();
-    var good = pay(ALICE);
-
-    assertRefused(reth.build(attributes, List.of(pay(PAUPER), good)), Cause.INVALID, PAUPER);
-    assertRefused(reth.build(attributes, List.of(good, pay(PAUPER))), Cause.INVALID, PAUPER);
-    assertThat(signedIn(built(reth.build(attributes, List.of(), List.of(pay(PAUPER), good)))))
-        .containsExactly(good);
-  }
-
-  @Test
-  void usesTheVersionThatOpNodeUsesAndFindsItAfterARestart() {
-    var attributes = node.plan();
-    var told = new RethStandIn();
-    var following = through(told);
-    following.follow("engine_getPayloadV5");
-    var restarted = new RethStandIn();
-    var guessing = through(restarted);
-
-    for (var each : List.of(following, guessing, guessing)) {
-      built(each.build(attributes, List.of()));
-    }
-
-    assertThat(told.methods).doesNotContain("engine_getPayloadV4");
-    assertThat(restarted.methods).containsOnlyOnce("engine_getPayloadV4");
-  }
-
-  @Test
-  void namesTheFlagThatAClientWithoutProofsNeeds() {
-    var attributes = node.plan();
-
-    assertThatThrownBy(() -> through(new RethStandIn()).blockStart(client.head(), attributes))
-        .isInstanceOf(WrongClientException.class)
-        .hasMessageContaining("--rpc.eth-proof-window");
-  }
-
-  private OpClient through(RethStandIn reth) {
-    var geth = node.chain().client();
-    var token = EngineToken.of(geth.jwtSecret(), InstantSource.system());
-    var engine =
-        new JsonRpcClient(geth.engine(), PATIENCE, 64 << 20, TestNodes.guard(), token, reth);
-    return new OpClient(engine, TestNodes.client(geth.node().rpc(), reth, PATIENCE), CHAIN);
-  }
-
   /** The client reads its mempool in the background, so a build may come before it has. */
   private Payload eventually(Bytes wanted, Supplier<BuildResult> build) {
     return await()
@@ -424,17 +372,17 @@ class OpClientTest {
     return new Footprint.Key(account, Optional.of(Hash32.fromHex("%064x".formatted(slot))));
   }
 
-  private static List<Bytes> signedIn(Payload block) {
+  static List<Bytes> signedIn(Payload block) {
     var all = block.block().transactions();
     return all.subList(Deposit.countIn(all), all.size());
   }
 
-  private static Payload built(BuildResult result) {
+  static Payload built(BuildResult result) {
     assertThat(result).isInstanceOf(BuildResult.Built.class);
     return ((BuildResult.Built) result).payload();
   }
 
-  private static void assertRefused(BuildResult result, Cause cause, SigningKey sender) {
+  static void assertRefused(BuildResult result, Cause cause, SigningKey sender) {
     assertThat(result)
         .isInstanceOfSatisfying(
             Refused.class,

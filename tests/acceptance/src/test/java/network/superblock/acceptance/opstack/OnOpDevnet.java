@@ -1,0 +1,124 @@
+package network.superblock.acceptance.opstack;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.acceptance.WholeNetwork;
+import network.superblock.bench.attacks.Bytecode;
+import network.superblock.contracts.RelayContract;
+import network.superblock.devnet.chain.ChainClient;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.protocol.message.XtRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Gives its tests one network with OP rollups. Finality takes half a minute, so they share that
+ * wait: at the end each xT must be final, and L1 alone must give the same chains.
+ */
+@WholeNetwork
+@Timeout(600)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class OnOpDevnet {
+  static final long GAS = 1_000_000;
+
+  OpDevnet network;
+  SequencerProcess sequencerOfA;
+  private final List<XtRequest> committed = new ArrayList<>();
+
+  @BeforeAll
+  @Timeout(600)
+  void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
+    network = OpDevnet.startIn(data);
+    sequencerOfA = new SequencerProcess(network.devnet(), A, data);
+    sequencerOfA.awaitInStep();
+  }
+
+  @AfterAll
+  @Timeout(600)
+  void everyXtIsFinalAndL1GivesTheSameChains() {
+    try (var running = network;
+        var _ = sequencerOfA) {
+      if (running != null) {
+        running.assertL1GivesTheSameChain(A);
+        running.assertL1GivesTheSameChain(B);
+        committed.forEach(xt -> running.queue().finalized(xt.id()));
+        assertThat(running.suspendedPairs()).isEmpty();
+      }
+    }
+  }
+
+  /** Submits an xT that must be final at the end. */
+  XtRequest submit(XtRequest xt) {
+    network.queue().submit(xt);
+    committed.add(xt);
+    return xt;
+  }
+
+  XtRequest submit(Demo demo, ChainId from, ChainId to) {
+    return submit(network.demos().sign(demo, network.nextUser(), from, to));
+  }
+
+  void awaitMined(XtRequest xt) {
+    network.awaitMined(xt, A);
+    network.awaitMined(xt, B);
+  }
+
+  void commitsAnXt() {
+    awaitMined(submit(Demo.PINGPONG, A, B));
+  }
+
+  /** Returns a user who has committed an xT, so that the next one reaches the rollups unchecked. */
+  DevKey trustedUser() {
+    var user = network.nextUser();
+    awaitMined(submit(network.sign(Demo.PINGPONG, user)));
+    return user;
+  }
+
+  Address deployOnA(Bytes code) {
+    var creation = Bytecode.creationOf(code);
+    var receipt = network.client(A).transact(network.nextUser(), Optional.empty(), creation, GAS);
+    return Address.fromHex(receipt.getContractAddress());
+  }
+
+  /**
+   * Signs an xT that calls {@code guard} on A, and then sends a message to B.
+   *
+   * @param commits if not, the leg on B reverts while A votes 1
+   */
+  XtRequest guardedBy(Address guard, long argument, DevKey user, boolean commits) {
+    var relay = ChainSetup.ON_ROLLUPS.relay();
+    var labels = List.of(Bytes.of((byte) 1));
+    var session = AbiWord.of(committed.size());
+    var onA = network.client(A).nonceOf(user.address());
+    var onB = network.client(B).nonceOf(user.address());
+    var send = RelayContract.send(B, relay, session, labels, Bytes.EMPTY);
+    var receive =
+        commits ? RelayContract.receiveAll(A, relay, session, labels) : Bytes.fromHex("0xbad0");
+    var input = AbiWord.of(argument).bytes();
+    var key = user.signingKey();
+    return network
+        .demos()
+        .newXt()
+        .add(A, key, ChainClient.unsigned(onA, Optional.of(guard), input, GAS))
+        .add(A, key, ChainClient.unsigned(onA.add(BigInteger.ONE), Optional.of(relay), send, GAS))
+        .add(B, key, ChainClient.unsigned(onB, Optional.of(relay), receive, GAS))
+        .sign();
+  }
+}

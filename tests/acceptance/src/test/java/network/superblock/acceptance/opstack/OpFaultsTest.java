@@ -1,0 +1,227 @@
+package network.superblock.acceptance.opstack;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static network.superblock.acceptance.TestDevnet.sleep;
+import static network.superblock.acceptance.opstack.OpDevnet.C;
+import static network.superblock.acceptance.opstack.OpDevnet.hashOf;
+import static network.superblock.acceptance.opstack.OpDevnet.rollupCommand;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import network.superblock.acceptance.Await;
+import network.superblock.acceptance.BlockCount;
+import network.superblock.bench.attacks.Bytecode;
+import network.superblock.bench.attacks.FreshKeys;
+import network.superblock.bench.attacks.HostileInput;
+import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.rest.RestClient;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.Rollup;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.message.RewindReport;
+import network.superblock.testkit.RunningService;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Runs the rarer faults and the attacks on a network with OP rollups. */
+@Tag("nightly")
+class OpFaultsTest extends OnOpDevnet {
+  /** This contract reverts if the block's number is above its argument. */
+  private static final Bytes DEADLINE = Bytes.fromHex("0x5f354311600857005b5f5ffd");
+
+  @Test
+  void anXtThatCannotBePutBackSuspendsOnlyItsPairUntilTheAdminsResumeIt() {
+    var deadline = deployOnA(DEADLINE);
+    var lastBlock = network.height(A) + 5;
+    var xt = guardedBy(deadline, lastBlock, network.nextUser(), true);
+    network
+        .devnet()
+        .infrastructure()
+        .withoutDecisions(() -> {
+          network.queue().submit(xt);
+          network.queue().reached(xt.id(), "COMMITTED");
+          Await.within(LIMIT).until(() -> network.height(A) > lastBlock);
+        });
+
+    network.queue().reached(xt.id(), "BROKEN");
+    Await.within(LIMIT).until(() -> network.suspendedPairs().size() == 1);
+    assertThat(verdictCounters()).containsPattern("verdict=\"broken\".* [1-9]");
+    network.queue().finalized(submit(Demo.PINGPONG, A, C).id());
+
+    for (var pair : List.of(List.of(A, B), List.of(B, A))) {
+      rollupCommand(
+          0,
+          "resume --partner %s --node %s --key-file %s --url %s"
+              .formatted(
+                  pair.getLast(),
+                  network.chain(pair.getFirst()).client().node().rpc(),
+                  network.keyFile(Accounts.owner()),
+                  network.devnet().endpoints().console()));
+    }
+    Await.within(LIMIT).until(() -> network.suspendedPairs().isEmpty());
+    commitsAnXt();
+  }
+
+  @Test
+  void opNodeIsPointedAtTheClientWithoutWarningAndLaterAtUsAgain() {
+    var chain = network.chain(B);
+    commitsAnXt();
+
+    chain.node().pointAt(chain.client().engine());
+    network.awaitBlocks(B, 5);
+    chain
+        .node()
+        .pointAt(network.devnet().plan().proxy(network.devnet().facts().rollups().get(1)).http());
+
+    commitsAnXt();
+  }
+
+  @Test
+  void opGethIsKilledRightAfterAnXt() {
+    var xt = submit(Demo.PINGPONG, A, B);
+    network.awaitMined(xt, B);
+
+    network.chain(B).client().node().kill();
+    network.chain(B).client().node().awaitAnswer();
+
+    network.awaitMined(xt, B);
+    commitsAnXt();
+  }
+
+  @Test
+  void aDepositArrivesInABlockWithATop() {
+    Await.within(LIMIT)
+        .until(() -> {
+          network.chain(A).deposit(Accounts.owner().address(), Wei.of(1), GAS, Bytes.EMPTY);
+          var height = network.awaitMined(submit(Demo.PINGPONG, A, B), A);
+          var block =
+              network.client(A).control("eth_getBlockByNumber", "0x%x".formatted(height), true);
+          return block.at("/transactions/1/type").asString().equals("0x7e");
+        });
+  }
+
+  @Test
+  void theBeginOfAReleasedCandidateIsNeverMinedFromTheMempool() throws MalformedRlpException {
+    var xt = guardedBy(Accounts.owner().address(), 0, trustedUser(), false);
+    network
+        .devnet()
+        .infrastructure()
+        .withoutDecisions(() -> {
+          network.queue().reached(network.queue().submit(xt), "ABORTED");
+          network.candidateOfA(xt);
+        });
+    var all = EthereumBlock.decode(network.candidateOfA(xt).block()).transactions();
+    var top = all.subList(Deposit.countIn(all), all.size());
+    var client = network.client(A);
+    network.awaitBlocks(A, 1);
+
+    // op-geth refuses a begin because it has no tip. Another client may take it, as this one does
+    // with a tip.
+    assertThatThrownBy(() -> client.send(top.getFirst())).hasMessageContaining("below minimum");
+    var decoded = (TransactionDecoding.Decoded) new TransactionDecoder(A).decode(top.getFirst());
+    var begin = decoded.transaction().body();
+    var nonce = BigInteger.valueOf(begin.nonce());
+    var tipped =
+        client.send(
+            client.sign(
+                Rollup.number(0).coordinator(), nonce, begin.recipient(), begin.data(), GAS));
+    xt.transactionsOn(A).forEach(client::send);
+
+    var send = hashOf(xt.transactionsOn(A).getLast());
+    Await.within(LIMIT).until(() -> client.blockOf(send).isPresent());
+    assertThatThrownBy(() -> client.receipt(send)).hasMessageStartingWith("failed");
+    commitsAnXt();
+    assertThat(client.blockOf(tipped)).isEmpty();
+  }
+
+  @Test
+  void aRewindBelowTheFinalizedBlockTakesNoFinalXtBack() {
+    var xt = submit(Demo.PINGPONG, A, B);
+    network.queue().finalized(xt.id());
+    var client = network.client(A);
+    var height = BigInteger.valueOf(network.awaitMined(xt, A));
+    var dropped = Hash32.fromHex(network.lastStoredBlock(A).get("hash").asString());
+
+    network.sendAsSequencerOfA(new RewindReport(A, client.genesis(), dropped));
+
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            assertThat(verdictCounters()).containsPattern("reason=\"below_finalized\".* [1-9]"));
+    assertThat(network.storedBlock(A, height).get("hash").asString())
+        .isEqualTo(client.blockAt(height).hash().toString());
+    commitsAnXt();
+  }
+
+  /** An OP rollup takes no blob transactions. */
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"NOTHING", "BLOBS"})
+  void aHostileInputMakesNoBlockLate(HostileInput input) throws IOException, InterruptedException {
+    var keys = FreshKeys.funded(250, List.of(network.client(A), network.client(B)));
+    var blocks = BlockCount.start(network.sequencer(A));
+    var alarms = sequencerOfA.status().get("alarms");
+
+    input.fillMempool(entrancesOfA(keys));
+    try (var queue = new RestClient(network.devnet().endpoints().xtQueueService())) {
+      var entrances =
+          new HostileInput.Network(
+              network.sequencer(A), queue, leg -> HostileInput.xt(network.demos(), keys, leg));
+      input.attack(entrances, Duration.ofSeconds(6));
+    }
+
+    commitsAnXt();
+    blocks.assertOnTime();
+    assertThat(sequencerOfA.status().get("alarms")).isEqualTo(alarms);
+  }
+
+  @Test
+  void kafkaIsAwayForTwoAndAHalfMinutesAndABlockHasThousandsOfTransfers() {
+    var keys = FreshKeys.funded(1, List.of(network.client(A)));
+    var blocks = BlockCount.start(network.sequencer(A));
+
+    network
+        .devnet()
+        .infrastructure()
+        .withoutKafka(() -> {
+          sleep(Duration.ofSeconds(140));
+          HostileInput.TRANSFERS.fillMempool(entrancesOfA(keys));
+          sleep(Duration.ofSeconds(10));
+        });
+
+    sequencerOfA.awaitInStep();
+    blocks.assertOnTime();
+    commitsAnXt();
+  }
+
+  private HostileInput.Entrances entrancesOfA(FreshKeys keys) {
+    var burner = deployOnA(new Bytecode().op(Bytecode.Op.INVALID).bytes());
+    return new HostileInput.Entrances(network.demos().rollup(A), network.client(A), keys, burner);
+  }
+
+  /** The alerts that page read these. */
+  private String verdictCounters() {
+    return new RunningService(network.devnet().endpoints().blockStoreService())
+        .get("/actuator/prometheus")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith("superblock_blocks_verdicts_total"))
+        .collect(Collectors.joining("\n"));
+  }
+}
