@@ -1,6 +1,7 @@
 package network.superblock.clients.execution;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,10 +70,18 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
     return transactions.stream().map(PoolTransaction::raw).toList();
   }
 
-  /** Removes the transactions of one sender. */
-  public PoolPart without(Address sender) {
+  /** Removes the transactions of these senders. */
+  public PoolPart without(Set<Address> senders) {
+    var all = new HashSet<>(leftOut);
+    all.addAll(senders);
     return new PoolPart(
-        transactions.stream().filter(each -> !each.sender().equals(sender)).toList(), and(sender));
+        transactions.stream().filter(each -> !senders.contains(each.sender())).toList(), all);
+  }
+
+  /** Moves the transactions of these senders behind all others. */
+  public PoolPart withLast(Set<Address> senders) {
+    var order = Comparator.<PoolTransaction, Boolean>comparing(it -> senders.contains(it.sender()));
+    return new PoolPart(transactions.stream().sorted(order).toList(), leftOut);
   }
 
   /** Keeps the transactions before the sender's first one. */

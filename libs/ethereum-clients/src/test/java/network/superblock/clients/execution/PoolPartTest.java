@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
@@ -38,7 +39,7 @@ class PoolPartTest {
   void becomesSmallerUntilTheBlockIsRight() {
     var all = PoolPart.of(MEMPOOL, List.of(), _ -> true);
 
-    assertThat(all.without(ALICE.address()).raw()).containsExactly(BOB_0, CAROL_0);
+    assertThat(all.without(Set.of(ALICE.address())).raw()).containsExactly(BOB_0, CAROL_0);
     assertThat(all.before(CAROL.address()).raw()).containsExactly(BOB_0, ALICE_0);
     assertThat(all.withoutLast(3).raw()).containsExactly(BOB_0);
     assertThat(all.withoutLast(9).raw()).isEmpty();

@@ -3,6 +3,7 @@ package network.superblock.devnet.infrastructure;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -58,12 +59,17 @@ final class DelayProxy implements AutoCloseable {
     try {
       while (true) {
         var client = server.accept();
-        var upstream = new Socket(InetAddress.getLoopbackAddress(), target.number());
-        Thread.ofVirtual().start(() -> forward(client, upstream, false));
-        Thread.ofVirtual().start(() -> forward(upstream, client, true));
+        try {
+          var upstream = new Socket(InetAddress.getLoopbackAddress(), target.number());
+          Thread.ofVirtual().start(() -> forward(client, upstream, false));
+          Thread.ofVirtual().start(() -> forward(upstream, client, true));
+        } catch (ConnectException _) {
+          // The target is down, and may come back.
+          client.close();
+        }
       }
     } catch (IOException _) {
-      // The proxy or its target has closed.
+      // The proxy has closed.
     }
   }
 

@@ -159,7 +159,11 @@ public final class GethClient implements ExecutionClient {
       return alone;
     }
     return new PoolFiller(
-            rpc, top, DaLimit.NONE, transactions -> lastTrialOrNew(attributes, transactions))
+            rpc,
+            top,
+            DaLimit.NONE,
+            transactions -> lastTrialOrNew(attributes, transactions),
+            this::execute)
         .fromMempool(own, own.payload().block().transactions(), admitted);
   }
 

@@ -3,6 +3,7 @@ package network.superblock.clients.execution.geth;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -11,6 +12,8 @@ import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.DaLimit;
+import network.superblock.clients.execution.Payload;
+import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.rpc.EthereumRpc;
@@ -28,13 +31,18 @@ public final class PoolFiller {
 
   private static final Logger log = LoggerFactory.getLogger(PoolFiller.class);
 
-  /** Limits rebuilds for single bad senders, since anyone can put bad transactions in the pool. */
+  /**
+   * Anyone can put bad transactions into the pool, so only this many rebuilds are for one sender
+   * each. Then all senders are screened. After as many more, the pool part ends at the next bad
+   * one.
+   */
   private static final int SENDERS_LEFT_OUT = 3;
 
   private final EthereumRpc rpc;
   private final List<Bytes> top;
   private final DaLimit da;
   private final Function<List<Bytes>, BuildResult> build;
+  private final Function<Payload, PayloadStatus> execute;
 
   /** The result of a build, and the pool part with which it came about. */
   private record Filled(BuildResult result, PoolPart pool) {}
@@ -44,13 +52,19 @@ public final class PoolFiller {
    *
    * @param rpc lists the mempool
    * @param build builds the block with exactly the given signed transactions
+   * @param execute runs a built block without adopting it
    */
   public PoolFiller(
-      EthereumRpc rpc, List<Bytes> top, DaLimit da, Function<List<Bytes>, BuildResult> build) {
+      EthereumRpc rpc,
+      List<Bytes> top,
+      DaLimit da,
+      Function<List<Bytes>, BuildResult> build,
+      Function<Payload, PayloadStatus> execute) {
     this.rpc = rpc;
     this.top = top;
     this.da = da;
     this.build = build;
+    this.execute = execute;
   }
 
   /**
@@ -106,13 +120,20 @@ public final class PoolFiller {
       if (!(result instanceof Refused refused)) {
         return new Filled(result, pool);
       }
-      var rest = withoutCulprit(pool, refused, leftOut > SENDERS_LEFT_OUT, mempool);
+      var rest = withoutCulprit(pool, refused, leftOut > 2 * SENDERS_LEFT_OUT, mempool);
       // Nothing could be removed from the pool part, so the refused transaction is in the top.
       if (rest.transactions().size() == pool.transactions().size()) {
         return new Filled(result, pool);
       }
-      pool = rest;
+      pool = leftOut == SENDERS_LEFT_OUT ? screened(rest) : rest;
     }
+  }
+
+  private PoolPart screened(PoolPart pool) {
+    return build.apply(top) instanceof Built(var topOnly)
+            && execute.apply(topOnly) instanceof PayloadStatus.Valid
+        ? SenderScreen.screen(rpc, pool, topOnly.header())
+        : pool;
   }
 
   private PoolPart withoutCulprit(PoolPart pool, Refused refused, boolean inHaste, int mempool) {
@@ -121,7 +142,7 @@ public final class PoolFiller {
     }
     return refused
         .sender()
-        .map(sender -> inHaste ? pool.before(sender) : pool.without(sender))
+        .map(sender -> inHaste ? pool.before(sender) : pool.without(Set.of(sender)))
         .orElse(pool);
   }
 

@@ -208,7 +208,8 @@ public final class OpClient implements ExecutionClient {
 
   private PoolFiller filler(BlockAttributes attributes, List<Bytes> top) {
     var da = OpBlocks.daLimitOf(opOf(attributes));
-    return new PoolFiller(rpc, top, da, transactions -> build(attributes, transactions));
+    return new PoolFiller(
+        rpc, top, da, transactions -> build(attributes, transactions), this::execute);
   }
 
   private static OpAttributes opOf(BlockAttributes attributes) {

@@ -1,0 +1,87 @@
+package network.superblock.clients.execution.opstack;
+
+import static network.superblock.clients.execution.TestClient.ALICE;
+import static network.superblock.clients.execution.TestClient.BOB;
+import static network.superblock.clients.execution.TestClient.CAROL;
+import static network.superblock.clients.execution.TestClient.CHAIN;
+import static network.superblock.clients.execution.opstack.OpClientTest.built;
+import static network.superblock.clients.execution.opstack.OpClientTest.signedIn;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.TestClient;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.ethereum.transaction.Authorization;
+import network.superblock.ethereum.transaction.SignedTransaction;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.sequencer.BlockAttributes;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Tag("acceptance")
+@Timeout(180)
+class OpPoolPartTest {
+
+  private static final Address STRANGER = Address.fromHex("ab".repeat(20));
+
+  @AutoClose private final TestOpNode node = TestOpNode.start(CHAIN.value());
+  private final OpClient client = node.client();
+  private final TestClient users = new TestClient(client, node.chain().client().node(), () -> {});
+
+  @Test
+  void aLegThatUsesTheNoncesOfManySendersKeepsNobodyOut() {
+    var baits = Stream.generate(() -> SigningKey.generate(new SecureRandom())).limit(20).toList();
+    var nonce = users.nonce(BOB);
+    var funding = new ArrayList<Bytes>();
+    for (var bait : baits) {
+      var payee = Optional.of(bait.address());
+      funding.add(TestClient.sign(BOB, nonce++, payee, Bytes.EMPTY, 1L << 56, 21_000).raw());
+    }
+    node.seal(built(client.build(node.plan(), funding)));
+    var fee = Wei.of(5_000_000_000L);
+    var consents = baits.stream().map(it -> Authorization.sign(CHAIN, STRANGER, 0, it)).toList();
+    var leg =
+        new Transaction(
+            Transaction.Type.SET_CODE,
+            users.nonce(ALICE),
+            700_000,
+            fee,
+            fee,
+            Optional.of(STRANGER),
+            Wei.ZERO,
+            Bytes.EMPTY,
+            List.of(),
+            consents);
+    var top = SignedTransaction.sign(leg, ALICE, CHAIN).raw();
+    var wanted = users.pay(CAROL, STRANGER).raw();
+    var generous = Transaction.call(0, 21_000, fee, fee, STRANGER, Bytes.EMPTY);
+    baits.forEach(it -> client.submit(SignedTransaction.sign(generous, it, CHAIN).raw()));
+    client.submit(wanted);
+    var attributes =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(node::plan, it -> clientsOwn(it).size() == baits.size() + 1);
+
+    var block = built(client.build(attributes, List.of(top), _ -> true));
+
+    assertThat(signedIn(block)).containsExactly(top, wanted);
+  }
+
+  /** The job needs a moment to read the mempool. */
+  private List<Bytes> clientsOwn(BlockAttributes attributes) {
+    LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+    return signedIn(built(client.build(attributes, List.of(), _ -> true)));
+  }
+}
