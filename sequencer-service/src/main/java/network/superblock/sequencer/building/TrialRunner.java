@@ -109,8 +109,7 @@ public final class TrialRunner {
   /** The header alone may show that the block has used too much gas. */
   private Optional<ClientAnswer> refuseForGas(Build trial, List<Placed> bundle, Payload block) {
     var header = block.header();
-    // Anybody can send deposits, so their gas must not count against a leg.
-    var gasUsed = header.gasUsed() - builder.start(trial.attributes()).gasUsed();
+    var gasUsed = gasOfTop(trial, block);
     if (trial.top().size() > 1) {
       // xTs get half of the gas and of an OP rollup's DA footprint. The rest is for other users.
       return Math.max(gasUsed, header.blobGasUsed()) > header.gasLimit() / 2
@@ -123,10 +122,15 @@ public final class TrialRunner {
     return refuse(bundle, _ -> LegBudget.toWork(gasUsed - coordinators, 0, 0));
   }
 
+  /** Anybody can send deposits, so their gas must not count against a leg. */
+  private long gasOfTop(Build trial, Payload block) {
+    return block.header().gasUsed() - builder.start(trial.attributes()).gasUsed();
+  }
+
   private ClientAnswer examine(
       Build trial, List<Placed> bundle, Payload payload, BooleanSupplier hasTime) {
     // A late trial goes on if it may find a leg over its budget. That leg would be late each time.
-    if (!hasTime.getAsBoolean() && payload.header().gasUsed() <= LegBudget.GAS_USED) {
+    if (!hasTime.getAsBoolean() && gasOfTop(trial, payload) <= LegBudget.GAS_USED) {
       throw new TrialBlock.TooLateException();
     }
     List<CallSummary> summaries;

@@ -12,7 +12,7 @@ import network.superblock.ethereum.rlp.RlpLimits;
  * rollup, and uses up a nonce of its sender even if it fails. Each block begins with at least one,
  * which carries the L1 attributes. See the OP Stack specification, "Deposits".
  */
-public record Deposit(Address sender, Bytes input) {
+public record Deposit(Address sender, long gasLimit, Bytes input) {
 
   /** The transaction type (EIP-2718). */
   public static final byte TYPE = 0x7e;
@@ -36,6 +36,7 @@ public record Deposit(Address sender, Bytes input) {
     }
     var fields =
         RlpDecoder.decode(raw.slice(1, raw.size()), RlpLimits.BLOCK).asList().sized(FIELDS, FIELDS);
-    return new Deposit(fields.string(1).toAddress(), fields.string(7).value());
+    return new Deposit(
+        fields.string(1).toAddress(), fields.string(5).toLong(), fields.string(7).value());
   }
 }

@@ -1,8 +1,12 @@
 package network.superblock.protocol.sequencer;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.rlp.MalformedRlpException;
+import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.sequencer.ClientOrder.Build;
@@ -22,6 +26,10 @@ final class HeavyLegs {
    * moment offers more time than a new head does.
    */
   boolean mayStart(Build trial, Instant now) {
+    var deposits = longestExecutionOfDeposits(trial.attributes());
+    if (deposits.isPositive() && now.plus(deposits).isAfter(trial.attributes().timestamp())) {
+      return false;
+    }
     var instance = trial.top().getLast().leg().instance();
     var head = trial.attributes().parent();
     if (heldBack
@@ -40,5 +48,23 @@ final class HeavyLegs {
       return false;
     }
     return true;
+  }
+
+  /**
+   * A first trial runs the users' deposits twice before it can give up. Only a block with a new L1
+   * origin has any, so the next one is free again.
+   */
+  private static Duration longestExecutionOfDeposits(BlockAttributes attributes) {
+    var ofUsers = attributes.op().stream().flatMap(op -> op.deposits().stream().skip(1));
+    return LegBudget.longestExecution(2 * ofUsers.mapToLong(HeavyLegs::gasLimitOf).sum());
+  }
+
+  private static long gasLimitOf(Bytes deposit) {
+    try {
+      return Deposit.decode(deposit).gasLimit();
+    } catch (MalformedRlpException _) {
+      // The client refuses such a block at once.
+      return 0;
+    }
   }
 }

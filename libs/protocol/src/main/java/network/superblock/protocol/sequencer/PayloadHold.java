@@ -17,7 +17,7 @@ final class PayloadHold {
   private static final Duration LONG_HOLD = Duration.ofMillis(500);
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
   /** After votes have run this long without a long hold, the next pause is the shortest again. */
   private static final Duration QUIET_TIME = Duration.ofMinutes(1);

@@ -3,11 +3,25 @@ package network.superblock.protocol.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.rlp.RlpItem;
 import network.superblock.ethereum.rlp.RlpList;
 import network.superblock.ethereum.rlp.RlpString;
+import network.superblock.ethereum.transaction.Deposit;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.Vote;
+import network.superblock.protocol.scp.Leg;
 import network.superblock.protocol.scp.LegBudget;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +61,28 @@ class HeavyLegsTest {
     rollup.releaseClient();
 
     assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Vote.Ballot.Commit.class);
+  }
+
+  @Test
+  void noTrialStartsBehindDepositsThatMayRunPastTheBlock() {
+    assertThat(mayStartBehindDepositOf(1_000_000)).isTrue();
+    assertThat(mayStartBehindDepositOf(20_000_000)).isFalse();
+  }
+
+  private static boolean mayStartBehindDepositOf(long gasLimit) {
+    var fields = new ArrayList<RlpItem>(Collections.nCopies(8, RlpString.of(gasLimit)));
+    fields.set(1, RlpString.of(Address.ZERO));
+    var deposit = Bytes.of(Deposit.TYPE).concat(RlpList.of(fields).encoded());
+    // The first deposit carries the L1 attributes.
+    var op = new OpAttributes(Bytes.EMPTY, List.of(deposit, deposit), false);
+    var parent = new BlockRef(new BlockNumber(0), Hash32.ZERO);
+    var block =
+        new BlockAttributes(
+            parent, Instant.EPOCH.plusSeconds(1), Address.ZERO, Hash32.ZERO, Optional.of(op));
+    var instance = new InstanceId(new Slot(1), new SequenceNumber(0));
+    var leg = new TopXt(Leg.of(instance, TestRollup.US, TestRollup.xt("a")), List.of());
+    var trial = new ClientOrder.Build(block, List.of(leg), new ClientOrder.Pool.Empty());
+    return new HeavyLegs().mayStart(trial, Instant.EPOCH);
   }
 
   private void start(long gasLimit) {

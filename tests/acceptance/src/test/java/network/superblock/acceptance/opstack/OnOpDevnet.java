@@ -9,12 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.superblock.acceptance.Await;
+import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.WholeNetwork;
 import network.superblock.bench.attacks.Bytecode;
 import network.superblock.contracts.RelayContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
+import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -23,6 +26,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.message.XtRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -48,6 +52,17 @@ abstract class OnOpDevnet {
     network = OpDevnet.startIn(data);
     sequencerOfA = new SequencerProcess(network.devnet(), A, data);
     sequencerOfA.awaitInStep();
+  }
+
+  /** After a held block, a sequencer pauses its votes for up to a minute. */
+  @BeforeEach
+  void awaitBothInStep() {
+    sequencerOfA.awaitInStep();
+    var ofB = network.devnet().plan().service("sequencer-" + B);
+    try (var rest = new RestClient(ofB.http())) {
+      Await.within(TestDevnet.LIMIT)
+          .until(() -> rest.get("/api/v1/sequencer").required(), it -> !it.has("outOfStep"));
+    }
   }
 
   @AfterAll

@@ -193,7 +193,10 @@ public final class OpClient implements ExecutionClient {
     var own = engine.clientsOwn(attributes.parent().hash(), op);
     var all = own.block().transactions();
     var chosen = all.subList(Math.min(op.deposits().size(), all.size()), all.size());
-    return filler(attributes, top).fromMempool(new Built(own), chosen, admitted);
+    var built = filler(attributes, top).fromMempool(new Built(own), chosen, admitted);
+    // After a slow build op-node has another block, and importing this one would delay its next.
+    engine.requireHead(attributes.parent().hash());
+    return built;
   }
 
   /**

@@ -72,6 +72,12 @@ final class OpEngine {
     return fetch(id);
   }
 
+  /** Fails if op-node has left this parent, because the connection then drops our fork choice. */
+  void requireHead(Hash32 parent) {
+    JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));
+    engine.call(forkChoice, state, MAPPER.nullNode());
+  }
+
   private synchronized int countJob(Hash32 parent) {
     jobs = parent.equals(countedParent) ? jobs + 1 : 1;
     countedParent = parent;
