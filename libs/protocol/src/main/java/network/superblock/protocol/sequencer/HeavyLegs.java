@@ -56,7 +56,8 @@ final class HeavyLegs {
    */
   private static Duration longestExecutionOfDeposits(BlockAttributes attributes) {
     var ofUsers = attributes.op().stream().flatMap(op -> op.deposits().stream().skip(1));
-    return LegBudget.longestExecution(2 * ofUsers.mapToLong(HeavyLegs::gasLimitOf).sum());
+    return LegBudget.longestExecution(ofUsers.mapToLong(HeavyLegs::gasLimitOf).sum())
+        .multipliedBy(2);
   }
 
   private static long gasLimitOf(Bytes deposit) {

@@ -23,14 +23,11 @@ import network.superblock.bench.attacks.HostileInput;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.rest.RestClient;
 import network.superblock.devnet.setup.Accounts;
-import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
-import network.superblock.ethereum.transaction.TransactionDecoder;
-import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.testkit.RunningService;
@@ -131,23 +128,16 @@ class OpFaultsTest extends OnOpDevnet {
     var client = network.client(A);
     network.awaitBlocks(A, 1);
 
-    // op-geth refuses a begin because it has no tip. Another client may take it, as this one does
-    // with a tip.
+    // A begin has no tip, so op-geth takes it only if its operator has allowed that.
     assertThatThrownBy(() -> client.send(top.getFirst())).hasMessageContaining("below minimum");
-    var decoded = (TransactionDecoding.Decoded) new TransactionDecoder(A).decode(top.getFirst());
-    var begin = decoded.transaction().body();
-    var nonce = BigInteger.valueOf(begin.nonce());
-    var tipped =
-        client.send(
-            client.sign(
-                Rollup.number(0).coordinator(), nonce, begin.recipient(), begin.data(), GAS));
-    xt.transactionsOn(A).forEach(client::send);
+    client.control("miner_setGasPrice", "0x0");
+    top.forEach(client::send);
 
     var send = hashOf(xt.transactionsOn(A).getLast());
     Await.within(LIMIT).until(() -> client.blockOf(send).isPresent());
     assertThatThrownBy(() -> client.receipt(send)).hasMessageStartingWith("failed");
     commitsAnXt();
-    assertThat(client.blockOf(tipped)).isEmpty();
+    assertThat(client.blockOf(hashOf(top.getFirst()))).isEmpty();
   }
 
   @Test
