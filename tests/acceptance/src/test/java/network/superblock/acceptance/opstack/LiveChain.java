@@ -102,7 +102,7 @@ final class LiveChain {
                     ADMIN.address(),
                     sequencer.http(),
                     network.keyFile(Accounts.owner())));
-    var permit = Pattern.compile("0x\\p{XDigit}{130}").matcher(admitted).results().findFirst();
+    var permit = Pattern.compile("0x\\p{XDigit}{128}").matcher(admitted).results().findFirst();
     rollupCommand(0, join + " --permit " + permit.orElseThrow().group());
     Await.within(LIMIT).until(() -> network.takesPart(ROLLUP.chain()));
   }
