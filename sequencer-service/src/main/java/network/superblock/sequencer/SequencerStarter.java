@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.WrongClientException;
+import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.sequencer.ClientAnswer.HeadIs;
 import network.superblock.protocol.sequencer.Sequencer;
 import network.superblock.protocol.sequencer.SequencerAlert;
@@ -39,6 +41,7 @@ public final class SequencerStarter {
       new InboxOptions("sequencer", /* capacity= */ 8192, /* maxBatch= */ 256);
 
   private final SequencerRules rules;
+  private final ExecutionClient client;
   private final BlockBuilder builder;
   private final TrialRunner trials;
   private final TopicClients topics;
@@ -48,6 +51,7 @@ public final class SequencerStarter {
 
   SequencerStarter(
       SequencerRules rules,
+      ExecutionClient client,
       BlockBuilder builder,
       TrialRunner trials,
       TopicClients topics,
@@ -55,6 +59,7 @@ public final class SequencerStarter {
       InstantSource clock,
       SequencerMonitor monitor) {
     this.rules = rules;
+    this.client = client;
     this.builder = builder;
     this.trials = trials;
     this.topics = topics;
@@ -112,7 +117,7 @@ public final class SequencerStarter {
           .ended()
           .thenAccept(failure ->
               failure.ifPresent(cause -> source.failed("The sequencer could not go on", cause)));
-      var client =
+      var threads =
           run.opened(
               new ClientThreads(
                   builder,
@@ -125,7 +130,7 @@ public final class SequencerStarter {
       run.opened(inbox);
       var sequencer = new Sequencer(rules, head.head(), head.timestamp());
       loop.complete(
-          new SequencerLoop(sequencer, source, inbox, client::give, outbox, clock, monitor));
+          new SequencerLoop(sequencer, source, inbox, threads::give, outbox, clock, monitor));
       source.begin(head, inbox::at);
       run.opened(new SequencerInputReader(topics, rules, inbox, preconfirmer, clock));
     } catch (InterruptedException _) {
@@ -135,12 +140,26 @@ public final class SequencerStarter {
     }
   }
 
+  /** On our own clock we would build blocks beside op-node, and so fork a live rollup. */
+  private void requireNoOpNode() {
+    var code = client.read("eth_getCode", Deposit.L1_BLOCK.toString(), "latest");
+    if (!code.asString().equals("0x")) {
+      throw new WrongClientException(
+          "the execution client runs an OP Stack rollup: set superblock.sequencer.op-stack.port and"
+              + " op-stack.mode-file, as docs/rollups/op-stack.md says");
+    }
+  }
+
   private HeadIs head() throws InterruptedException {
     return BackOff.DEFAULT.retry(
         "asking the execution client",
         () -> {
           try {
-            return builder.head();
+            var head = builder.head();
+            if (rules.op().isEmpty()) {
+              requireNoOpNode();
+            }
+            return head;
           } catch (UnavailableException e) {
             var reason = String.valueOf(e.getMessage());
             monitor.waiting(reason);

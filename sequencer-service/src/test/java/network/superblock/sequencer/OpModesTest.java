@@ -175,6 +175,18 @@ class OpModesTest {
     assertThat(chain.isDerivedFromL1(rollup.client().head().ref())).isTrue();
   }
 
+  @Test
+  @Order(7)
+  void aSequencerWithoutTheSettingsForOpNodeBuildsNothing() {
+    try (var mistaken = RunningSequencer.start(network, rollup)) {
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(() ->
+              assertThat(mistaken.get("/api/v1/sequencer").path("outOfStep").asString())
+                  .contains("set superblock.sequencer.op-stack.port"));
+    }
+  }
+
   private RunningSequencer start(Map<String, ?> different) {
     var settings = new HashMap<String, Object>(different);
     settings.put("superblock.sequencer.op-stack.port", port.number());

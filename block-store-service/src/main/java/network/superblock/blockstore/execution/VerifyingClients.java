@@ -37,7 +37,8 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
   private static final long LARGEST_ANSWER = 1 << 20;
   private static final String MISSING =
       "the registry demands a verifying client, so no block is accepted: add one to"
-          + " block-store.verifying-clients, or lift the demand; then restart the service";
+          + " block-store.verifying-clients, or lift the demand with rollup admit --unverified;"
+          + " then restart the service";
 
   private final SortedMap<ChainId, VerifyingClient> clients = new TreeMap<>();
   private final RegistryReader registry;

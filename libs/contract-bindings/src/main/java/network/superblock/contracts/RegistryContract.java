@@ -58,6 +58,10 @@ public final class RegistryContract {
     return REGISTRY.call("requireVerification", chain, required);
   }
 
+  public static ContractCall<Boolean> requiresVerification(ChainId chain) {
+    return REGISTRY.query(AbiValues::flag, "requiresVerification", chain);
+  }
+
   /** Halts cross-chain transactions, or lets them go on. */
   public static Bytes haltXts(boolean halted) {
     return REGISTRY.call("haltXts", halted);

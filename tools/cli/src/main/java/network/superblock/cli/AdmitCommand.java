@@ -3,7 +3,7 @@ package network.superblock.cli;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import network.superblock.contracts.MailboxContract;
@@ -89,12 +89,17 @@ final class AdmitCommand implements Callable<Integer> {
               .formatted(entry.kind(), entry.admin()));
     }
     var facts = JsonMapper.shared().createObjectNode();
-    var calls =
-        known.isPresent()
-            ? List.<Bytes>of()
-            : List.of(
-                RegistryContract.requireVerification(chain, !unverified),
-                RegistryContract.register(entry));
+    var wasVerified =
+        registry.l1().read(registry.address(), RegistryContract.requiresVerification(chain));
+    // A run that only repeats the permit must not stop a rollup that has no verifying client.
+    var isVerified = !unverified && (wasVerified || known.isEmpty());
+    var calls = new ArrayList<Bytes>();
+    if (isVerified != wasVerified) {
+      calls.add(RegistryContract.requireVerification(chain, isVerified));
+    }
+    if (known.isEmpty()) {
+      calls.add(RegistryContract.register(entry));
+    }
     var owner = registry.l1().read(registry.address(), RegistryContract.owner());
     if (!calls.isEmpty() && !owner.equals(key.address())) {
       // The registry may belong to a multisig by now, but the mailbox names the first key for ever.
@@ -107,6 +112,11 @@ final class AdmitCommand implements Callable<Integer> {
     }
     calls.forEach(input -> registry.l1().send(key, registry.address(), input));
     facts.put("anchor", entry.anchor().number().value()).put("mailbox", mailbox.toString());
+    facts.put(
+        "verifier",
+        isVerified
+            ? "required: block-store-service accepts no block without one. --unverified lifts that"
+            : "not required");
     facts.put("permit", key.sign(MailboxContract.permitHash(chain, admin)).bytes().toString());
     output.print(facts.put("next", "the admin runs 'rollup join' again, with --permit"));
     return Exit.OK;

@@ -103,6 +103,7 @@ final class JoinCommand implements Callable<Integer> {
       planMailbox(entry.get(), admin, client);
     } else {
       checkDeployer(client);
+      checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS);
     }
     for (var node : List.of(client, registry.l1())) {
       var gas = steps.stream().filter(it -> it.at().equals(node)).mapToLong(Step::gas).sum();
@@ -246,14 +247,15 @@ final class JoinCommand implements Callable<Integer> {
         Finding.of(
             missing.signum() == 0,
             who,
-            "needs funds on " + node.name(),
+            (missing.signum() == 0 ? "has" : "needs") + " funds on " + node.name(),
             "Send at least %d wei to %s.".formatted(missing, account)));
   }
 
   private String admission(ChainId chain, RollupKind kind, Address admin) {
     return ("ask the network's owner to run: ./superblock rollup admit --chain %d --kind %s --admin %s"
             + " --sequencer-address %s --coordinator-address %s --registry %s"
-            + " --endpoint <your sequencer's URL> --node <the owner's node> --key-file <owner.key>")
+            + " --endpoint <your sequencer's URL> --node <the owner's node> --key-file <owner.key>"
+            + " --l1 <the owner's L1 node>")
         .formatted(
             chain.value(), kind, admin, keys.sequencer(), keys.coordinator(), registry.address());
   }

@@ -87,6 +87,11 @@ record NodeClient(String name, String option, URI url) {
     var sent = ask(web3 -> web3.ethGetTransactionCount(key.address().toString(), LATEST));
     var nonce = sent.getTransactionCount().longValueExact();
     var price = new Wei(ask(Web3j::ethGasPrice).getGasPrice()).times(2);
+    var missing = shortfall(key.address(), gas / 2);
+    if (missing.signum() > 0) {
+      throw new RefusedException(
+          "%s needs %d more wei on %s".formatted(key.address(), missing, name));
+    }
     var chain = chain();
     var body = Transaction.call(nonce, gas, price, price, contract, data);
     var raw = SignedTransaction.sign(body, key, chain).raw().toString();

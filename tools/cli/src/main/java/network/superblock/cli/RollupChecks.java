@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import network.superblock.cli.service.Finding;
 import network.superblock.contracts.Create2Deployer;
-import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.transaction.Deposit;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.block.BlockLimits;
 import tools.jackson.databind.JsonNode;
@@ -16,17 +16,13 @@ import tools.jackson.databind.JsonNode;
 /** Checks that a rollup's programs are set up as a sequencer needs them. It changes nothing. */
 final class RollupChecks {
 
-  /** Every OP Stack chain has its L1Block contract here. */
-  private static final Address L1_BLOCK =
-      Address.fromHex("0x4200000000000000000000000000000000000015");
-
   /** This is the default of the sequencer's max-safe-lag. */
   private static final Duration LONGEST_SAFE_LAG = Duration.ofMinutes(30);
 
   private RollupChecks() {}
 
   static RollupKind kindOf(NodeClient client) {
-    return client.codeAt(L1_BLOCK).isEmpty() ? RollupKind.OWN_CLOCK : RollupKind.OP_STACK;
+    return client.codeAt(Deposit.L1_BLOCK).isEmpty() ? RollupKind.OWN_CLOCK : RollupKind.OP_STACK;
   }
 
   static List<Finding> client(NodeClient client) {

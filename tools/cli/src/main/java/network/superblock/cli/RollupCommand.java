@@ -59,7 +59,7 @@ final class RollupCommand {
             .isEmpty();
     var next =
         left
-            ? "once its xTs are FINALIZED, you may stop the sequencer's part"
+            ? "once its xTs are FINALIZED, you may take the sequencer out"
             : "keep the sequencer running, and run this again when L1 has finalized the change";
     output.print(JsonMapper.shared().createObjectNode().put("left", left).put("next", next));
     return left ? Exit.OK : Exit.NO;

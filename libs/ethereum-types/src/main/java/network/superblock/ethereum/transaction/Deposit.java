@@ -17,6 +17,10 @@ public record Deposit(Address sender, long gasLimit, Bytes input) {
   /** The transaction type (EIP-2718). */
   public static final byte TYPE = 0x7e;
 
+  /** Every OP Stack chain has the contract that takes the L1 attributes at this address. */
+  public static final Address L1_BLOCK =
+      Address.fromHex("0x4200000000000000000000000000000000000015");
+
   private static final int FIELDS = 8;
 
   /** Says whether an encoded transaction has the type of a deposit. */

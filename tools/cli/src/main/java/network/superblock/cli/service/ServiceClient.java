@@ -78,15 +78,17 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
       if (body.path("type").asString("").endsWith(":service-unreachable")) {
         throw new UnreachableException(body.path("detail").asString(""));
       }
-      throw new RefusedException(
-          "%s answers %d: %s".formatted(name, response.statusCode(), problem(body)));
+      var why =
+          response.statusCode() == 401 && key.isEmpty()
+              ? "give an API key with --api-key-file"
+              : problem(body);
+      throw new RefusedException("%s answers %d: %s".formatted(name, response.statusCode(), why));
     } catch (JacksonException e) {
       throw new UnreachableException(
           "%s at %s does not answer in JSON. Check the address".formatted(name, at));
     } catch (IOException e) {
       throw new UnreachableException(
-          "%s does not answer at %s. Start the network, or correct the address (--url)"
-              .formatted(name, at));
+          "%s does not answer at %s. Start it, or correct the address".formatted(name, at));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
