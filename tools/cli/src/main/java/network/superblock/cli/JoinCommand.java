@@ -138,7 +138,8 @@ final class JoinCommand implements Callable<Integer> {
       throw new RefusedException("this is an OP Stack chain, so give --op-node and --sequencer");
     }
     var mode =
-        new ServiceClient("the sequencer", sequencer, apiKey.read()).get("/api/v1/sequencer/mode");
+        new ServiceClient("the sequencer", sequencer, apiKey.read(), "--sequencer")
+            .get("/api/v1/sequencer/mode");
     var node = new NodeClient("op-node", "--op-node", opNode);
     findings.addAll(RollupChecks.opStack(chain, node, mode, Optional.ofNullable(unsafeInterval)));
   }

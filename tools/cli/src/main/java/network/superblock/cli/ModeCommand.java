@@ -56,7 +56,7 @@ final class ModeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    var sequencer = new ServiceClient("sequencer-service", url, key.read());
+    var sequencer = new ServiceClient("sequencer-service", url, key.read(), "--sequencer");
     var report = mode == null ? sequencer.get(PATH) : switched(sequencer, mode);
     if (output.isJson()) {
       output.println(report);

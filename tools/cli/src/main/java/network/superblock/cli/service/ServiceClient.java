@@ -18,13 +18,18 @@ import tools.jackson.databind.json.JsonMapper;
  * A service's REST interface. Blocks.
  *
  * @param key the API key to show; none when empty
+ * @param option the option that gives {@code at}, for an error
  */
-public record ServiceClient(String name, URI at, Optional<String> key) {
+public record ServiceClient(String name, URI at, Optional<String> key, String option) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** The queue may take 20 s to prepare an xT. */
   private static final Duration POST_TIMEOUT = Duration.ofSeconds(30);
+
+  public ServiceClient(String name, URI at, Optional<String> key) {
+    this(name, at, key, "--url");
+  }
 
   public ServiceClient(String name, URI at) {
     this(name, at, Optional.empty());
@@ -88,7 +93,8 @@ public record ServiceClient(String name, URI at, Optional<String> key) {
           "%s at %s does not answer in JSON. Check the address".formatted(name, at));
     } catch (IOException e) {
       throw new UnreachableException(
-          "%s does not answer at %s. Start it, or correct the address".formatted(name, at));
+          "%s does not answer at %s. Start it, or correct the address (%s)"
+              .formatted(name, at, option));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
