@@ -42,7 +42,9 @@ class WipedSequencerTest {
     assertThat(rollup.height()).isLessThan(head);
     network.devnet().restart(SEQUENCER);
 
-    Await.within(LIMIT).until(() -> rollup.height().compareTo(head) >= 0);
+    // The client's height proves nothing: a new sequencer makes blocks before it has read the log.
+    Await.within(LIMIT)
+        .until(() -> network.lastStoredBlock(A).get("number").asLong() > kept + MANY);
     assertThat(hashesTo(head)).isEqualTo(blocks);
     var xt = network.send(Demo.PINGPONG, Accounts.user(12));
     assertThat(xt.end().get("status").asString()).isEqualTo("FINALIZED");
