@@ -15,7 +15,6 @@ final class Banner {
     var l2 = ChainSetup.ON_ROLLUPS;
     out.line("");
     out.line("  on L1         registry " + l1.registry() + "  settlement " + l1.settlement());
-    out.line("                its node " + endpoints.l1() + "  Kafka " + endpoints.kafka());
     out.line("                the owner's public test key " + Accounts.owner().privateKey());
     out.line("  on rollups    mailbox  " + l2.mailbox() + "  PingPong   " + l2.pingPong());
     out.line("                bridge   " + l2.bridge() + "  its token  " + l2.token());
