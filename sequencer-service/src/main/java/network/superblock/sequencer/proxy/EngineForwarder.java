@@ -39,7 +39,7 @@ final class EngineForwarder implements AutoCloseable {
 
   EngineForwarder(URI engine, EngineToken token) {
     this.engine = HttpUrl.get(engine.toString());
-    // Preparing TLS takes a seventh of the time for which a restart stops the rollup's blocks.
+    // Preparing TLS would lengthen the time for which a restart stops the rollup's blocks.
     var security = this.engine.isHttps() ? ConnectionSpec.MODERN_TLS : ConnectionSpec.CLEARTEXT;
     this.http =
         new OkHttpClient.Builder()
