@@ -5,6 +5,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import network.superblock.blockstore.execution.TrustedNodes;
 import network.superblock.blockstore.execution.VerifyingClients;
 import network.superblock.blockstore.postgres.BlockArchive;
@@ -67,6 +69,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   /** A trusted node has named its finalized block. */
   private record NodeAnswered(FinalityReport report) implements Input {}
 
+  /** The inputs before this one hold all blocks that were sent before the loop was opened. */
+  private record BacklogRead() implements Input {}
+
   private record Ticked() implements Input {}
 
   private final TopicClients topics;
@@ -80,8 +85,10 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   private final LogPosition start;
   private final ChainStates chains;
   private final VerdictOutbox outbox;
+  private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
   private LogPosition position;
   private boolean resumed;
+  private boolean isBacklogRead;
   private volatile @Nullable TopicReader blockReader;
 
   BlockJudgingLoop(
@@ -147,6 +154,12 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     var reader = topics.read("blocks", Set.of(Topic.BLOCK, Topic.SUPERBLOCK), from, blocks);
     blockReader = reader;
     onClose(reader::close);
+    reader.caughtUp().thenRun(() -> inbox().at(clock.instant(), new BacklogRead()));
+  }
+
+  @Override
+  protected CompletionStage<Void> caughtUp() {
+    return caughtUp;
   }
 
   @Override
@@ -171,6 +184,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         case AwaitingTopicEnd(var record, var end) when hasRead(end) ->
             answer(record.chain(), new ReadUpTo(record));
         case AwaitingTopicEnd _ -> inbox().at(clock.instant().plus(BETWEEN_LOOKS), input);
+        case BacklogRead _ -> isBacklogRead = true;
         case Ticked _ -> {
           metrics.pruned(archive.prune(retention, clock.instant()));
           outbox.requireStoring();
@@ -179,6 +193,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
       }
     }
     finish(batch);
+    if (isBacklogRead && chains.known().stream().noneMatch(chains::isCatchingUp)) {
+      caughtUp.complete(null);
+    }
   }
 
   /** Turns a sequencer's report into its judge's input, with the stored facts that this needs. */

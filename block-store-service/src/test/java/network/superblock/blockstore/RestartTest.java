@@ -5,6 +5,8 @@ import static network.superblock.blockstore.TestStore.B;
 import static network.superblock.blockstore.TestStore.PARTNER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
+import network.superblock.blockstore.postgres.BlockArchive;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +48,17 @@ class RestartTest {
     store.start();
     assertThat(verdicts.on(meanwhile)).isInstanceOf(Accepted.class);
     assertThat(verdicts.on(waiting)).isInstanceOf(Accepted.class);
+  }
+
+  @Test
+  void isReadyOnlyWhenItHasJudgedTheBlocksThatItMissed() {
+    store.stop();
+    var missed = Stream.generate(() -> a.moveOn("missed")).limit(40).toList();
+    missed.forEach(store::submit);
+
+    store.start();
+
+    assertThat(store.bean(BlockArchive.class).find(A, missed.getLast().hash())).isPresent();
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.r2dbc.spi.ConnectionFactory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import network.superblock.service.http.NewEventSignal;
@@ -38,6 +39,10 @@ public final class LeaderElection implements ServiceTask {
   // No xT is decided until a replica leads, so a follower tries often.
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
   private static final Duration BETWEEN_PINGS = Duration.ofSeconds(3);
+
+  /** A leader that cannot catch up must still serve its API, because repairs need it. */
+  private static final Duration LONGEST_START = Duration.ofSeconds(15);
+
   private static final String LISTEN =
       """
       SET idle_session_timeout = '10s';
@@ -52,6 +57,7 @@ public final class LeaderElection implements ServiceTask {
   private final InstantSource clock;
   private final ServiceStop serviceStop;
   private final OutageLog outage = new OutageLog(log, "this replica works again");
+  private final CountDownLatch atWork = new CountDownLatch(1);
   private volatile @Nullable Thread thread;
   private volatile @Nullable LeaderLoop<?> leader;
 
@@ -72,11 +78,18 @@ public final class LeaderElection implements ServiceTask {
     return leader != null;
   }
 
+  /**
+   * Returns when this replica follows, or leads and has caught up. The service is ready only then,
+   * because a new process needs seconds for the records that came while it was away.
+   */
   @Override
-  public void start() {
+  public void start() throws InterruptedException {
     var starting = Thread.ofPlatform().daemon().name("leader-election").unstarted(this::run);
     thread = starting;
     starting.start();
+    if (!atWork.await(LONGEST_START.toMillis(), TimeUnit.MILLISECONDS)) {
+      log.warn("this replica serves its API, but has not caught up yet");
+    }
   }
 
   @Override
@@ -113,6 +126,7 @@ public final class LeaderElection implements ServiceTask {
       session.listen();
       while (!session.ask(TRY_LOCK)) {
         outage.worked();
+        atWork.countDown();
         Thread.sleep(BETWEEN_ATTEMPTS);
       }
       throw Exceptions.propagate(lead(session));
@@ -127,6 +141,7 @@ public final class LeaderElection implements ServiceTask {
       loop.inbox().ended().thenAccept(failure -> failure.ifPresent(session.failures::add));
       loop.open();
       log.info("this replica leads");
+      loop.caughtUp().thenRun(atWork::countDown);
       while (true) {
         var failure = session.failures.poll(BETWEEN_PINGS.toMillis(), TimeUnit.MILLISECONDS);
         if (failure != null) {

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import network.superblock.service.inbox.Inbox;
 import network.superblock.service.inbox.InboxOptions;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,11 @@ public abstract class LeaderLoop<E> {
 
   /** Handles a batch of inputs on the inbox's thread. */
   protected abstract void step(List<E> inputs) throws InterruptedException;
+
+  /** Completes when the loop has done the work that had piled up before it was opened. */
+  protected CompletionStage<Void> caughtUp() {
+    return CompletableFuture.completedStage(null);
+  }
 
   /** Is called when any replica has stored an event. It must not block. */
   protected void storeChanged() {}
