@@ -177,7 +177,7 @@ public final class L1Client {
     if (!logs.isArray()) {
       throw noResult("eth_getLogs");
     }
-    return Stream.of(ObjectMapperFactory.getObjectMapper().treeToValue(logs, Log[].class))
+    return Stream.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class))
         .map(L1Client::placed)
         .toList();
   }
