@@ -152,6 +152,7 @@ public final class BlockBuilder {
         };
     return switch (built) {
       case BuildResult.OtherHead _ -> head();
+      case BuildResult.TooSlow _ -> new ClientAnswer.TooSlow();
       case BuildResult.Refused refused -> refused(order.top(), refused);
       case BuildResult.Built(var payload) -> {
         gasLimit = payload.header().gasLimit();

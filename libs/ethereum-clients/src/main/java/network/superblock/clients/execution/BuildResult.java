@@ -15,6 +15,9 @@ public sealed interface BuildResult {
   /** The block's parent is not the client's head. */
   record OtherHead() implements BuildResult {}
 
+  /** The pool part would run so long that the block would be late, so no block was built. */
+  record TooSlow() implements BuildResult {}
+
   /**
    * The client refused a transaction and built no block. A build without that sender's transactions
    * may succeed.

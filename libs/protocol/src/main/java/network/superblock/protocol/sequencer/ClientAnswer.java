@@ -42,6 +42,9 @@ public sealed interface ClientAnswer {
   record TopRefused(InstanceId instance, VoteRefusal refusal, List<XtId> blamed)
       implements ClientAnswer {}
 
+  /** The pool part would make the block late. Any user can cause that, so it raises no alarm. */
+  record TooSlow() implements ClientAnswer {}
+
   record HeadIs(BlockRef head, Instant timestamp) implements ClientAnswer {}
 
   /** The client lacks the parent of the block to adopt, or its state; its head is this one. */

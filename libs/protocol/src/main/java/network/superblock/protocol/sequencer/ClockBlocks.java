@@ -293,7 +293,7 @@ final class ClockBlocks implements RollupBlocks {
         }
         yield Optional.of(a.detail());
       }
-      case ParentMissing _, Unrepeatable _, Traced _ ->
+      case ParentMissing _, Unrepeatable _, Traced _, ClientAnswer.TooSlow _ ->
           throw new IllegalArgumentException(answer + " to " + order);
     };
   }

@@ -114,6 +114,10 @@ final class OpProduction {
 
   /** Takes the answer to {@link #order}, and returns whether it was one that leads on. */
   boolean answered(ClientAnswer answer) {
+    if (answer instanceof ClientAnswer.TooSlow) {
+      hasFailed = true;
+      return true;
+    }
     switch (plan) {
       case BlockPlan.WithDraft block
           when answer instanceof Built a

@@ -170,6 +170,22 @@ class OpSequencerTest {
   }
 
   @Test
+  void answersAtOnceAndRaisesNoAlarmIfTheClientFindsThePoolPartTooSlow() {
+    node.commit("a");
+    node.client.offer("local");
+    rollup.holdClient();
+
+    assertThat(node.ask()).isEmpty();
+    rollup.answerHeld(new ClientAnswer.TooSlow());
+    assertThat(node.adopt()).isEqualTo("a");
+    rollup.releaseClient();
+    rollup.start("b");
+
+    assertThat(node.makeBlock()).isEqualTo("local");
+    assertThat(rollup.alarms).isEmpty();
+  }
+
+  @Test
   void addsNothingWhenOpNodeForbidsItAndPutsTheXtIntoTheNextBlock() {
     node.commit("a");
     node.startJob(true);

@@ -13,7 +13,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.BlockCount;
@@ -42,10 +44,19 @@ class OpFaultsTest extends OnOpDevnet {
   /** This contract reverts if the block's number is above its argument. */
   private static final Bytes DEADLINE = Bytes.fromHex("0x5f354311600857005b5f5ffd");
 
+  /**
+   * A call with data makes this contract remember the block's number. A call without data burns its
+   * gas on ecrecover if it comes in that block.
+   */
+  private static final Bytes AMBUSH =
+      Bytes.fromHex(
+          "0x36602a575f544314600c57005b601b602052600160405260016060525b5f5f60805f60015afa50601c56"
+              + "5b435f55");
+
   @Test
   void anXtThatCannotBePutBackSuspendsOnlyItsPairUntilTheAdminsResumeIt() {
     var deadline = deployOnA(DEADLINE);
-    var lastBlock = network.height(A) + 5;
+    var lastBlock = network.height(A) + 8;
     var xt = guardedBy(deadline, lastBlock, network.nextUser(), true);
     network
         .devnet()
@@ -177,6 +188,32 @@ class OpFaultsTest extends OnOpDevnet {
     }
 
     commitsAnXt();
+    blocks.assertOnTime();
+    assertThat(sequencerOfA.status().get("alarms")).isEqualTo(alarms);
+  }
+
+  @Test
+  void aTransactionThatBurnsItsGasOnlyBehindATopMakesNoBlockLate() {
+    var ambush = deployOnA(AMBUSH);
+    var client = network.client(A);
+    var blocks = BlockCount.start(network.sequencer(A));
+    var alarms = sequencerOfA.status().get("alarms");
+
+    Await.within(LIMIT)
+        .alias("the transaction is in the mempool in time for the xT's block")
+        .until(() -> {
+          var xt = submit(guardedBy(ambush, 0, network.nextUser(), true));
+          var user = network.nextUser();
+          var nonce = client.nonceOf(user.address());
+          var slow = client.sign(user, nonce, Optional.of(ambush), Bytes.EMPTY, 45 * GAS);
+          network.queue().reached(xt.id(), "COMMITTED");
+          client.send(slow);
+          var sent = Instant.now();
+          var height = BigInteger.valueOf(network.awaitMined(xt, A));
+          assertThat(client.receipt(hashOf(slow)).getBlockNumber()).isGreaterThan(height);
+          return sent.plusMillis(600).isBefore(client.timestampOf(height));
+        });
+
     blocks.assertOnTime();
     assertThat(sequencerOfA.status().get("alarms")).isEqualTo(alarms);
   }

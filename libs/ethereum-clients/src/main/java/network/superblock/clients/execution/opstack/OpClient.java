@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.BuildResult;
@@ -61,7 +63,7 @@ public final class OpClient implements ExecutionClient {
   private static final String REFUSAL = "failed to force-include tx";
 
   /** op-geth's plain endpoint takes 5 MiB, and hex doubles a block's size. */
-  private static final int LARGEST_BLOCK_SENT = 2 << 20;
+  static final int LARGEST_BLOCK_SENT = 2 << 20;
 
   private final EthereumRpc rpc;
   private final OpEngine engine;
@@ -193,7 +195,13 @@ public final class OpClient implements ExecutionClient {
     var own = engine.clientsOwn(attributes.parent().hash(), op);
     var all = own.block().transactions();
     var chosen = all.subList(Math.min(op.deposits().size(), all.size()), all.size());
-    var built = filler(attributes, top).fromMempool(new Built(own), chosen, admitted);
+    var before = Stream.concat(op.deposits().stream(), top.stream()).toList();
+    Function<List<Bytes>, BuildResult> inTime =
+        list ->
+            DryRun.isQuick(rpc, own.header(), before, list.subList(top.size(), list.size()))
+                ? build(attributes, list)
+                : new BuildResult.TooSlow();
+    var built = filler(op, top, inTime).fromMempool(new Built(own), chosen, admitted);
     // After a slow build op-node has another block, and importing this one would delay its next.
     engine.requireHead(attributes.parent().hash());
     return built;
@@ -206,13 +214,12 @@ public final class OpClient implements ExecutionClient {
    * @param optional signed transactions, each sender's by nonce
    */
   public BuildResult build(BlockAttributes attributes, List<Bytes> forced, List<Bytes> optional) {
-    return filler(attributes, forced).fromList(optional);
+    return filler(opOf(attributes), forced, list -> build(attributes, list)).fromList(optional);
   }
 
-  private PoolFiller filler(BlockAttributes attributes, List<Bytes> top) {
-    var da = OpBlocks.daLimitOf(opOf(attributes));
-    return new PoolFiller(
-        rpc, top, da, transactions -> build(attributes, transactions), this::execute);
+  private PoolFiller filler(
+      OpAttributes op, List<Bytes> top, Function<List<Bytes>, BuildResult> build) {
+    return new PoolFiller(rpc, top, OpBlocks.daLimitOf(op), build, this::execute);
   }
 
   private static OpAttributes opOf(BlockAttributes attributes) {

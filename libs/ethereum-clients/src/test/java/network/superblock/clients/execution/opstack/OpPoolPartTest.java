@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.TestClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -69,14 +70,38 @@ class OpPoolPartTest {
     var generous = Transaction.call(0, 21_000, fee, fee, STRANGER, Bytes.EMPTY);
     baits.forEach(it -> client.submit(SignedTransaction.sign(generous, it, CHAIN).raw()));
     client.submit(wanted);
-    var attributes =
-        await()
-            .atMost(Duration.ofMinutes(1))
-            .until(node::plan, it -> clientsOwn(it).size() == baits.size() + 1);
+    var attributes = planWith(baits.size() + 1);
 
     var block = built(client.build(attributes, List.of(top), _ -> true));
 
     assertThat(signedIn(block)).containsExactly(top, wanted);
+  }
+
+  @Test
+  void aTransactionThatBurnsItsGasOnlyBehindTheTopIsNeverBuiltThere() {
+    // While the stranger has no ether, this program stops. Otherwise it calls ecrecover for ever.
+    var program =
+        Bytes.fromHex(
+            "73%s31601a57005b601b602052600160405260016060525b5f5f60805f60015afa50602a56"
+                .formatted("ab".repeat(20)));
+    var gas = client.head().gasLimit() - 2_000_000;
+    var slow = TestClient.sign(BOB, users.nonce(BOB), Optional.empty(), program, 0, gas).raw();
+    client.submit(slow);
+    var harmless = users.pay(ALICE, CAROL.address()).raw();
+
+    var behindHarmless = client.build(planWith(1), List.of(harmless), _ -> true);
+    var waking = users.pay(ALICE, STRANGER).raw();
+    var behindWaking = client.build(planWith(1), List.of(waking), _ -> true);
+
+    assertThat(signedIn(built(behindHarmless))).containsExactly(harmless, slow);
+    assertThat(behindWaking).isEqualTo(new BuildResult.TooSlow());
+  }
+
+  /** Starts jobs until the client's own block holds this many transactions of its mempool. */
+  private BlockAttributes planWith(int transactions) {
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(node::plan, it -> clientsOwn(it).size() == transactions);
   }
 
   /** The job needs a moment to read the mempool. */

@@ -1,0 +1,81 @@
+package network.superblock.clients.execution.opstack;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.ethereum.block.EthereumBlock;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+
+/**
+ * Times a pool part before the client builds it. op-geth cannot stop a build, and op-node's next
+ * call waits for it. A trace runs the same code, and nobody waits for that. The client's own block
+ * says nothing about the time, because a transaction can see the top and only then burn its gas.
+ */
+final class DryRun {
+
+  /** The build and the import each take as long again, and op-node waits 500 ms for the block. */
+  private static final Duration LIMIT = Duration.ofMillis(250);
+
+  /** Even the slowest code uses up this much gas in about that time. */
+  private static final long HARMLESS_GAS = 3_000_000;
+
+  private static final long INTRINSIC_GAS = 21_000;
+
+  /** op-geth applies the timeout to each transaction. */
+  private static final Map<String, String> OPTIONS =
+      Map.of("tracer", "noopTracer", "timeout", LIMIT.toMillis() + "ms");
+
+  private DryRun() {}
+
+  /**
+   * Says whether the block can be built in time. A block that is too large to send passes: its
+   * senders pay for so many bytes as much as for slow code.
+   *
+   * @param header of any block with the same attributes
+   * @param before the deposits and the top
+   */
+  static boolean isQuick(
+      EthereumRpc rpc, BlockHeader header, List<Bytes> before, List<Bytes> pool) {
+    var limits = pool.stream().mapToLong(TransactionDecoder::gasLimitOf).toArray();
+    if (LongStream.of(limits).map(gas -> gas - INTRINSIC_GAS).sum() <= HARMLESS_GAS) {
+      return true;
+    }
+    var deadline = System.nanoTime() + LIMIT.toNanos();
+    // A trace ignores the block's gas limit, so each one adds at most a block's worth of limits.
+    for (var end = 0; end < limits.length; ) {
+      var gas = limits[end++];
+      while (end < limits.length && gas + limits[end] <= header.gasLimit()) {
+        gas += limits[end++];
+      }
+      var all = Stream.concat(before.stream(), pool.stream().limit(end)).toList();
+      var block = new EthereumBlock(header, all).encoded();
+      if (block.size() > OpClient.LARGEST_BLOCK_SENT) {
+        return true;
+      }
+      var isValid = runs(rpc, block);
+      if (System.nanoTime() - deadline > 0) {
+        return false;
+      }
+      if (!isValid) {
+        return true;
+      }
+    }
+    return true;
+  }
+
+  /** A trace ends at the first invalid transaction, and so does the build. */
+  private static boolean runs(EthereumRpc rpc, Bytes block) {
+    try {
+      var _ = rpc.callUntrusted("debug_traceBlock", block.toString(), OPTIONS);
+      return true;
+    } catch (JsonRpcException _) {
+      return false;
+    }
+  }
+}
