@@ -1,5 +1,7 @@
 package network.superblock.sequencer.proxy;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -77,7 +79,9 @@ final class BlockTranslator {
   EngineAnswer without(
       Set<Bytes> withheld, BlockAttributes attributes, EngineCall call, EngineAnswer own) {
     Predicate<PoolTransaction> admitted = it -> !withheld.contains(it.raw()) && !isOurs(it);
-    if (transactionsIn(own.parseResult()).allMatch(admitted)) {
+    // Our calls and all legs name the mailbox, and searching for it is much faster than parsing.
+    if (!new String(own.body(), ISO_8859_1).contains(coordinator.mailbox().toString().substring(2))
+        || transactionsIn(own.parseResult()).allMatch(admitted)) {
       return own;
     }
     var built = client.build(attributes, List.of(), admitted);
