@@ -1,7 +1,5 @@
 package network.superblock.devnet.infrastructure;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -15,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
 
@@ -24,7 +23,7 @@ final class DelayProxy implements AutoCloseable {
   private final Duration delay;
   private volatile Optional<Hold> hold = Optional.empty();
 
-  private record Hold(String text, CompletableFuture<Void> released) {}
+  private record Hold(Predicate<byte[]> stalls, CompletableFuture<Void> released) {}
 
   DelayProxy(Port listen, Port target, Duration delay) {
     this.delay = delay;
@@ -36,12 +35,10 @@ final class DelayProxy implements AutoCloseable {
     Thread.ofVirtual().start(() -> accept(target));
   }
 
-  /**
-   * While {@code meanwhile} runs, a connection stalls at the first answer that contains the text.
-   */
-  void holding(String text, Runnable meanwhile) {
+  /** While {@code meanwhile} runs, a connection stalls at the first answer that passes the test. */
+  void holding(Predicate<byte[]> stalls, Runnable meanwhile) {
     var released = new CompletableFuture<Void>();
-    hold = Optional.of(new Hold(text, released));
+    hold = Optional.of(new Hold(stalls, released));
     try {
       meanwhile.run();
     } finally {
@@ -51,7 +48,7 @@ final class DelayProxy implements AutoCloseable {
   }
 
   private void waitIfHeld(byte[] data, int length) {
-    hold.filter(it -> new String(data, 0, length, ISO_8859_1).contains(it.text()))
+    hold.filter(it -> it.stalls().test(Arrays.copyOf(data, length)))
         .ifPresent(it -> it.released().join());
   }
 

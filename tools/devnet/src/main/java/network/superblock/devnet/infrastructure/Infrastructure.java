@@ -21,7 +21,6 @@ import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.embedded.postgres.PostgresOptions;
-import network.superblock.messages.MessageType;
 
 /** Runs Kafka, Postgres and the chains, with their data in one directory. */
 public final class Infrastructure {
@@ -122,11 +121,12 @@ public final class Infrastructure {
   }
 
   /**
-   * Cuts the sequencers off from the slot topic at the next decision, until {@code meanwhile} has
-   * run. Their votes still arrive. The network must have a distance.
+   * Cuts the sequencers off from the slot topic at the next final decision, until {@code meanwhile}
+   * has run. They still read that a seal or the timer has ended an attempt, and their votes still
+   * arrive. The network must have a distance.
    */
   public void withoutDecisions(Runnable meanwhile) {
-    link.orElseThrow().holding(MessageType.DECIDED.wireName(), meanwhile);
+    link.orElseThrow().holding(FetchedDecisions::holdFinalOne, meanwhile);
   }
 
   /** Stops Postgres while {@code meanwhile} runs. Its data stays. */
