@@ -61,31 +61,35 @@ public final class OpStackBenchmark implements Benchmark {
   public void run(RunFraction fraction, Results results) throws Exception {
     LocalService joined;
     double transfers;
+    double committed;
     try (var devnet = start(RollupClient.OP_STACK, results);
         var wallets = new XtWallets(devnet);
         var rollups = new LoadedRollups(devnet.nodes(), fraction.of(LOAD))) {
       transfers = transfersPerSecond(wallets, fraction, results);
       addedTime(devnet, rollups, results);
       addedByTheHop(devnet, fraction, results);
-      try (var xts = new RunningXts(devnet, rollups.heads)) {
-        xts.send(fraction.of(XTS));
-        var median = xts.committed.median();
-        add(
-            results,
-            "committed.p50",
-            "xT sent -> COMMITTED, p50",
-            median,
-            "ms",
-            Target.atMost(250));
-      }
+      committed = millisToCommit(devnet, rollups, fraction);
       joined = rollups.measure(() -> wallets.trickle(XTS_PER_SECOND, fraction.of(LOAD)));
     }
     compare(joined, withoutNetwork(fraction, results), results);
     try (var devnet = start(RollupClient.GETH, results);
-        var wallets = new XtWallets(devnet)) {
+        var wallets = new XtWallets(devnet);
+        var rollups = new LoadedRollups(devnet.nodes(), fraction.of(LOAD))) {
       var onGeth = transfersPerSecond(wallets, fraction, results);
       var what = "transfers: %.1f/s, on geth %.1f".formatted(transfers, onGeth);
       add(results, "transfers", what, 100 * transfers / onGeth, "%", Target.atLeast(80));
+      var time =
+          "xT sent -> COMMITTED, p50; on geth %.0f ms"
+              .formatted(millisToCommit(devnet, rollups, fraction));
+      add(results, "committed.p50", time, committed, "ms", Target.atMost(250));
+    }
+  }
+
+  private static double millisToCommit(
+      DevnetProcess devnet, LoadedRollups rollups, RunFraction fraction) throws Exception {
+    try (var xts = new RunningXts(devnet, rollups.heads)) {
+      xts.send(fraction.of(XTS));
+      return xts.committed.median();
     }
   }
 

@@ -25,7 +25,7 @@ import network.superblock.protocol.message.XtRequest;
 /** PingPong xTs between two rollups, one after the other at random moments. */
 final class RunningXts implements AutoCloseable {
 
-  /** Two xTs are this far apart, plus up to a second. */
+  /** Two xTs are this far apart, plus up to as much again, which spans a block of 2 s. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   private static final int BOUND_SECONDS = 60;
@@ -68,7 +68,7 @@ final class RunningXts implements AutoCloseable {
   /** Sends {@code count} xTs one after the other, and measures those that commit. */
   void send(int count) throws InterruptedException, ExecutionException, TimeoutException {
     for (var i = 0; i < count; i++) {
-      Thread.sleep(PAUSE.plusMillis(random.nextInt(1000)));
+      Thread.sleep(PAUSE.plusMillis(random.nextLong(PAUSE.toMillis())));
       sendOne();
     }
   }
