@@ -253,6 +253,7 @@ class OpStackTest extends OnOpDevnet {
     if (commits) {
       awaitMined(xt);
     } else {
+      awaitBothInStep();
       commitsAnXt();
       assertThat(network.client(A).blockOf(hashOf(xt.transactionsOn(A).getFirst()))).isEmpty();
     }
