@@ -2,41 +2,43 @@ package network.superblock.devnet.infrastructure;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.google.protobuf.CodedInputStream;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import network.superblock.ethereum.Bytes;
 import network.superblock.messages.Decoding;
 import network.superblock.messages.MessageCodec;
+import network.superblock.messages.MessageType;
+import network.superblock.messages.envelope.EnvelopeHeader;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.SlotRecord.Decided;
 
 /** Looks for the publisher's decisions in the bytes that Kafka sends to a reader. */
 final class FetchedDecisions {
 
-  /** A record's value has two fields. The first is the sender: a tag, a length and this name. */
-  private static final Pattern VALUE = Pattern.compile("\n.slot-service/", Pattern.DOTALL);
+  /** A record's value begins with a tag, a length and the name of its sender. */
+  private static final String SENDER = "slot-service/";
+
+  /** The number of headers follows the value, and then the first header with its two lengths. */
+  private static final Pattern AFTER_VALUE =
+      Pattern.compile(
+          ".." + EnvelopeHeader.MESSAGE_TYPE.key() + "." + MessageType.DECIDED.wireName(),
+          Pattern.DOTALL);
 
   private FetchedDecisions() {}
 
   /** Says whether the bytes hold a decision after which its xTs do not run again. */
   static boolean holdFinalOne(byte[] fetched) {
-    return VALUE
-        .matcher(new String(fetched, ISO_8859_1))
+    var text = new String(fetched, ISO_8859_1);
+    return AFTER_VALUE
+        .matcher(text)
         .results()
-        .anyMatch(value -> isFinal(Arrays.copyOfRange(fetched, value.start(), fetched.length)));
+        .anyMatch(end -> {
+          var start = text.lastIndexOf(SENDER, end.start()) - 2;
+          return start >= 0 && isFinal(Bytes.of(Arrays.copyOfRange(fetched, start, end.start())));
+        });
   }
 
-  private static boolean isFinal(byte[] fromValueOn) {
-    var fields = CodedInputStream.newInstance(fromValueOn);
-    try {
-      fields.skipField(fields.readTag());
-      fields.skipField(fields.readTag());
-    } catch (IOException _) {
-      return false;
-    }
-    var value = Bytes.of(Arrays.copyOf(fromValueOn, fields.getTotalBytesRead()));
+  private static boolean isFinal(Bytes value) {
     return MessageCodec.decode(value) instanceof Decoding.Decoded decoded
         && decoded.message() instanceof Decided decided
         && !decided.putsOff()
