@@ -157,7 +157,7 @@ public final class JsonRpcClient {
     var result = call(typed.getMethod(), typed.getParams().toArray());
     try {
       var response = JSON.createObjectNode().set("result", result);
-      // web3j shares its reader, but builds a new mapper each time, which takes milliseconds.
+      // web3j shares its reader, but builds a new mapper each time.
       return ObjectMapperFactory.getObjectReader().treeToValue(response, typed.getResponseType());
     } catch (JacksonException _) {
       throw malformed(typed.getMethod(), "a result of another type");
