@@ -8,7 +8,7 @@ cd "$(dirname "$0")"
 build() {
   [ ! -x "$target/$2" ] || return 0
   echo "building $2 ($1 of 4)"
-  # With a C compiler, op-geth checks signatures several times faster, as its releases do.
+  # With a C compiler, op-geth checks signatures with libsecp256k1, as its releases do.
   # The program gets its name last, so that an interrupted build leaves none.
   go build -ldflags='-s -w' -o "$target/$2.$$" "$3"
   mv "$target/$2.$$" "$target/$2"
