@@ -37,28 +37,12 @@ public final class SmallDatabase implements AutoCloseable {
 
   /** Takes all room but what is left in pages that are there. */
   public void fill() {
-    admin.inside("CREATE TABLE ballast (bytes text)");
-    for (var size = 1_000_000; size > 1_000; size /= 2) {
-      addUntilFull(size);
-    }
+    disk.fill();
   }
 
-  private void addUntilFull(int size) {
-    var row = "SELECT string_agg(md5(random()::text), '') FROM generate_series(1, " + size / 32;
-    try {
-      while (true) {
-        admin.inside("INSERT INTO ballast " + row + ")");
-      }
-    } catch (IllegalStateException e) {
-      if (!String.valueOf(e.getMessage()).contains("No space left on device")) {
-        throw e;
-      }
-    }
-  }
-
-  /** Gives the room back. */
+  /** Gives the room back. It needs no connection, for Postgres may refuse one on a full disk. */
   public void empty() {
-    admin.inside("DROP TABLE ballast");
+    disk.empty();
   }
 
   @Override

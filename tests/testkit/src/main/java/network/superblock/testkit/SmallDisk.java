@@ -31,6 +31,33 @@ record SmallDisk(Path directory) implements AutoCloseable {
     }
   }
 
+  /** Writes a file that takes all the free room. */
+  void fill() {
+    var page = new byte[4096];
+    try (var file = Files.newOutputStream(ballast())) {
+      while (true) {
+        file.write(page);
+      }
+    } catch (IOException e) {
+      if (!String.valueOf(e.getMessage()).contains("No space left on device")) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /** Deletes the file that {@link #fill} wrote. */
+  void empty() {
+    try {
+      Files.delete(ballast());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Path ballast() {
+    return directory.resolve("ballast");
+  }
+
   private static int run(String... command) throws IOException {
     try {
       return new ProcessBuilder(command).inheritIO().start().waitFor();
