@@ -42,6 +42,7 @@ function once(stamp, inputs, work) {
 once('node_modules/.installed', ['package.json', 'package-lock.json'], () =>
   run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error']),
 );
+await import('./permit2.mjs');
 once(
   'target/artifacts-checked',
   [

@@ -18,6 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 @SuppressWarnings("ImmutableEnumChecker") // Nothing changes after the constructor.
 enum ContractArtifact {
   MAILBOX("Mailbox"),
+  CALL_ROUTER("CallRouter"),
+  ERC7786_ADAPTER("Erc7786Adapter"),
+  ORDERS("Orders"),
   PING_PONG("PingPong"),
   NUMBERED_PING("NumberedPing"),
   BRIDGE("Bridge"),

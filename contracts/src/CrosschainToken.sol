@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {Ownable, Ownable2Step} from "@openzeppelin/contracts/access/Ownable2Step.sol";
+import {CrosschainLinked} from "@openzeppelin/contracts/crosschain/CrosschainLinked.sol";
+import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
+import {ERC20Crosschain} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20Crosschain.sol";
+import {ERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20Permit.sol";
+import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
+import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
+
+/// @title OpenZeppelin's cross-chain token, with named peers and a limit on what each of them may mint.
+/// @notice A transfer burns here and mints there in one xT. A rollup that turns hostile can mint at most its limit,
+/// plus what this chain has sent to it. A rollup that is no peer can mint nothing.
+contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
+    /// @notice The owner has named no peer on that rollup.
+    error NoPeer(uint256 chainId);
+
+    /// @notice The transfer would take the peer's net mint above its limit.
+    error MintLimitExceeded(uint256 chainId, int256 netMinted, uint256 limit);
+
+    /// @notice The receiver has a chain but no address, or the zero address.
+    error InvalidReceiver(bytes receiver);
+
+    event PeerSet(uint256 indexed chainId, address token, uint256 mintLimit);
+
+    /// @notice The ERC-7786 gateway.
+    address public immutable adapter;
+
+    /// @notice The most that `netMinted` may reach, in the token's smallest unit.
+    mapping(uint256 chainId => uint256) public mintLimit;
+
+    /// @notice The tokens received from a rollup, less those sent to it.
+    mapping(uint256 chainId => int256) public netMinted;
+
+    /// @param owner_ names the peers, and gets the supply
+    /// @param supply what exists on this rollup at first; usually zero on all rollups but one
+    constructor(string memory name, string memory symbol, address adapter_, address owner_, uint256 supply)
+        ERC20(name, symbol)
+        ERC20Permit(name)
+        CrosschainLinked(new Link[](0))
+        Ownable(owner_)
+    {
+        adapter = adapter_;
+        _mint(owner_, supply);
+    }
+
+    /// @notice Names this token's contract on another rollup, or changes it or its limit. The net mint stays.
+    function setPeer(uint256 chainId, address token, uint256 limit) external onlyOwner {
+        _setLink(adapter, InteroperableAddress.formatEvmV1(chainId, token), true);
+        mintLimit[chainId] = limit;
+        emit PeerSet(chainId, token, limit);
+    }
+
+    function _crosschainTransfer(address from, bytes memory to, uint256 amount) internal override returns (bytes32) {
+        (uint256 chainId, address receiver) = InteroperableAddress.parseEvmV1(to);
+        require(receiver != address(0), InvalidReceiver(to));
+        (address gateway,) = getLink(InteroperableAddress.formatEvmV1(chainId));
+        require(gateway != address(0), NoPeer(chainId));
+        netMinted[chainId] -= SafeCast.toInt256(amount);
+        return super._crosschainTransfer(from, InteroperableAddress.formatEvmV1(chainId, receiver), amount);
+    }
+
+    function _processMessage(address gateway, bytes32 receiveId, bytes calldata sender, bytes calldata payload)
+        internal
+        override
+    {
+        (uint256 chainId,) = InteroperableAddress.parseEvmV1Calldata(sender);
+        (,, uint256 amount) = abi.decode(payload, (bytes, bytes, uint256));
+        int256 net = netMinted[chainId] + SafeCast.toInt256(amount);
+        require(net <= 0 || uint256(net) <= mintLimit[chainId], MintLimitExceeded(chainId, net, mintLimit[chainId]));
+        netMinted[chainId] = net;
+        super._processMessage(gateway, receiveId, sender, payload);
+    }
+}

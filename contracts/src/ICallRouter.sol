@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.4;
+
+/// @title Ordinary calls between the contracts of different rollups.
+/// @notice A proxy is a local address that stands for one account of another rollup. A call of the proxy runs on that
+/// account and returns its result. That account's calls arrive with the proxy as `msg.sender`. A revert on any rollup
+/// aborts the whole cross-chain transaction (xT). See docs/apps/calls.md.
+interface ICallRouter {
+    /// @notice A call to another rollup writes a message, so the caller must not declare the function `view`.
+    error ViewCallNotSupported();
+
+    /// @notice Ether cannot travel with a call. Move a cross-chain token instead.
+    error ValueNotSupported();
+
+    /// @notice An earlier transaction of this leg has already talked to that rollup. Make all calls in one transaction.
+    error OneTransactionPerRollup(uint256 chainId);
+
+    /// @notice A proxy stands for an account of another rollup, whose id EIP-2294 allows.
+    error NotAnotherRollup(uint256 chainId);
+
+    /// @notice Nobody may call the router of another rollup, because that would let them forge a caller.
+    error RouterIsNoTarget();
+
+    /// @notice Only a proxy may forward a call.
+    error NotAProxy(address caller);
+
+    /// @notice The next message from that rollup is neither a call nor the answer for which this rollup waits.
+    error UnexpectedMessage(uint256 chainId, uint256 number);
+
+    event ProxyCreated(uint256 indexed chainId, address indexed account, address proxy);
+
+    /// @notice Returns the proxy's address, whether or not it exists yet. That is enough to recognize a caller.
+    function proxyOf(uint256 chainId, address account) external view returns (address proxy);
+
+    /// @notice Creates the proxy unless it exists. It must exist before you call it.
+    function createProxy(uint256 chainId, address account) external returns (address proxy);
+
+    /// @notice Runs one call from each listed rollup, in order. This is the whole leg of a rollup that is called.
+    /// Anybody may send it, because the message authenticates the call.
+    /// @param callers names a rollup once for each of its calls, but not for its callbacks
+    function serve(uint256[] calldata callers) external;
+}

@@ -1,0 +1,28 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.ContractArtifact.CALL_ROUTER;
+
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+
+/** Calls of the router, which carries ordinary calls between rollups. See docs/apps/calls.md. */
+public final class CallRouterContract {
+
+  private CallRouterContract() {}
+
+  /** Returns the router's address on every rollup of the network that has this mailbox. */
+  public static Address address(Address mailbox) {
+    return Create2Deployer.addressOf(creation(mailbox));
+  }
+
+  /** Runs one call from each listed rollup, in order. */
+  public static Bytes serve(List<ChainId> callers) {
+    return CALL_ROUTER.call("serve", callers);
+  }
+
+  static Bytes creation(Address mailbox) {
+    return CALL_ROUTER.creation(mailbox);
+  }
+}

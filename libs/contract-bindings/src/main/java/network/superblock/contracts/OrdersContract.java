@@ -1,0 +1,28 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.ContractArtifact.ORDERS;
+
+import java.util.List;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+
+/** Calls of the contract that runs an app for one Permit2 signature. See docs/apps/orders.md. */
+public final class OrdersContract {
+
+  private OrdersContract() {}
+
+  /** Returns the contract's address on every rollup of the network that has this mailbox. */
+  public static Address address(Address mailbox) {
+    return Create2Deployer.addressOf(creation(mailbox));
+  }
+
+  /** Serves the calls as the router does, and checks the minimum of the origin's order. */
+  public static Bytes serve(ChainId origin, List<ChainId> callers) {
+    return ORDERS.call("serve", origin, callers);
+  }
+
+  static Bytes creation(Address mailbox) {
+    return ORDERS.creation(CallRouterContract.address(mailbox));
+  }
+}
