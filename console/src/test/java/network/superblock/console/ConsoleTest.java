@@ -54,6 +54,7 @@ import org.springframework.web.reactive.socket.WebSocketSession;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.http.client.WebsocketClientSpec;
 
 /** Runs the console in front of a service with the real security. All other services are away. */
@@ -93,7 +94,9 @@ class ConsoleTest {
 
     @Bean
     AccessRules access() {
-      return AccessRules.of(AccessRule.open(HttpMethod.POST, "/"));
+      return AccessRules.of(
+          AccessRule.open(HttpMethod.POST, "/"),
+          AccessRule.open(HttpMethod.POST, "/api/v1/xts/*/withdrawal"));
     }
 
     @Bean
@@ -264,7 +267,7 @@ class ConsoleTest {
   }
 
   @Test
-  void otherPagesMayReadAndUseJsonRpcButNotWrite() throws Exception {
+  void otherPagesMayReadAndUseJsonRpcButNotWriteWithAKey() throws Exception {
     var bearer = "Bearer " + KEY;
     var rpc = send("POST", "/rpc/77777", "Origin", DAPP, "Authorization", bearer);
     assertThat(rpc.body()).isEqualTo("/");
@@ -277,6 +280,26 @@ class ConsoleTest {
       var headers =
           new String[] {"Origin", DAPP, "Authorization", bearer, "Sec-Fetch-Site", site.getKey()};
       assertThat(send("POST", "/api/v1/xts", headers).statusCode()).isEqualTo(site.getValue());
+    }
+  }
+
+  @Test
+  void theServiceDecidesWhetherOtherPagesMayPostWithoutAKey() throws Exception {
+    for (var path : Map.of("/api/v1/xts/0x01/withdrawal", 200, "/api/v1/xts", 401).entrySet()) {
+      var answer = post("127.0.0.4", path.getKey(), "Origin", DAPP);
+      assertThat(answer.status().code()).isEqualTo(path.getValue());
+      assertThat(answer.responseHeaders().getAll("Access-Control-Allow-Origin"))
+          .containsExactly("*");
+    }
+  }
+
+  @Test
+  void otherPagesMayReadAServicesEventStream() throws Exception {
+    var request = HttpRequest.newBuilder(base.resolve("/api/v1/xts/events")).header("Origin", DAPP);
+    var answer = client.send(request.build(), BodyHandlers.ofLines());
+    try (var lines = answer.body()) {
+      assertThat(lines.findFirst().orElseThrow()).contains("connected");
+      assertThat(answer.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
     }
   }
 
@@ -364,16 +387,18 @@ class ConsoleTest {
   }
 
   private static int postFrom(String address, String header, String value) {
+    return post(address, "/api/v1/xts", header, value).status().code();
+  }
+
+  private static HttpClientResponse post(String address, String path, String header, String value) {
     return reactor.netty.http.client.HttpClient.newConnection()
         .bindAddress(() -> new InetSocketAddress(InetAddress.ofLiteral(address), 0))
         .headers(headers -> headers.set(header, value))
         .post()
-        .uri(base + "/api/v1/xts")
+        .uri(base + path)
         .response()
         .blockOptional()
-        .orElseThrow()
-        .status()
-        .code();
+        .orElseThrow();
   }
 
   private static HttpResponse<String> get(String path) throws Exception {

@@ -9,6 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.cors.CorsConfiguration;
 import org.springframework.web.cors.reactive.CorsConfigurationSource;
@@ -23,6 +24,14 @@ import reactor.core.publisher.Mono;
 @Import({ProtocolJson.class, ProblemResponder.class, KeepAliveReads.class, EventStreams.class})
 @EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
 public class HttpAutoConfiguration {
+
+  /**
+   * Any page may post here without a key. The console cannot know whether the queue wants one, and
+   * need not: the queue then answers 401.
+   */
+  private static final List<String> SUBMISSION_PATHS =
+      List.of(
+          "/api/v1/xts", "/api/v1/xts/prepare", "/api/v1/xts/simulate", "/api/v1/xts/*/withdrawal");
 
   /** The limit fits two of the largest JSON-RPC answers. */
   @Bean
@@ -51,7 +60,11 @@ public class HttpAutoConfiguration {
   CorsWebFilter corsFilter(CorsProperties properties) {
     var named = allowing(properties.allowedOrigins(), "GET", "HEAD", "POST", "DELETE");
     var others = new UrlBasedCorsConfigurationSource();
+    var keyless = new UrlBasedCorsConfigurationSource();
     if (properties.anyOrigin()) {
+      for (var path : SUBMISSION_PATHS) {
+        keyless.registerCorsConfiguration(path, allowing(List.of("*"), "GET", "HEAD", "POST"));
+      }
       others.registerCorsConfiguration("/api/**", allowing(List.of("*"), "GET", "HEAD"));
       // The console serves JSON-RPC here. A WebSocket begins with a GET.
       others.registerCorsConfiguration("/rpc/*", allowing(List.of("*"), "GET", "POST"));
@@ -65,10 +78,21 @@ public class HttpAutoConfiguration {
             return null;
           }
           var origin = exchange.getRequest().getHeaders().getOrigin();
-          var open = others.getCorsConfiguration(exchange);
+          var submission =
+              sendsKey(exchange.getRequest().getHeaders())
+                  ? null
+                  : keyless.getCorsConfiguration(exchange);
+          var open = submission == null ? others.getCorsConfiguration(exchange) : submission;
           return open == null || named.checkOrigin(origin) != null ? named : open;
         };
     return new CorsWebFilter(source, new ExplainingCorsProcessor());
+  }
+
+  /** Says whether a request has an API key, or is the preflight of one that has. */
+  private static boolean sendsKey(HttpHeaders headers) {
+    return headers.containsHeader(HttpHeaders.AUTHORIZATION)
+        || headers.getAccessControlRequestHeaders().stream()
+            .anyMatch(HttpHeaders.AUTHORIZATION::equalsIgnoreCase);
   }
 
   /** Spring's own refusal has no body. */

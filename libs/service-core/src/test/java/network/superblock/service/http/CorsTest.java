@@ -37,7 +37,7 @@ class CorsTest {
   @RestController
   static class Api {
 
-    @RequestMapping({"/", "/hello", "/api/hello"})
+    @RequestMapping({"/", "/hello", "/api/hello", "/api/v1/**"})
     String hello() {
       return "hello";
     }
@@ -104,7 +104,7 @@ class CorsTest {
 
   @ParameterizedTest
   @CsvSource({"true, 200", "false, 403"})
-  void anyPageMayReadAndUseJsonRpcUnlessTheOperatorForbidsIt(boolean anyOrigin, int status)
+  void anyPageMayReadSubmitAndUseJsonRpcUnlessTheOperatorForbidsIt(boolean anyOrigin, int status)
       throws Exception {
     var settings =
         new HashMap<>(Map.of("server.port", "0", "superblock.security.profile", "devnet"));
@@ -119,7 +119,29 @@ class CorsTest {
       assertThat(read.headers().firstValue(ALLOWED).isPresent()).isEqualTo(anyOrigin);
       assertThat(postAsWallet(client, base.resolve("/"))).isEqualTo(status);
       assertThat(postAsWallet(client, base.resolve("/api/hello"))).isEqualTo(403);
+
+      for (var path : List.of("", "/prepare", "/simulate", "/0x01/withdrawal")) {
+        var uri = base.resolve("/api/v1/xts" + path);
+        assertThat(preflight(client, uri, "POST", "content-type")).as(path).isEqualTo(status);
+        assertThat(postAsWallet(client, uri)).as(path).isEqualTo(status);
+        assertThat(preflight(client, uri, "POST", "content-type,authorization")).isEqualTo(403);
+      }
+      var xt = base.resolve("/api/v1/xts/0x01");
+      assertThat(preflight(client, xt, "GET", "last-event-id")).isEqualTo(status);
+      assertThat(preflight(client, xt, "DELETE", "content-type")).isEqualTo(403);
+      assertThat(postAsWallet(client, base.resolve("/api/v1/admission/pause"))).isEqualTo(403);
     }
+  }
+
+  private static int preflight(HttpClient client, URI uri, String method, String headers)
+      throws Exception {
+    var request =
+        HttpRequest.newBuilder(uri)
+            .header("Origin", "https://app.example")
+            .header("Access-Control-Request-Method", method)
+            .header("Access-Control-Request-Headers", headers)
+            .method("OPTIONS", HttpRequest.BodyPublishers.noBody());
+    return client.send(request.build(), BodyHandlers.discarding()).statusCode();
   }
 
   private static int postAsWallet(HttpClient client, URI uri) throws Exception {
