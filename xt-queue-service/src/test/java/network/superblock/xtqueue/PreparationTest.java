@@ -7,12 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongFunction;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxHeader;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulatedLeg;
+import network.superblock.testkit.TestNetwork;
 import network.superblock.xtqueue.QueueClient.Answer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -161,6 +168,38 @@ class PreparationTest {
     assertThat(prepare(call.replace("}", ",\"data\":\"0x" + "00".repeat(131_000) + "\"}")).type())
         .isEqualTo("too-large");
     assertThat(prepare("").type()).isEqualTo("empty-leg");
+  }
+
+  @Test
+  void addsTheLegOfACalledRollupOnlyWithServeFrom() {
+    var router = CallRouterContract.address(TestNetwork.MAILBOX);
+    var request =
+        new MailboxMessage(
+            new MailboxHeader(A, B, router, router, Hash32.ZERO, Bytes.EMPTY), Bytes.of((byte) 0));
+    var relayer = new Wallet(712).address();
+    var alone = "{\"legs\":[{\"chainId\":%s,\"calls\":[%s]}]".formatted(A, call);
+    var served = alone + ",\"serveFrom\":\"%s\"}".formatted(relayer);
+    var path = "/api/v1/xts/prepare";
+    assertThat(scene.client.postJson(path, served).type()).isEqualTo("single-chain");
+
+    onA.measures(_ -> accessing(new MailboxAccess.Written(request)));
+    onB.measures(_ -> accessing(new MailboxAccess.Consumed(request)));
+    assertThat(scene.client.postJson(path, alone + "}").type()).isEqualTo("single-chain");
+    var body = scene.client.postJson(path, served).body();
+
+    var added = body.at("/legs/1/transactions/0");
+    assertThat(added.path("chainId").asLong(0)).as("%s", body).isEqualTo(B.value());
+    assertThat(added.get("from").asString()).isEqualToIgnoringCase(relayer.toString());
+    assertThat(added.get("to").asString()).isEqualToIgnoringCase(router.toString());
+    assertThat(Bytes.fromHex(added.get("data").asString()))
+        .isEqualTo(CallRouterContract.serve(List.of(A)));
+    assertThat(added.at("/accessList/0/storageKeys/0")).isEqualTo(body.at("/binding/hash"));
+  }
+
+  private static SimulatedLeg accessing(MailboxAccess access) {
+    return new SimulatedLeg(
+        new SimulationResult.Succeeded(List.of(access)),
+        List.of(new SimulatedLeg.Usage(USED, true)));
   }
 
   private void behaves(LongFunction<SimulatedLeg> withGas) {

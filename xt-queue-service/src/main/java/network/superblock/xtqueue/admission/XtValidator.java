@@ -162,18 +162,24 @@ public final class XtValidator {
    * Checks what can be checked before an xT is signed.
    *
    * @param outline has the xT's chains, and stand-ins of the size of its transactions
+   * @param mayGrow whether legs may still be added, so that one is enough for now
    */
-  public Optional<Refused> refusalOfUnsigned(XtSubmission outline, Instant deadline) {
+  public Optional<Refused> refusalOfUnsigned(
+      XtSubmission outline, Instant deadline, boolean mayGrow) {
     var chains = new TreeSet<>(outline.transactions().stream().map(SubmittedLeg::chainId).toList());
-    return misshapen(outline)
+    return misshapen(outline, mayGrow ? 1 : 2)
         .or(() -> objection(chains))
         .or(() -> badDeadline(new XtBinding(Hash32.ZERO, deadline), clock.instant()));
   }
 
   /** Checks the number and the sizes of the legs. */
   public static Optional<Refused> misshapen(XtSubmission submission) {
+    return misshapen(submission, 2);
+  }
+
+  private static Optional<Refused> misshapen(XtSubmission submission, int leastLegs) {
     var legs = submission.transactions();
-    if (legs.size() < 2) {
+    if (legs.size() < leastLegs) {
       return refuse(
           AdmissionRefusal.SINGLE_CHAIN, "An xT spans at least two chains, not " + legs.size());
     }

@@ -67,7 +67,8 @@ class SimulationController {
       description =
           "It runs the calls together, and fills in nonce, gas, fees and binding, or says why they"
               + " would not commit. viem and web3.py sign the transactions as they are;"
-              + " ethers needs format=ethers.")
+              + " ethers needs format=ethers. With serveFrom, it adds the legs of the rollups that"
+              + " the calls reach through the router.")
   Mono<PreparedXt> prepare(
       @RequestBody UnsignedXt body,
       @RequestParam(defaultValue = "standard") String format,
@@ -78,12 +79,9 @@ class SimulationController {
           case "ethers" -> PreparedXt.Format.ETHERS;
           default -> throw ProblemType.INVALID_PARAMETER.exception("format is standard or ethers");
         };
-    var refusal = preparer.refusalOf(body);
-    if (refusal.isPresent()) {
-      throw refused(refusal.get());
-    }
     return preparer
         .prepare(Caller.of(exchange).name(), body, wanted)
+        .onErrorMap(XtPreparer.RefusedException.class, e -> refused(e.refusal()))
         .doOnNext(xt -> meters.simulated(xt.wouldCommit() ? "commits" : "aborts"))
         .transform(this::explained);
   }

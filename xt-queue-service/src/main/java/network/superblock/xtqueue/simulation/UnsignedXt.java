@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * The calls of an xT that a user wants prepared for signing.
  *
  * @param deadline in seconds since 1970; absent for ten minutes from now
+ * @param serveFrom signs the legs that are added for called rollups; absent to have none added
  */
-public record UnsignedXt(List<UnsignedLeg> legs, @Nullable Long deadline) {
+public record UnsignedXt(
+    List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
 
   /** Each sender costs two calls to a sequencer. */
   private static final int MAX_CALLS = 64;
@@ -89,7 +91,7 @@ public record UnsignedXt(List<UnsignedLeg> legs, @Nullable Long deadline) {
   }
 
   /** Returns a submission with the same chains and sizes, to check against the queue's limits. */
-  XtSubmission outline() {
+  static XtSubmission outline(List<UnsignedLeg> legs) {
     var sizes =
         legs.stream()
             .map(leg ->

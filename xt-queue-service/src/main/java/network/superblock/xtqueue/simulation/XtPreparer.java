@@ -1,7 +1,5 @@
 package network.superblock.xtqueue.simulation;
 
-import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import java.time.Duration;
@@ -11,16 +9,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
-import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Decision.AbortReason;
-import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.service.simulation.SimulationPurpose;
+import network.superblock.xtqueue.RollupDirectory;
+import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtValidator;
@@ -44,10 +41,26 @@ public final class XtPreparer {
 
   private static final Duration LIFETIME = Duration.ofMinutes(10);
 
+  /** The queue would refuse the xT, whatever its calls do. */
+  public static final class RefusedException extends RuntimeException {
+
+    private final transient AdmissionResult.Refused refusal;
+
+    private RefusedException(AdmissionResult.Refused refusal) {
+      super(refusal.detail());
+      this.refusal = refusal;
+    }
+
+    public AdmissionResult.Refused refusal() {
+      return refusal;
+    }
+  }
+
   private final XtSimulator simulator;
   private final XtValidator validator;
   private final ReportRepository waiting;
   private final RollupMailboxes mailboxes;
+  private final RollupDirectory rollups;
   private final NetworkId network;
   private final InstantSource clock;
 
@@ -56,53 +69,55 @@ public final class XtPreparer {
       XtValidator validator,
       ReportRepository waiting,
       RollupMailboxes mailboxes,
+      RollupDirectory rollups,
       NetworkId network,
       InstantSource clock) {
     this.simulator = simulator;
     this.validator = validator;
     this.waiting = waiting;
     this.mailboxes = mailboxes;
+    this.rollups = rollups;
     this.network = network;
     this.clock = clock;
   }
 
-  /** Says why the queue would refuse the xT whatever its calls do. Call it first. */
-  public Optional<AdmissionResult.Refused> refusalOf(UnsignedXt xt) {
-    return validator.refusalOfUnsigned(xt.outline(), deadlineOf(xt));
-  }
-
   /**
    * Prepares an xT within the capacity and the time of one simulation, or fails with a {@link
-   * SimulationException}.
+   * SimulationException} or a {@link RefusedException}.
    *
    * @param caller names the user
    */
   public Mono<PreparedXt> prepare(String caller, UnsignedXt xt, Format format) {
-    var legs = xt.legs().stream().collect(toMap(UnsignedLeg::chainId, leg -> leg));
-    var machine = new XtSimulationStateMachine(new TreeSet<>(legs.keySet()));
-    var simulation =
-        Mono.defer(() ->
-            simulator.play(
-                machine,
-                SimulationPurpose.USER,
-                (chain, inbox) -> question(requireNonNull(legs.get(chain)), inbox)));
-    return simulator.forUser(
-        caller,
-        simulation.flatMap(_ ->
-            machine
-                .objection()
-                .map(reason -> Mono.just(PreparedXt.refused(XtReason.of(reason))))
-                .orElseGet(() -> complete(xt, machine, format))));
+    return Mono.defer(() -> {
+      requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
+      return simulator.forUser(caller, Mono.defer(() -> simulate(xt, format)));
+    });
   }
 
-  private static SimulateLegRequest question(UnsignedLeg leg, List<MailboxMessage> inbox) {
-    var calls = leg.calls().stream().map(call -> call.toSimulate(call.ownGas())).toList();
-    return SimulateLegRequest.unsigned(calls, inbox);
+  private void requireAdmissible(List<UnsignedLeg> legs, Instant deadline, boolean mayGrow) {
+    var refusal = validator.refusalOfUnsigned(UnsignedXt.outline(legs), deadline, mayGrow);
+    if (refusal.isPresent()) {
+      throw new RefusedException(refusal.get());
+    }
+  }
+
+  private Mono<PreparedXt> simulate(UnsignedXt xt, Format format) {
+    var chains = xt.legs().stream().map(UnsignedLeg::chainId).toList();
+    var mailbox = mailboxes.mailboxOf(chains.getFirst()).orElseThrow();
+    var legs =
+        new ServeLegs(xt, mailbox, chain -> rollups.registrationOf(chain) == Registration.ACTIVE);
+    return simulator
+        .play(new XtSimulationStateMachine(new TreeSet<>(chains)), SimulationPurpose.USER, legs)
+        .flatMap(machine ->
+            legs.objection(machine)
+                .map(reason -> Mono.just(PreparedXt.refused(XtReason.of(reason))))
+                .orElseGet(() -> complete(legs.all(), deadlineOf(xt), machine, format)));
   }
 
   private Mono<PreparedXt> complete(
-      UnsignedXt xt, XtSimulationStateMachine machine, Format format) {
-    return Flux.fromIterable(xt.legs())
+      List<UnsignedLeg> legs, Instant deadline, XtSimulationStateMachine machine, Format format) {
+    requireAdmissible(legs, deadline, /* mayGrow= */ false);
+    return Flux.fromIterable(legs)
         .flatMapSequential(leg -> prepareLeg(leg, machine))
         .collectList()
         .map(outcomes -> {
@@ -111,19 +126,19 @@ public final class XtPreparer {
             switch (outcomes.get(i)) {
               case LegPreparation.Ready(var transactions) -> all.addAll(transactions);
               case LegPreparation.Refused(var refusal) -> {
-                var chain = xt.legs().get(i).chainId();
+                var chain = legs.get(i).chainId();
                 return PreparedXt.refused(XtReason.of(new AbortReason.VotedDown(chain, refusal)));
               }
             }
           }
-          var binding = XtBinding.of(network, deadlineOf(xt), all);
+          var binding = XtBinding.of(network, deadline, all);
           return new PreparedXt(
               true,
               null,
               new PreparedXt.Binding(
                   network.value(), binding.hash(), binding.deadline().getEpochSecond()),
-              xt.legs().stream().map(leg -> bound(leg.chainId(), all, binding, format)).toList(),
-              xt.legs().stream()
+              legs.stream().map(leg -> bound(leg.chainId(), all, binding, format)).toList(),
+              legs.stream()
                   .flatMap(leg -> machine.unsafeAlone(leg.chainId(), leg.calls().size()))
                   .toList());
         });

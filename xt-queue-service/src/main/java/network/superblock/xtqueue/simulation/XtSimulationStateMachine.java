@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -57,11 +58,53 @@ final class XtSimulationStateMachine {
   /** Only messages matter here, so the caller keeps the legs' transactions or unsigned calls. */
   XtSimulationStateMachine(SortedSet<ChainId> chains) {
     for (var chain : chains) {
-      var peers = new TreeSet<>(chains);
-      peers.remove(chain);
-      var leg = new Leg(NEVER, new XtId(Hash32.ZERO), chain, peers, List.of());
-      participants.put(chain, ScpParticipant.start(leg));
+      participants.put(chain, ScpParticipant.start(legOf(chain, chains)));
     }
+  }
+
+  private static Leg legOf(ChainId chain, Set<ChainId> chains) {
+    var peers = new TreeSet<>(chains);
+    peers.remove(chain);
+    return new Leg(NEVER, new XtId(Hash32.ZERO), chain, peers, List.of());
+  }
+
+  /** Adds a rollup whose leg does nothing until {@link #runAgainWith} gives it a message. */
+  void join(ChainId newcomer) {
+    var empty = ScpParticipant.start(legOf(newcomer, participants.keySet()));
+    participants.put(newcomer, new Executed(empty.leg(), empty.exchange(), List.of()));
+    participants.replaceAll((chain, state) -> {
+      var leg = legOf(chain, participants.keySet());
+      return switch (state) {
+        case Executing s -> new Executing(leg, s.exchange());
+        case AwaitingMessage s -> new AwaitingMessage(leg, s.exchange(), s.missing());
+        case Executed s -> new Executed(leg, s.exchange(), s.accesses());
+        case Refused s -> new Refused(leg, s.refusal());
+      };
+    });
+  }
+
+  /** Delivers an unread message to a finished leg, which has changed so that it will read it. */
+  void runAgainWith(MailboxMessage message) {
+    var chain = message.header().destination();
+    if (!(participants.get(chain) instanceof Executed done)) {
+      throw new IllegalStateException("the leg has not succeeded");
+    }
+    var waiting = new AwaitingMessage(done.leg(), done.exchange(), message.header());
+    participants.put(chain, ScpParticipant.receive(waiting, message));
+  }
+
+  /** Lists the messages that have reached a leg and that it has not asked for. */
+  Stream<MailboxMessage> unreadBy(ChainId chain) {
+    return participants.get(chain) instanceof ParticipantState.Running leg
+        ? leg.exchange().arrived().messages().values().stream()
+        : Stream.empty();
+  }
+
+  /** Returns the rollup for whose message a leg waits. */
+  Optional<ChainId> awaitedBy(ChainId chain) {
+    return participants.get(chain) instanceof AwaitingMessage waiting
+        ? Optional.of(waiting.missing().source())
+        : Optional.empty();
   }
 
   /** The legs to execute next, each behind the messages that its exchange delivers. */

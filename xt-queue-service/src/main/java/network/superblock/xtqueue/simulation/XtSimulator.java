@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import network.superblock.ethereum.ChainId;
@@ -102,6 +103,12 @@ public final class XtSimulator {
   /** Makes the question for a leg that gets these messages. */
   interface Legs {
     SimulateLegRequest question(ChainId chain, List<MailboxMessage> inbox);
+
+    /** Passes a round's answers to the machine. Legs that grow with the answers do more here. */
+    default void answered(
+        XtSimulationStateMachine machine, SortedMap<ChainId, SimulatedLeg> answers) {
+      machine.answered(answers);
+    }
   }
 
   /** Runs rounds until the machine has no more questions. */
@@ -127,7 +134,7 @@ public final class XtSimulator {
         })
         .<Map.Entry<ChainId, SimulatedLeg>>dematerialize()
         .collectMap(Map.Entry::getKey, Map.Entry::getValue)
-        .doOnNext(answers -> machine.answered(new TreeMap<>(answers)))
+        .doOnNext(answers -> legs.answered(machine, new TreeMap<>(answers)))
         .flatMap(_ -> play(machine, purpose, legs, round + 1));
   }
 

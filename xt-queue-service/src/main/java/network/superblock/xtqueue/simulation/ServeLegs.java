@@ -1,0 +1,241 @@
+package network.superblock.xtqueue.simulation;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.mailbox.MailboxAccess;
+import network.superblock.protocol.mailbox.MailboxMessage;
+import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.VoteRefusal;
+import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.service.simulation.SimulateLegRequest;
+import network.superblock.service.simulation.SimulatedLeg;
+import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedCall;
+import network.superblock.xtqueue.simulation.UnsignedXt.UnsignedLeg;
+
+/**
+ * Adds a {@code serve} leg for each rollup that a user's calls reach through the router. The legs
+ * grow during one simulation: a longer list of callers repeats the messages of the shorter one, so
+ * nothing starts over. It does no I/O, and is confined to one thread. See docs/rollups/submit.md,
+ * "Calls between rollups".
+ */
+final class ServeLegs implements XtSimulator.Legs {
+
+  static final int MAX_ADDED = 8;
+
+  /** A Call begins with this byte. */
+  private static final byte CALL = 0;
+
+  private static final Bytes SECOND_TRANSACTION =
+      Keccak256.hash(Bytes.of("OneTransactionPerRollup(uint256)".getBytes(US_ASCII)))
+          .bytes()
+          .slice(0, 4);
+
+  private final Map<ChainId, UnsignedLeg> given = new LinkedHashMap<>();
+  private final Optional<Address> signer;
+  private final Address router;
+  private final Address orders;
+  private final Predicate<ChainId> isActive;
+
+  /** Each added rollup serves one call from each of these chains, in order. */
+  private final SortedMap<ChainId, List<ChainId>> callers = new TreeMap<>();
+
+  /** These added rollups check the minimum of an order that runs on another chain. */
+  private final Map<ChainId, ChainId> origins = new HashMap<>();
+
+  ServeLegs(UnsignedXt xt, Address mailbox, Predicate<ChainId> isActive) {
+    xt.legs().forEach(leg -> given.put(leg.chainId(), leg));
+    this.signer = Optional.ofNullable(xt.serveFrom());
+    this.router = CallRouterContract.address(mailbox);
+    this.orders = OrdersContract.address(mailbox);
+    this.isActive = isActive;
+  }
+
+  /** Returns the user's legs in their order, and then the added ones by chain ID. */
+  List<UnsignedLeg> all() {
+    return Stream.concat(given.values().stream(), callers.keySet().stream().map(this::added))
+        .toList();
+  }
+
+  @Override
+  public SimulateLegRequest question(ChainId chain, List<MailboxMessage> inbox) {
+    var leg = given.containsKey(chain) ? given.get(chain) : added(chain);
+    var calls = leg.calls().stream().map(call -> call.toSimulate(call.ownGas())).toList();
+    return SimulateLegRequest.unsigned(calls, inbox);
+  }
+
+  private UnsignedLeg added(ChainId chain) {
+    var served = requireNonNull(callers.get(chain));
+    var origin = origins.get(chain);
+    var to = origin == null ? router : orders;
+    var data =
+        origin == null ? CallRouterContract.serve(served) : OrdersContract.serve(origin, served);
+    var call = new UnsignedCall(signer.orElseThrow(), to, null, data, null, null, null);
+    return new UnsignedLeg(chain, List.of(call));
+  }
+
+  @Override
+  public void answered(XtSimulationStateMachine machine, SortedMap<ChainId, SimulatedLeg> answers) {
+    answers.forEach((chain, answer) -> {
+      for (var peer : reachedWithoutLeg(chain, answer)) {
+        if (signer.isPresent() && callers.size() < MAX_ADDED && isActive.test(peer)) {
+          callers.put(peer, new ArrayList<>());
+          machine.join(peer);
+        }
+      }
+    });
+    machine.answered(answers);
+    callers.forEach((chain, served) -> serveNextCall(machine, chain, served));
+    // A minimum may be met only by the last call, so its check comes when all calls are known.
+    if (all().stream().allMatch(leg -> machine.hasSucceeded(leg.chainId()))) {
+      callers.keySet().forEach(chain -> checkMinimum(machine, chain));
+    }
+  }
+
+  /** A leg that waits serves callbacks by itself, so only a finished leg gets another caller. */
+  private void serveNextCall(
+      XtSimulationStateMachine machine, ChainId chain, List<ChainId> served) {
+    var call = machine.unreadBy(chain).filter(this::isCall).findFirst();
+    if (call.isPresent() && machine.hasSucceeded(chain)) {
+      served.add(call.get().header().source());
+      machine.runAgainWith(call.get());
+    }
+  }
+
+  private void checkMinimum(XtSimulationStateMachine machine, ChainId chain) {
+    var minimum = machine.unreadBy(chain).filter(this::isMinimum).findFirst();
+    if (minimum.isPresent() && !origins.containsKey(chain)) {
+      origins.put(chain, minimum.get().header().source());
+      machine.runAgainWith(minimum.get());
+    }
+  }
+
+  /** Says why the finished simulation would not commit, and what to do if a call is the cause. */
+  Optional<AbortReason> objection(XtSimulationStateMachine machine) {
+    return machine
+        .objection()
+        .map(reason -> {
+          if (!(reason instanceof AbortReason.VotedDown(var chain, var refusal))) {
+            return reason;
+          }
+          return new AbortReason.VotedDown(
+              chain,
+              new VoteRefusal(
+                  refusal.cause(),
+                  advice(machine, chain, refusal).orElse(refusal.detail()),
+                  refusal.transaction(),
+                  refusal.revertData(),
+                  refusal.missingMessage(),
+                  refusal.missingTip()));
+        });
+  }
+
+  private Optional<String> advice(
+      XtSimulationStateMachine machine, ChainId chain, VoteRefusal refusal) {
+    if (refusal.cause() == VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT) {
+      return reachedWithoutLeg(chain, machine.lastAnswerOf(chain)).stream()
+          .findFirst()
+          .map(this::whyNotAdded);
+    }
+    if (refusal.cause() == VoteRefusal.Cause.MESSAGE_MISSING) {
+      return unservedCall(machine);
+    }
+    var data = refusal.revertData();
+    return data.size() >= 4 && data.slice(0, 4).equals(SECOND_TRANSACTION)
+        ? Optional.of(
+            "two transactions of the leg call the same rollup; make both calls in one"
+                + " transaction, or send two xTs")
+        : Optional.empty();
+  }
+
+  private String whyNotAdded(ChainId peer) {
+    if (signer.isEmpty()) {
+      return "it calls chain %s, which has no leg; set serveFrom to have that leg added"
+          .formatted(peer);
+    }
+    return isActive.test(peer)
+        ? "it calls chain %s, but at most %d legs are added; give the other legs yourself"
+            .formatted(peer, MAX_ADDED)
+        : "it calls chain %s, which is not an active rollup of this network".formatted(peer);
+  }
+
+  private Optional<String> unservedCall(XtSimulationStateMachine machine) {
+    var calls = all().stream().flatMap(leg -> machine.unreadBy(leg.chainId())).filter(this::isCall);
+    for (var call : calls.toList()) {
+      var from = call.header().source();
+      var to = call.header().destination();
+      if (waitsThroughOthers(machine, to, from)) {
+        return Optional.of(
+            ("chain %s calls chain %s, which waits for a third rollup; calls cannot form a ring,"
+                    + " so return a result and let chain %s go on from there")
+                .formatted(from, to, to));
+      }
+      if (given.containsKey(to) && machine.hasSucceeded(to)) {
+        return Optional.of(
+            ("the leg of chain %s does not serve a call from chain %s; add the router's serve to"
+                    + " that leg, or leave the leg out and set serveFrom")
+                .formatted(to, from));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean waitsThroughOthers(
+      XtSimulationStateMachine machine, ChainId waiter, ChainId last) {
+    var seen = new HashSet<ChainId>();
+    var next = machine.awaitedBy(waiter);
+    while (next.isPresent() && !next.get().equals(last) && seen.add(next.get())) {
+      next = machine.awaitedBy(next.get());
+    }
+    return !seen.isEmpty() && next.equals(Optional.of(last));
+  }
+
+  private List<ChainId> reachedWithoutLeg(ChainId chain, SimulatedLeg answer) {
+    Stream<MailboxMessage> written =
+        switch (answer.result()) {
+          case SimulationResult.Succeeded(var accesses) ->
+              accesses.stream()
+                  .filter(MailboxAccess.Written.class::isInstance)
+                  .map(MailboxAccess::message);
+          case SimulationResult.MissingMessage missing -> missing.written().stream();
+          case SimulationResult.Failed _ -> Stream.empty();
+        };
+    return written
+        .filter(message -> message.header().source().equals(chain))
+        .filter(message -> isCall(message) || isMinimum(message))
+        .map(message -> message.header().destination())
+        .filter(peer -> !given.containsKey(peer) && !callers.containsKey(peer))
+        .distinct()
+        .toList();
+  }
+
+  private boolean isCall(MailboxMessage message) {
+    return isBetween(router, message) && !message.data().isEmpty() && message.data().get(0) == CALL;
+  }
+
+  private boolean isMinimum(MailboxMessage message) {
+    return isBetween(orders, message);
+  }
+
+  private static boolean isBetween(Address contract, MailboxMessage message) {
+    var header = message.header();
+    return header.sender().equals(contract) && header.receiver().equals(contract);
+  }
+}
