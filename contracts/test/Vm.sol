@@ -3,6 +3,12 @@ pragma solidity ^0.8.37;
 
 /// @notice The cheatcodes of forge that our tests use. npm has no official forge-std, so add one here when you need it.
 interface Vm {
+    struct Log {
+        bytes32[] topics;
+        bytes data;
+        address emitter;
+    }
+
     function addr(uint256 key) external pure returns (address);
     function assume(bool condition) external pure;
     function assertEq(bytes32 left, bytes32 right) external pure;
@@ -12,14 +18,21 @@ interface Vm {
     function assertEq(bool left, bool right) external pure;
     function assertNotEq(bytes32 left, bytes32 right) external pure;
     function chainId(uint256 id) external;
+    function eip712HashStruct(string calldata definition, bytes calldata encoded) external pure returns (bytes32);
     function etch(address target, bytes calldata code) external;
     function expectPartialRevert(bytes4 selector) external;
     function expectRevert(bytes calldata revertData) external;
     function getBlockNumber() external view returns (uint256);
+    function getRecordedLogs() external returns (Log[] memory);
+    function parseBytes(string calldata text) external pure returns (bytes memory);
     function prank(address sender) external;
     function prank(address sender, address origin) external;
+    function readFile(string calldata path) external view returns (string memory);
+    function recordLogs() external;
+    function revertToState(uint256 snapshot) external returns (bool);
     function roll(uint256 number) external;
     function signCompact(uint256 key, bytes32 digest) external pure returns (bytes32 r, bytes32 vs);
+    function snapshotState() external returns (uint256);
 }
 
 Vm constant vm = Vm(address(uint160(uint256(keccak256("hevm cheat code")))));

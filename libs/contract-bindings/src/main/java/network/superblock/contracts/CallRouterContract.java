@@ -17,6 +17,11 @@ public final class CallRouterContract {
     return Create2Deployer.addressOf(creation(mailbox));
   }
 
+  /** Returns the address of the code behind every proxy, which the router has created. */
+  public static Address proxyCode(Address mailbox) {
+    return Abi.created(address(mailbox), 1);
+  }
+
   /** Runs one call from each listed rollup, in order. */
   public static Bytes serve(List<ChainId> callers) {
     return CALL_ROUTER.call("serve", callers);

@@ -13,6 +13,7 @@ import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.SharedContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -31,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
     name = "join",
     description = {
-      "Checks a rollup, and sets up its mailbox and its keys, as the rollup's admin.",
+      "Checks a rollup, and sets up its contracts and its keys, as the rollup's admin.",
       "The first run prints the command with which the network's owner admits the rollup.",
       "It sends nothing unless every check passes. You can run it again after any failure."
     })
@@ -101,9 +102,10 @@ final class JoinCommand implements Callable<Integer> {
     if (entry.isPresent()) {
       planRegistry(entry.get(), kind, admin, client);
       planMailbox(entry.get(), admin, client);
+      planSharedContracts(entry.get().mailbox(), client);
     } else {
       checkDeployer(client);
-      checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS);
+      checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.TOTAL_GAS);
     }
     for (var node : List.of(client, registry.l1())) {
       var gas = steps.stream().filter(it -> it.at().equals(node)).mapToLong(Step::gas).sum();
@@ -231,6 +233,20 @@ final class JoinCommand implements Callable<Integer> {
             mailbox,
             MailboxContract.activate(keys.coordinator(), signature.bytes()),
             CALL_GAS));
+  }
+
+  private void planSharedContracts(Address mailbox, NodeClient client) {
+    for (var contract : SharedContract.of(mailbox)) {
+      if (client.codeAt(contract.address()).isEmpty()) {
+        steps.add(
+            new Step(
+                "deploy the %s at %s".formatted(contract.name(), contract.address()),
+                client,
+                Create2Deployer.ADDRESS,
+                contract.deployment(),
+                contract.gas()));
+      }
+    }
   }
 
   private void checkDeployer(NodeClient client) {

@@ -18,6 +18,7 @@ import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
+import network.superblock.contracts.SharedContract;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.Mining;
 import network.superblock.embedded.ethereum.NodeOptions;
@@ -102,6 +103,7 @@ class RollupCommandsTest {
     fund(l2, ADMIN.address());
 
     assertThat(join(ADMIN, permit).code()).isZero();
+    assertThat(SharedContract.of(MAILBOX)).noneMatch(it -> l2.codeAt(it.address()).isEmpty());
     assertThat(l2.read(MAILBOX, MailboxContract.admin())).isEqualTo(ADMIN.address());
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
     assertThat(join(ADMIN, ""))
@@ -122,7 +124,7 @@ class RollupCommandsTest {
 
     assertThat(join(ADMIN, permit("own_clock")).out())
         .contains("to activate")
-        .doesNotContain("deploy");
+        .doesNotContain("deploy the mailbox");
 
     var next = Address.fromHex("c1".repeat(20));
     fund(l2, next);

@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.superblock.acceptance.Await;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.SharedContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
@@ -46,11 +48,13 @@ final class LiveChain {
   private final ServiceSpec sequencer;
   private final List<BlockRef> seen = new ArrayList<>();
 
-  /** Starts the chain with the demo contracts, but without a mailbox. */
+  /** Starts the chain with the demo contracts, but without those that {@code join} deploys. */
   LiveChain(OpDevnet network) throws IOException {
     this.network = network;
     var accounts = GenesisState.of(ROLLUP);
     accounts.remove(ChainSetup.ON_ROLLUPS.mailbox());
+    SharedContract.of(ChainSetup.ON_ROLLUPS.mailbox()).forEach(it -> accounts.remove(it.address()));
+    accounts.remove(CallRouterContract.proxyCode(ChainSetup.ON_ROLLUPS.mailbox()));
     accounts.put(ADMIN.address(), new Account(FUNDS, 0, Bytes.EMPTY, new TreeMap<>()));
     network.l1().control("anvil_setBalance", ADMIN.address().toString(), "0x" + FUNDS.toString(16));
     var chains = network.devnet().chains();

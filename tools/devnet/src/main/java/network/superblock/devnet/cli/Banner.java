@@ -1,5 +1,6 @@
 package network.superblock.devnet.cli;
 
+import network.superblock.contracts.SharedContract;
 import network.superblock.devnet.Endpoints;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -19,6 +20,9 @@ final class Banner {
     out.line("  on rollups    mailbox  " + l2.mailbox() + "  PingPong   " + l2.pingPong());
     out.line("                bridge   " + l2.bridge() + "  its token  " + l2.token());
     out.line("                relay    " + l2.relay());
+    for (var contract : SharedContract.of(l2.mailbox())) {
+      out.line("                " + contract.address() + " is the " + contract.name());
+    }
     out.line("  These test accounts have money on every rollup. Their keys are public:");
     for (var i = 0; i < USERS_SHOWN; i++) {
       out.line("    " + Accounts.user(i).address() + "  key " + Accounts.user(i).privateKey());

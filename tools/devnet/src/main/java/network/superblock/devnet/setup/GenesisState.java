@@ -8,10 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Create2Deployer;
+import network.superblock.contracts.Permit2;
+import network.superblock.contracts.SharedContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.GethOptions.Account;
@@ -59,8 +63,15 @@ public final class GenesisState {
               contracts.bridge(),
               contracts.token(),
               contracts.relay()));
+      for (var shared : SharedContract.of(contracts.mailbox())) {
+        chain.transact(
+            owner, Optional.of(Create2Deployer.ADDRESS), shared.deployment(), shared.gas());
+        wanted.add(shared.address());
+      }
+      wanted.add(CallRouterContract.proxyCode(contracts.mailbox()));
       var accounts = dump(chain);
       accounts.keySet().retainAll(wanted);
+      accounts.put(Permit2.ADDRESS, new Account(BigInteger.ZERO, 1, Permit2.code(), new TreeMap<>()));
       return accounts;
     }
   }

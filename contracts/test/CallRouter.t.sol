@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {ICallRouter} from "../src/ICallRouter.sol";
+import {IMailbox} from "../src/IMailbox.sol";
+import {Mailbox} from "../src/Mailbox.sol";
+import {CHAIN_A, CHAIN_B, Coordinator} from "./Coordinator.sol";
+import {TwoRollups} from "./TwoRollups.sol";
+import {vm} from "./Vm.sol";
+
+contract Counter {
+    uint256 public count;
+    address public lastCaller;
+
+    function add(uint256 amount) external returns (uint256) {
+        require(amount > 0, "nothing to add");
+        lastCaller = msg.sender;
+        return count += amount;
+    }
+
+    function addTwice(Counter other) external returns (uint256) {
+        return other.add(other.add(1));
+    }
+
+    function bounce(Counter other, uint256 depth) external returns (uint256) {
+        if (depth == 0) return 0;
+        return 1 + (address(other) == address(0) ? Counter(msg.sender) : other).bounce(Counter(address(0)), depth - 1);
+    }
+
+    function peek(Counter other) external view returns (uint256) {
+        return other.count();
+    }
+}
+
+/// forge-config: default.isolate = true
+contract CallRouterTest is TwoRollups {
+    using Coordinator for Mailbox;
+
+    address private constant ALICE = address(0xa11ce);
+
+    Counter private onA;
+    Counter private onB;
+    Counter private proxy;
+
+    function setUp() external {
+        _deployRouter();
+        onA = new Counter();
+        onB = new Counter();
+        proxy = Counter(router.createProxy(CHAIN_B, address(onB)));
+    }
+
+    function test_aCallReturnsItsResultAndArrivesFromTheCallersProxy() external {
+        vm.assertEq(_commit(_add(7), _serve(CHAIN_A, 1)), abi.encode(7));
+        vm.assertEq(onB.count(), 7);
+        vm.assertEq(onB.lastCaller(), router.proxyOf(CHAIN_A, ALICE));
+    }
+
+    function test_aSecondCallUsesTheResultOfTheFirst() external {
+        Leg memory leg = Leg(ALICE, address(onA), abi.encodeCall(onA.addTwice, (proxy)));
+        vm.assertEq(_commit(leg, _serve(CHAIN_A, 2)), abi.encode(2));
+    }
+
+    function test_aWaitingCallerServesCallbacks() external {
+        Leg memory leg = Leg(ALICE, address(onA), abi.encodeCall(onA.bounce, (proxy, 4)));
+        vm.assertEq(_commit(leg, _serve(CHAIN_A, 1)), abi.encode(4));
+    }
+
+    function test_aRevertKeepsItsReason() external {
+        _abortOnB(_add(0), _serve(CHAIN_A, 1), abi.encodeWithSignature("Error(string)", "nothing to add"));
+    }
+
+    function test_aCallIsServedNeitherTwiceNorNever() external {
+        (bool twice,,) = _xt(_add(1), _serve(CHAIN_A, 2));
+        (bool never,,) = _xt(_add(1), _serve(CHAIN_A, 0));
+        vm.assertEq(twice || never, false);
+    }
+
+    function test_aSecondTransactionCannotServeTheSameCall() external {
+        _commit(_add(1), _serve(CHAIN_A, 1));
+        vm.chainId(CHAIN_B);
+        vm.expectPartialRevert(IMailbox.MessageAlreadyRead.selector);
+        router.serve(_times(CHAIN_A, 1));
+    }
+
+    function test_aSecondTransactionCannotCallTheSameRollup() external {
+        bytes memory answer = abi.encodePacked(hex"0100", uint256(1));
+        mailbox.open(Mailbox.Message(CHAIN_B, address(router), address(router), 1, "", answer));
+        proxy.add(1);
+        vm.expectRevert(abi.encodeWithSelector(ICallRouter.OneTransactionPerRollup.selector, CHAIN_B));
+        proxy.add(1);
+    }
+
+    function test_aTargetWithoutCodeIsRefused() external {
+        Leg memory leg = Leg(ALICE, router.createProxy(CHAIN_B, address(0xdead)), hex"01");
+        _abortOnB(leg, _serve(CHAIN_A, 1), abi.encodeWithSelector(Address.AddressEmptyCode.selector, address(0xdead)));
+    }
+
+    function test_nobodyForgesACaller() external {
+        bytes memory forged = abi.encodeCall(router.forward, (CHAIN_A, ALICE, address(onB), ""));
+        Leg memory throughItsProxy = Leg(ALICE, router.createProxy(CHAIN_B, address(router)), forged);
+        _abortOnB(throughItsProxy, _serve(CHAIN_A, 1), abi.encodePacked(ICallRouter.RouterIsNoTarget.selector));
+
+        vm.expectRevert(abi.encodeWithSelector(ICallRouter.NotAProxy.selector, address(this)));
+        router.forward(CHAIN_B, address(onB), ALICE, "");
+    }
+
+    function test_aHostileRollupCannotAnswerAnotherCallOrSendHalfAMessage() external {
+        bytes[4] memory answers = [bytes(hex"0105"), hex"01", hex"", hex"00aabb"];
+        for (uint256 i = 0; i < answers.length; i++) {
+            mailbox.open(Mailbox.Message(CHAIN_B, address(router), address(router), 1, "", answers[i]));
+            vm.expectRevert(abi.encodeWithSelector(ICallRouter.UnexpectedMessage.selector, CHAIN_B, 1));
+            proxy.add(1);
+        }
+    }
+
+    function test_viewCallsEtherAndCallsOutsideAnXtSayWhatIsWrong() external {
+        vm.expectRevert(abi.encodePacked(ICallRouter.ViewCallNotSupported.selector));
+        onA.peek(proxy);
+
+        (, bytes memory reason) = address(proxy).call{value: 1}(abi.encodeCall(onB.add, (1)));
+        vm.assertEq(reason, abi.encodePacked(ICallRouter.ValueNotSupported.selector));
+
+        vm.expectRevert(abi.encodePacked(IMailbox.Closed.selector));
+        proxy.add(1);
+    }
+
+    function test_aProxyStandsForAnotherRollup() external {
+        vm.expectRevert(abi.encodeWithSelector(ICallRouter.NotAnotherRollup.selector, CHAIN_A));
+        router.createProxy(CHAIN_A, ALICE);
+    }
+
+    function _add(uint256 amount) private view returns (Leg memory) {
+        return Leg(ALICE, address(proxy), abi.encodeCall(onB.add, (amount)));
+    }
+}

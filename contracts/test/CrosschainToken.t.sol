@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.37;
+
+import {Ownable} from "@openzeppelin/contracts/access/Ownable.sol";
+import {ERC7786Recipient} from "@openzeppelin/contracts/crosschain/ERC7786Recipient.sol";
+import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
+import {CrosschainToken} from "../src/CrosschainToken.sol";
+import {Erc7786Adapter} from "../src/Erc7786Adapter.sol";
+import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
+import {TwoRollups} from "./TwoRollups.sol";
+import {vm} from "./Vm.sol";
+
+/// forge-config: default.isolate = true
+contract CrosschainTokenTest is TwoRollups {
+    address private constant ALICE = address(0xa11ce);
+    uint256 private constant SUPPLY = 1_000;
+    uint256 private constant LIMIT = 300;
+
+    Erc7786Adapter private adapter;
+    CrosschainToken private onA;
+    CrosschainToken private onB;
+
+    function setUp() external {
+        _deployRouter();
+        adapter = new Erc7786Adapter(router);
+        onA = new CrosschainToken("Token", "T", address(adapter), address(this), SUPPLY);
+        onB = new CrosschainToken("Token", "T", address(adapter), address(this), 0);
+        onA.setPeer(CHAIN_B, address(onB), 0);
+        onB.setPeer(CHAIN_A, address(onA), LIMIT);
+        onA.transfer(ALICE, SUPPLY);
+    }
+
+    /// forge-config: default.fuzz.runs = 24
+    function testFuzz_burntEqualsMintedAndTheLimitHolds(uint8[8] calldata amounts, bool[8] calldata outward) external {
+        uint256 away = 0;
+        for (uint256 i = 0; i < amounts.length; i++) {
+            (bool commits,,) = outward[i]
+                ? _xt(_send(onA, CHAIN_B, amounts[i]), _serve(CHAIN_A, 1))
+                : _xt(_serve(CHAIN_B, 1), _send(onB, CHAIN_A, amounts[i]));
+            vm.assertEq(commits, outward[i] ? away + amounts[i] <= LIMIT : amounts[i] <= away);
+            if (commits) away = outward[i] ? away + amounts[i] : away - amounts[i];
+            vm.assertEq(onB.balanceOf(ALICE), away);
+            vm.assertEq(onB.totalSupply(), away);
+            vm.assertEq(onA.totalSupply(), SUPPLY - away);
+        }
+    }
+
+    function test_aHostilePeerGetsNoMoreThanWasSentToIt() external {
+        _commit(_send(onA, CHAIN_B, 100), _serve(CHAIN_A, 1));
+        CrosschainToken inflated = new CrosschainToken("Token", "T", address(adapter), ALICE, 1e30);
+        vm.prank(ALICE);
+        inflated.setPeer(CHAIN_A, address(onA), 0);
+        onA.setPeer(CHAIN_B, address(inflated), 0);
+
+        bytes memory reason = abi.encodeWithSelector(CrosschainToken.MintLimitExceeded.selector, CHAIN_B, 1, 0);
+        _abortOnA(_serve(CHAIN_B, 1), _send(inflated, CHAIN_A, 101), reason);
+    }
+
+    function test_aContractThatIsNoPeerMintsNothing() external {
+        onB.setPeer(CHAIN_A, address(0xbeef), LIMIT);
+        bytes memory reason = abi.encodeWithSelector(
+            ERC7786Recipient.ERC7786RecipientUnauthorizedGateway.selector,
+            adapter,
+            InteroperableAddress.formatEvmV1(CHAIN_A, address(onA))
+        );
+        _abortOnB(_send(onA, CHAIN_B, 1), _serve(CHAIN_A, 1), reason);
+    }
+
+    function test_aRollupCannotDeliverInTheNameOfAnother() external {
+        address adapterOfAThirdRollup = router.proxyOf(99999, address(adapter));
+        vm.expectRevert(abi.encodeWithSelector(Erc7786Adapter.NotTheAdapterOf.selector, CHAIN_B, adapterOfAThirdRollup));
+        vm.prank(adapterOfAThirdRollup);
+        adapter.deliver(CHAIN_B, address(onB), address(onA), "");
+    }
+
+    function test_tokensGoOnlyToPeersThatTheOwnerHasNamed() external {
+        _abortOnA(_send(onA, 5, 1), _serve(CHAIN_A, 1), abi.encodeWithSelector(CrosschainToken.NoPeer.selector, 5));
+        vm.expectPartialRevert(Ownable.OwnableUnauthorizedAccount.selector);
+        vm.prank(ALICE);
+        onA.setPeer(5, ALICE, 1);
+    }
+
+    function _send(CrosschainToken token, uint256 to, uint256 amount) private pure returns (Leg memory) {
+        bytes memory receiver = InteroperableAddress.formatEvmV1(to, ALICE);
+        return Leg(ALICE, address(token), abi.encodeCall(token.crosschainTransfer, (receiver, amount)));
+    }
+}
