@@ -15,6 +15,7 @@ import java.util.Random;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.messages.MessageCodec;
 import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
@@ -30,6 +31,7 @@ import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.LegResult;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.kafka.Impostor;
 import network.superblock.testkit.TestNetwork;
@@ -88,12 +90,16 @@ class BlockStoreTest {
   @Test
   void judgesCandidateBlocksBeforeTheDecisionAndTheBlockAfterIt() {
     var xt = TestRollup.xt("decided " + publisher.slot(), a, partner);
+    var hash = Keccak256.hash(xt.transactionsOn(A).getFirst());
+    var result = new LegResult.TransactionResult(hash, 0, List.of(), false);
     var instance = publisher.start(xt);
     var candidate = a.next().holding(xt).ended().seal();
     store.vote(instance, 1, candidate);
     assertThat(verdicts.on(candidate))
         .asInstanceOf(type(CandidateAccepted.class))
-        .returns(instance, CandidateAccepted::instance);
+        .returns(instance, CandidateAccepted::instance)
+        .returns(
+            List.of(new LegResult(instance, xt.id(), List.of(result))), CandidateAccepted::results);
     var block = a.adopt(a.next().holding(xt).ended().local("pool"));
     store.submit(block);
     publisher.commit(instance, xt);

@@ -56,6 +56,10 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
       JsonRows verdicts,
       JsonRows events);
 
+  /** Adds the verdicts of the batch that did not fit into {@link #save}. */
+  @Query("INSERT INTO unsent_verdict (message) SELECT jsonb_array_elements_text(:verdicts)::bytea")
+  Mono<Void> addVerdicts(JsonRows verdicts);
+
   @Query(
       """
       INSERT INTO instance SELECT * FROM jsonb_populate_recordset(NULL::instance, :rows)

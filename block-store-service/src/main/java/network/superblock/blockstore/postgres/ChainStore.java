@@ -40,6 +40,8 @@ public final class ChainStore {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   // A block may take 18 MiB as hex, and a jsonb value holds at most 256 MiB.
   private static final int BLOCKS_PER_STATEMENT = 4;
+  // A verdict with results may take 12 MiB as hex.
+  private static final int VERDICTS_PER_STATEMENT = 16;
 
   private record SettledRow(
       ChainId chainId, SuperblockNumber superblock, BlockNumber number, Hash32 hash) {}
@@ -122,8 +124,13 @@ public final class ChainStore {
                 new JsonRows(changes.chains),
                 new JsonRows(changes.endedInstances),
                 new JsonRows(changes.judged),
-                new JsonRows(judgements.verdicts()),
+                new JsonRows(judgements.verdicts().stream().limit(VERDICTS_PER_STATEMENT).toList()),
                 new JsonRows(events)),
+            verdicts
+                .skip(VERDICTS_PER_STATEMENT)
+                .buffer(VERDICTS_PER_STATEMENT)
+                .map(JsonRows::new)
+                .concatMap(rows::addVerdicts),
             chunks(changes.instances).concatMap(rows::saveInstances),
             chunks(changes.waiting).concatMap(rows::addWaiting),
             chunks(accepted).concatMap(blocks::add),

@@ -141,6 +141,7 @@ final class BlockCodec {
               .setParentHash(write(accepted.parentHash()))
               .addAllXts(accepted.xts().stream().map(Scalars::write).toList())
               .setRewinds(accepted.rewinds())
+              .addAllResults(ResultCodec.toWire(accepted.results()))
               .addAllResetChainIds(Scalars.writeChains(accepted.pairs().reset()))
               .addAllDisturbedChainIds(Scalars.writeChains(accepted.pairs().disturbed()))
               .setCheckedBy(toWire(accepted.checkedBy()));
@@ -148,6 +149,7 @@ final class BlockCodec {
           out.getCandidateAcceptedBuilder()
               .setInstance(write(accepted.instance()))
               .setVoteNumber(accepted.vote().value())
+              .addAllResults(ResultCodec.toWire(accepted.results()))
               .setBlockHash(write(accepted.hash()))
               .addAllMailboxDigests(InstanceCodec.toWire(accepted.digests()))
               .setCheckedBy(toWire(accepted.checkedBy()));
@@ -182,7 +184,8 @@ final class BlockCodec {
             accepted.getRewinds(),
             new PairChanges(
                 Scalars.chainIds(accepted.getResetChainIdsList(), "reset_chain_ids"),
-                Scalars.chainIds(accepted.getDisturbedChainIdsList(), "disturbed_chain_ids")));
+                Scalars.chainIds(accepted.getDisturbedChainIdsList(), "disturbed_chain_ids")),
+            ResultCodec.fromWire(accepted.getResultsList()));
       }
       case CANDIDATE_ACCEPTED -> {
         var accepted = in.getCandidateAccepted();
@@ -192,7 +195,8 @@ final class BlockCodec {
             Scalars.voteNumber(accepted.getVoteNumber()),
             hash(accepted.getBlockHash(), "block_hash"),
             InstanceCodec.digests(accepted.getMailboxDigestsList()),
-            fromWire(accepted.getCheckedBy()));
+            fromWire(accepted.getCheckedBy()),
+            ResultCodec.fromWire(accepted.getResultsList()));
       }
       case REJECTED -> {
         var rejected = in.getRejected();

@@ -17,12 +17,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason;
+import network.superblock.protocol.message.LegResult;
+import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
@@ -100,6 +106,30 @@ final class PublisherSamples {
             hash(0x0d),
             COMMIT.digests(),
             CheckedBy.EVIDENCE));
+    var log = new ContractLog(Address.ZERO, List.of(hash(0x01)), Bytes.fromHex("cafe"));
+    var result = new LegResult.TransactionResult(hash(0x02), 21_000, List.of(log), true);
+    var results = List.of(new LegResult(Samples.INSTANCE, new XtId(hash(0x03)), List.of(result)));
+    all.put(
+        "block_verdict-accepted-results",
+        new BlockVerdict.Accepted(
+            A,
+            HEAD,
+            hash(0x0a),
+            List.of(Samples.INSTANCE),
+            CheckedBy.EVIDENCE,
+            1,
+            PairChanges.NONE,
+            results));
+    all.put(
+        "block_verdict-candidate_accepted-results",
+        new BlockVerdict.CandidateAccepted(
+            A,
+            Samples.INSTANCE,
+            new VoteNumber(2),
+            hash(0x0d),
+            COMMIT.digests(),
+            CheckedBy.EVIDENCE,
+            results));
     all.put(
         "block_verdict-rejected",
         new BlockVerdict.Rejected(A, HEAD.ref(), "WRONG_PARENT", "parent 0x.. expected"));

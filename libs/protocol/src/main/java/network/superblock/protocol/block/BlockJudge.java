@@ -276,7 +276,8 @@ public final class BlockJudge {
             xts,
             rules.checkedBy(),
             chain.rewinds(),
-            valid.pairs());
+            valid.pairs(),
+            LegResults.ofBlock(chain, block, delivery));
     effects.add(new PublishVerdict(block, verdict));
     var reset = valid.pairs().reset();
     if (isOp() && !(xts.isEmpty() && reset.isEmpty())) {
@@ -299,7 +300,13 @@ public final class BlockJudge {
     var progress = Objects.requireNonNull(chain.xts().get(instance));
     var verdict =
         new BlockVerdict.CandidateAccepted(
-            chain.chain(), instance, block.vote(), sent.block().hash(), digests, rules.checkedBy());
+            chain.chain(),
+            instance,
+            block.vote(),
+            sent.block().hash(),
+            digests,
+            rules.checkedBy(),
+            LegResults.ofCandidate(chain, sent.block(), instance, progress.bundle()));
     return Step.to(
         chain.with(instance, new VotedOn(progress.bundle(), new Candidate(sent, digests))),
         new PublishVerdict(sent.block(), verdict));

@@ -27,6 +27,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
    * @param head the block; its mailbox holds the roots that it changed
    * @param xts the instances whose xTs it holds, in the order of the log
    * @param rewinds how many rewinds of the rollup came before it
+   * @param results those of its xTs that may have run otherwise than in their candidate block
    */
   record Accepted(
       ChainId chain,
@@ -35,11 +36,25 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       List<InstanceId> xts,
       CheckedBy checkedBy,
       long rewinds,
-      PairChanges pairs)
+      PairChanges pairs,
+      List<LegResult> results)
       implements BlockVerdict {
 
     public Accepted {
       xts = List.copyOf(xts);
+      results = List.copyOf(results);
+    }
+
+    /** Accepts a block without giving any results. */
+    public Accepted(
+        ChainId chain,
+        ChainHead head,
+        Hash32 parentHash,
+        List<InstanceId> xts,
+        CheckedBy checkedBy,
+        long rewinds,
+        PairChanges pairs) {
+      this(chain, head, parentHash, xts, checkedBy, rewinds, pairs, List.of());
     }
 
     /** Accepts a block of a rollup that has never rewound, in which only xTs change the mailbox. */
@@ -64,6 +79,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
    * @param vote the number of the vote that stands for it
    * @param digests what its receipts show that the instance sent to each other participant and
    *     consumed from it: a vote that says anything else does not count
+   * @param results those of the instance's xTs
    */
   record CandidateAccepted(
       ChainId chain,
@@ -71,8 +87,25 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       VoteNumber vote,
       Hash32 hash,
       Digests digests,
-      CheckedBy checkedBy)
-      implements BlockVerdict {}
+      CheckedBy checkedBy,
+      List<LegResult> results)
+      implements BlockVerdict {
+
+    public CandidateAccepted {
+      results = List.copyOf(results);
+    }
+
+    /** Accepts a candidate block without giving any results. */
+    public CandidateAccepted(
+        ChainId chain,
+        InstanceId instance,
+        VoteNumber vote,
+        Hash32 hash,
+        Digests digests,
+        CheckedBy checkedBy) {
+      this(chain, instance, vote, hash, digests, checkedBy, List.of());
+    }
+  }
 
   /**
    * The block or candidate block is invalid and changes nothing.

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.Vectors;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.Term;
@@ -41,6 +42,7 @@ import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.Decision.AbortReason.CutOff;
 import network.superblock.protocol.message.Decision.CountedVote;
 import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.LegResult;
 import network.superblock.protocol.message.SlotRecord.AdoptCandidate;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.XtRequest;
@@ -124,6 +126,9 @@ class BlockJudgeTest {
       var candidate = ping(story).seal();
       story.votes(FIRST, 1, candidate);
       var digest = new MailboxDigest(fold(PING), fold(PONG));
+      var logs = List.of(Receipts.of(new Written(PING)), Receipts.of(new Consumed(PONG)));
+      var hash = Keccak256.hash(xt.transactionsOn(CHAIN).getFirst());
+      var result = new LegResult.TransactionResult(hash, 0, logs, false);
       story.then(
           new PublishVerdict(
               candidate,
@@ -133,7 +138,8 @@ class BlockJudgeTest {
                   new VoteNumber(1),
                   candidate.hash(),
                   new Digests(new TreeMap<>(Map.of(PEER, List.of(digest)))),
-                  CheckedBy.EVIDENCE)));
+                  CheckedBy.EVIDENCE,
+                  List.of(new LegResult(FIRST, xt.id(), List.of(result))))));
       var block = ping(story).local("pool").seal();
       story.sends(block).thenNothing().commits(FIRST, xt).thenAccepts(block);
       assertThat(story.known().xts()).isEmpty();
