@@ -81,6 +81,26 @@ CREATE TABLE inclusion (
 );
 CREATE INDEX inclusion_by_block ON inclusion (chain, number);
 
+-- The latest run of each leg, from the block store's verdicts. It is secret until an event has it.
+CREATE TABLE leg_result (
+  xt bigint NOT NULL,
+  chain bigint NOT NULL,
+  slot bigint NOT NULL,
+  sequence bigint NOT NULL,
+  -- Orders the runs within the instance: first its votes, then the blocks that held it.
+  run bigint NOT NULL,
+  -- A LegReport in JSON.
+  result text NOT NULL,
+  PRIMARY KEY (xt, chain)
+);
+
+-- Returns the results of an xT in one instance as a JSON array; null unless every leg has them.
+CREATE FUNCTION results_of(of_xt bigint, in_slot bigint, in_sequence bigint) RETURNS text
+LANGUAGE sql STABLE RETURN (
+  SELECT '[' || string_agg(result, ',' ORDER BY chain) || ']' FROM leg_result
+  WHERE xt = of_xt AND slot = in_slot AND sequence = in_sequence
+  HAVING count(*) = (SELECT cardinality(chains) FROM xt WHERE seq = of_xt));
+
 -- Each OP rollup has a row: the highest accepted block that it has finalized, and its rewinds.
 CREATE TABLE rollup_finality (chain bigint PRIMARY KEY, finalized bigint NOT NULL, rewinds bigint NOT NULL);
 
@@ -153,7 +173,9 @@ CREATE TABLE event (
   sequence bigint,
   superblock bigint,
   l1_transaction bytea,
-  reason text
+  reason text,
+  -- Only the event COMMITTED and the xT's last event CORRECTED have results.
+  results text
 );
 
 CREATE INDEX event_of_xt ON event (xt, id);

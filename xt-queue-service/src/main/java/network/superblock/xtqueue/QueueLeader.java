@@ -10,6 +10,7 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.messages.log.SlotEntry;
+import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.queue.OpenSlot;
 import network.superblock.protocol.queue.RecordBatch;
 import network.superblock.protocol.queue.XtTransition;
@@ -41,6 +42,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private static final Logger log = LoggerFactory.getLogger(QueueLeader.class);
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration BETWEEN_PRUNINGS = Duration.ofMinutes(1);
+  private static final int MAX_UNSTORED_VERDICTS = 32;
 
   sealed interface Input {}
 
@@ -70,6 +72,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private boolean isChecking;
   private LogPosition position;
   private OpenSlot slot;
+  // Results wait here for their decision, so that one transaction stores both.
+  private RecordBatch batch = new RecordBatch();
   private Instant tickedAt = Instant.MIN;
   private Instant tickAt = Instant.EPOCH;
   private Instant pruneAt = Instant.MIN;
@@ -111,23 +115,26 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   @Override
   protected void open() {
-    SlotReceiver slots =
-        entries -> {
-          for (var entry : entries) {
-            inbox().put(new SlotRead(entry));
-          }
-        };
+    var candidates = new CandidateWait(() -> topics.ends(Set.of(Topic.BLOCK_VERDICT)));
     Receiver outcomes =
         records -> {
           for (var record : records) {
             inbox().put(new TopicRead(record));
+            candidates.delivered(record.message());
           }
         };
     var offsets = ReadFrom.offsets(lease.position().others());
+    var outcomeReader =
+        topics.read("outcomes", Set.of(Topic.BLOCK_VERDICT, Topic.SUPERBLOCK), offsets, outcomes);
+    onClose(outcomeReader::close);
+    SlotReceiver slots =
+        entries -> {
+          candidates.await(entries.stream().map(SlotEntry::record).toList(), outcomeReader::next);
+          for (var entry : entries) {
+            inbox().put(new SlotRead(entry));
+          }
+        };
     onClose(topics.readSlots("slots", lease.position().slot(), slots)::close);
-    onClose(
-        topics.read("outcomes", Set.of(Topic.BLOCK_VERDICT, Topic.SUPERBLOCK), offsets, outcomes)
-            ::close);
     onClose(checking::dispose);
     inbox().at(Instant.EPOCH, new Ticked(Instant.EPOCH));
   }
@@ -141,7 +148,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   @Override
   protected void step(List<Input> inputs) {
-    var batch = new RecordBatch();
     for (var input : inputs) {
       switch (input) {
         case SlotRead(var entry) when !position.isPast(entry) -> {
@@ -149,6 +155,13 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           batch.add(entry.record(), entry.timestamp());
         }
         case TopicRead(var record) when !position.isPast(record) -> {
+          // A fold writes its corrections first, but they must follow the events of earlier
+          // records.
+          if (record.message() instanceof BlockVerdict.Accepted block
+              && !block.results().isEmpty()
+              && !batch.isEmpty()) {
+            fold();
+          }
           position = position.after(record);
           batch.add(record.message(), record.timestamp());
         }
@@ -161,8 +174,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         case SlotRead _, TopicRead _, Ticked _ -> {}
       }
     }
-    if (!batch.isEmpty()) {
-      fold(batch);
+    if (!batch.isEmpty() || batch.withResults.size() >= MAX_UNSTORED_VERDICTS) {
+      fold();
     }
     var now = clock.instant();
     // After the clock was set back, the next tick and the next pruning may lie far ahead.
@@ -191,14 +204,19 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
   }
 
-  private void fold(RecordBatch batch) {
+  private void fold() {
     var fold = store.fold(lease, batch, position, clock.instant());
     slot = batch.openedSlot().orElse(slot);
+    batch = new RecordBatch();
     offers.folded(fold.changes());
     fold.transitions().forEach(this::report);
   }
 
   private void tick(Instant now) {
+    // Pruning stores the position, which must not pass any unstored results.
+    if (!batch.withResults.isEmpty()) {
+      fold();
+    }
     var hasMore = false;
     if (mayHaveWaiting) {
       mayHaveWaiting = store.hasWaiting();

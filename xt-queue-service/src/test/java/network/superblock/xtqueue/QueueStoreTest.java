@@ -34,6 +34,8 @@ import network.superblock.protocol.message.CommittedBundle;
 import network.superblock.protocol.message.Decision;
 import network.superblock.protocol.message.L1BlockRef;
 import network.superblock.protocol.message.Lane;
+import network.superblock.protocol.message.LegResult;
+import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -129,11 +131,22 @@ class QueueStoreTest {
           new SlotRecord.Decided(instance, List.of(xt.id()), new Decision.Commit(new TreeMap<>())));
     }
     var head = new ChainHead(new BlockNumber(round + 1L), HASH, now, MailboxRoots.EMPTY);
+    var results =
+        committed.entrySet().stream()
+            .map(each -> new LegResult(each.getKey(), each.getValue().ids().getFirst(), List.of()))
+            .toList();
     var blocks =
         Stream.of(Wallet.A, Wallet.B)
             .<ProtocolMessage>map(chain ->
                 new BlockVerdict.Accepted(
-                    chain, head, HASH, List.copyOf(committed.keySet()), CheckedBy.EVIDENCE));
+                    chain,
+                    head,
+                    HASH,
+                    List.copyOf(committed.keySet()),
+                    CheckedBy.EVIDENCE,
+                    0,
+                    PairChanges.NONE,
+                    results));
     var built =
         new Outcome.Built(
             new SuperblockNumber(round + 1L),

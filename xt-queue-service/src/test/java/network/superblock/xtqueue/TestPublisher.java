@@ -31,6 +31,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.ChainHead;
 import network.superblock.protocol.message.CommittedBundle;
+import network.superblock.protocol.message.LegResult;
 import network.superblock.protocol.message.LostBundle;
 import network.superblock.protocol.message.PairChanges;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -102,6 +103,28 @@ final class TestPublisher implements AutoCloseable {
     for (var chain : List.of(A, B)) {
       network.send(STORE, Topic.BLOCK_VERDICT, publisher.makeBlock(chain));
     }
+  }
+
+  /** Has the rollup's next block accepted, in which its xTs have these results. */
+  void makeBlock(ChainId chain, List<LegResult> results) {
+    var block = publisher.makeBlock(chain);
+    network.send(
+        STORE,
+        Topic.BLOCK_VERDICT,
+        new BlockVerdict.Accepted(
+            chain,
+            block.head(),
+            block.parentHash(),
+            block.xts(),
+            block.checkedBy(),
+            block.rewinds(),
+            block.pairs(),
+            results));
+  }
+
+  /** Returns the instance in which the xT is being voted on. */
+  InstanceId instanceOf(XtId xt) {
+    return publisher.running(xt).orElseThrow();
   }
 
   /** Returns the leader's ledger of a rollup. */

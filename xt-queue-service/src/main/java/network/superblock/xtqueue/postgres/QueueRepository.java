@@ -172,8 +172,9 @@ interface QueueRepository extends Repository<XtRow, Long> {
             ON CONFLICT (signer) DO UPDATE SET waiting = signer.waiting + excluded.waiting
           ), events AS (
             INSERT INTO event (xt, at, name, status, attempts, slot, sequence, superblock,
-              l1_transaction, reason)
-            SELECT xt, at, name, status, attempts, slot, sequence, superblock, l1_transaction, reason
+              l1_transaction, reason, results)
+            SELECT xt, at, name, status, attempts, slot, sequence, superblock, l1_transaction, reason,
+              CASE WHEN name = 'COMMITTED' THEN results_of(xt, slot, sequence) END
             FROM jsonb_populate_recordset(NULL::event, :events)
           )
           UPDATE queue SET waiting = waiting + (SELECT sum(waiting) FROM changed)
@@ -226,6 +227,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
       by_signer AS (
         DELETE FROM xt_signer WHERE (signer, xt) IN (SELECT unnest(signers), seq FROM old)),
       by_nonce AS (DELETE FROM xt_nonce USING old WHERE xt = old.seq),
+      results AS (DELETE FROM leg_result USING old WHERE xt = old.seq),
       events AS (DELETE FROM event USING old WHERE xt = old.seq RETURNING id)
       UPDATE queue SET pruned_event = greatest(pruned_event, (SELECT max(id) FROM events))
       RETURNING (SELECT count(*)::int FROM old)

@@ -57,10 +57,13 @@ public final class QueueStore {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   // One fold may settle the xTs of several full slots.
   private static final Duration FOLD_TIMEOUT = Duration.ofMinutes(1);
+  // A leg's results may take 50 KB, and a jsonb value holds at most 256 MiB.
+  private static final int RESULTS_PER_STATEMENT = 512;
 
   private final QueueRepository rows;
   private final SignerBooks signers;
   private final RollupRepository rollups;
+  private final ResultRepository results;
   private final TopicPositions positions;
   private final TransactionalOperator transactions;
   private final XtQueueProperties queue;
@@ -70,12 +73,14 @@ public final class QueueStore {
       QueueRepository rows,
       SignerBooks signers,
       RollupRepository rollups,
+      ResultRepository results,
       TopicPositions positions,
       TransactionalOperator transactions,
       XtQueueProperties queue) {
     this.rows = rows;
     this.signers = signers;
     this.rollups = rollups;
+    this.results = results;
     this.positions = positions;
     this.transactions = transactions;
     this.queue = queue;
@@ -173,9 +178,20 @@ public final class QueueStore {
     var work =
         positions
             .save(lease, after)
+            .thenMany(saveResults(batch, now))
             .then(load(batch))
             .delayUntil(fold -> save(fold.on(batch), now).then(saveSlot));
     return requireNonNull(locked(work).block(FOLD_TIMEOUT));
+  }
+
+  /** Runs before the changes of status, because the event COMMITTED copies the stored results. */
+  private Flux<Void> saveResults(RecordBatch batch, Instant now) {
+    return Flux.fromStream(() -> batch.withResults.stream().flatMap(ResultRepository.ResultRow::of))
+        .buffer(RESULTS_PER_STATEMENT)
+        .concatMap(legs -> results.save(new JsonRows(legs)), 0)
+        .distinct()
+        .collectList()
+        .flatMapMany(xts -> new JsonRows(xts).ifAny(committed -> results.correct(committed, now)));
   }
 
   /** Ends a portion of the xTs that have waited too long and are not offered. */

@@ -10,6 +10,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Lane;
 import network.superblock.service.http.StreamEvent;
+import network.superblock.xtqueue.xt.LegReport;
 import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
@@ -50,10 +51,12 @@ public interface ReportRepository extends Repository<ReportRepository.ReportRow,
       Instant at,
       String name,
       @Embedded(onEmpty = Embedded.OnEmpty.USE_EMPTY) XtStatusColumns columns,
-      @Nullable String reason) {
+      @Nullable String reason,
+      @Nullable String results) {
 
     EventReport report() {
-      return new EventReport(id, xtId, at, name, columns, XtReason.fromJson(reason));
+      return new EventReport(
+          id, xtId, at, name, columns, XtReason.fromJson(reason), LegReport.fromJson(results));
     }
 
     public StreamEvent<EventReport> streamed() {

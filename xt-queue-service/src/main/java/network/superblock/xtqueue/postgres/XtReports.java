@@ -17,6 +17,7 @@ import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.XtSubmission;
 import network.superblock.xtqueue.postgres.ReportRepository.EventRow;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
+import network.superblock.xtqueue.xt.LegReport;
 import network.superblock.xtqueue.xt.XtReason;
 import network.superblock.xtqueue.xt.XtReport;
 import network.superblock.xtqueue.xt.XtReport.EventReport;
@@ -85,6 +86,18 @@ public final class XtReports {
         .collect(groupingBy(Inclusion::instance));
   }
 
+  /** Finds the last results in a timeline. A broken leg has none, because no block holds it. */
+  private static @Nullable List<LegReport> results(
+      List<EventReport> timeline, List<ChainId> brokenOn) {
+    for (var event : timeline.reversed()) {
+      var legs = event.results();
+      if (legs != null) {
+        return legs.stream().filter(leg -> !brokenOn.contains(leg.chainId())).toList();
+      }
+    }
+    return null;
+  }
+
   private static XtReport report(
       ReportRow row,
       Map<InstanceId, List<Inclusion>> inclusions,
@@ -120,6 +133,7 @@ public final class XtReports {
         reason,
         blocks.isEmpty() ? null : blocks,
         legs,
+        timeline != null && row.columns().wasCommitted() ? results(timeline, brokenOn) : null,
         bundles,
         timeline);
   }

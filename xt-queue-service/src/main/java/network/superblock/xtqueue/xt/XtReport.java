@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param replacedBy the xT that has taken one of its nonces
  * @param blocks the accepted blocks that hold it, as far as they are known
  * @param transactions absent until the xT is decided 1: before, anyone could submit a leg alone
+ * @param results the latest results of its legs, once it is decided 1; absent in lists
  * @param bundles the instances that it shared with other xTs; absent in lists
  * @param timeline all that happened to it; absent in lists
  */
@@ -45,6 +46,7 @@ public record XtReport(
     @Nullable XtReason reason,
     @Nullable List<XtBlock> blocks,
     @Nullable List<XtSubmission.SubmittedLeg> transactions,
+    @Nullable List<LegReport> results,
     @Nullable List<SharedInstance> bundles,
     @Nullable List<EventReport> timeline) {
 
@@ -60,5 +62,6 @@ public record XtReport(
       Instant at,
       String event,
       @JsonUnwrapped XtStatusColumns status,
-      @Nullable XtReason reason) {}
+      @Nullable XtReason reason,
+      @Nullable List<LegReport> results) {}
 }

@@ -51,6 +51,9 @@ public final class RecordBatch {
   /** These OP rollups have finalized blocks up to these numbers, which may finalize their xTs. */
   public final SortedMap<ChainId, BlockNumber> finalized = new TreeMap<>();
 
+  /** These verdicts give the results of xTs, which change no status. */
+  public final List<BlockVerdict> withResults = new ArrayList<>();
+
   private Set<ChainPair> suspended = Set.of();
   private Optional<OpenSlot> openedSlot = Optional.empty();
   private long lastValid = Long.MAX_VALUE;
@@ -83,6 +86,13 @@ public final class RecordBatch {
       case BlockVerdict.Accepted block when !block.xts().isEmpty() -> {
         inBlocks.addAll(block.xts());
         instances.addAll(block.xts());
+        if (!block.results().isEmpty()) {
+          withResults.add(block);
+        }
+      }
+      case BlockVerdict.CandidateAccepted candidate when !candidate.results().isEmpty() -> {
+        withResults.add(candidate);
+        return;
       }
       case BlockVerdict.Rewound rewind -> {
         rewind.lost().values().forEach(bundle -> xts.addAll(bundle.xts()));
@@ -98,6 +108,7 @@ public final class RecordBatch {
     records.add(new Timed(message, at));
   }
 
+  /** Says whether no record can change a status. The batch may still have results. */
   public boolean isEmpty() {
     return records.isEmpty();
   }

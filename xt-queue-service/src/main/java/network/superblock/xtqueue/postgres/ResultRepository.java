@@ -1,0 +1,99 @@
+package network.superblock.xtqueue.postgres;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.SequenceNumber;
+import network.superblock.protocol.Slot;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.LegResult;
+import network.superblock.service.postgres.JsonRows;
+import network.superblock.xtqueue.xt.LegReport;
+import org.springframework.data.r2dbc.repository.Query;
+import org.springframework.data.repository.Repository;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** The statements on the results of xTs. */
+interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> {
+
+  /** A row of the table {@code leg_result}, with its xT's id. */
+  record ResultRow(
+      XtId id, ChainId chain, Slot slot, SequenceNumber sequence, long run, String result) {
+
+    /** A vote's number has 31 bits, so a run in a block counts as later than all votes. */
+    private static final long FIRST_RUN_IN_A_BLOCK = 1L << 31;
+
+    static Stream<ResultRow> of(BlockVerdict verdict) {
+      return switch (verdict) {
+        case BlockVerdict.CandidateAccepted candidate ->
+            of(verdict.chain(), candidate.vote().value(), candidate.results());
+        case BlockVerdict.Accepted block ->
+            of(verdict.chain(), FIRST_RUN_IN_A_BLOCK + block.rewinds(), block.results());
+        default -> Stream.empty();
+      };
+    }
+
+    private static Stream<ResultRow> of(ChainId chain, long run, List<LegResult> legs) {
+      return legs.stream()
+          .map(leg ->
+              new ResultRow(
+                  leg.xt(),
+                  chain,
+                  leg.instance().slot(),
+                  leg.instance().sequence(),
+                  run,
+                  LegReport.of(chain, leg).toJson()));
+    }
+  }
+
+  /**
+   * Keeps the latest run of each leg, so a repeated verdict changes nothing. Returns the xTs that
+   * have a new run although they were committed before.
+   */
+  @Query(
+      """
+      WITH saved AS (
+        INSERT INTO leg_result AS old
+        SELECT DISTINCT ON (x.seq, i.chain) x.seq, i.chain, i.slot, i.sequence, i.run, i.result
+        FROM jsonb_to_recordset(:rows) AS i(id bytea, chain bigint, slot bigint, sequence bigint,
+          run bigint, result text)
+        JOIN xt x USING (id) ORDER BY x.seq, i.chain, i.slot DESC, i.sequence DESC, i.run DESC
+        ON CONFLICT (xt, chain) DO UPDATE SET
+          slot = excluded.slot, sequence = excluded.sequence, run = excluded.run,
+          result = excluded.result
+        WHERE (excluded.slot, excluded.sequence, excluded.run) > (old.slot, old.sequence, old.run)
+        RETURNING xt
+      )
+      SELECT seq FROM xt WHERE seq = ANY (ARRAY(SELECT xt FROM saved))
+        AND status IN ('COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED', 'BROKEN')
+      """)
+  Flux<Long> save(JsonRows rows);
+
+  /**
+   * Adds the event CORRECTED to those of the committed xTs whose results are not the last ones that
+   * users were told. Earlier corrections lose their results, because a rollup can rewind for ever.
+   */
+  @Query(
+      """
+      WITH latest AS MATERIALIZED (
+        SELECT seq, status, slot, sequence, superblock, l1_transaction,
+          results_of(seq, slot, sequence) AS results
+        FROM xt WHERE seq = ANY (ARRAY(SELECT jsonb_array_elements_text(:xts)::bigint))
+      ), changed AS (
+        SELECT * FROM latest WHERE results IS NOT NULL AND results IS DISTINCT FROM (
+          SELECT e.results FROM event e WHERE e.xt = seq AND e.results IS NOT NULL
+          ORDER BY e.id DESC LIMIT 1)
+      ), outdated AS (
+        UPDATE event SET results = NULL
+        WHERE xt = ANY (ARRAY(SELECT seq FROM changed)) AND name = 'CORRECTED'
+          AND results IS NOT NULL
+      )
+      INSERT INTO event (xt, at, name, status, slot, sequence, superblock, l1_transaction, results)
+      SELECT seq, :now, 'CORRECTED', status, slot, sequence, superblock, l1_transaction, results
+      FROM changed ORDER BY seq
+      """)
+  Mono<Void> correct(JsonRows xts, Instant now);
+}
