@@ -60,6 +60,27 @@ class CommittedXtTest {
   }
 
   @Test
+  void theResultsAtTheCommitAreThoseOfTheLaterReceipts() {
+    for (var xt : List.of(pingPong, bridge, relay)) {
+      var events = network.queue().events(xt.request().id());
+      var results =
+          events
+              .until(event -> event.type().equals("COMMITTED"))
+              .getLast()
+              .data()
+              .required("results");
+      var report = xt.end();
+
+      Results.assertMatchReceipts(
+          results,
+          xt.request(),
+          (chain, transaction) -> network.rollup(chain).receipt(transaction).orElseThrow());
+      assertThat(report.get("results")).isEqualTo(results);
+      assertThat(Queue.namesOf(report)).doesNotContain("CORRECTED");
+    }
+  }
+
+  @Test
   void aChainOfFourHopsCommits() {
     assertIsFinal(relay);
   }

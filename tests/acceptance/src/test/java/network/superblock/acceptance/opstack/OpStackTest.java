@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
+import network.superblock.acceptance.Results;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
@@ -113,6 +114,7 @@ class OpStackTest extends OnOpDevnet {
         .until(() -> !network.client(A).blockAt(height).equals(replaced));
     awaitMined(xt);
     assertThat(mailboxStorage()).isEqualTo(mailbox);
+    assertResultsMatchReceipts(xt);
     commitsAnXt();
   }
 
@@ -252,11 +254,25 @@ class OpStackTest extends OnOpDevnet {
   private void assertEnded(XtRequest xt, boolean commits) {
     if (commits) {
       awaitMined(xt);
+      assertResultsMatchReceipts(xt);
     } else {
       awaitBothInStep();
       commitsAnXt();
       assertThat(network.client(A).blockOf(hashOf(xt.transactionsOn(A).getFirst()))).isEmpty();
     }
+  }
+
+  /** A correction comes with the block's verdict, which may be later than the receipts. */
+  private void assertResultsMatchReceipts(XtRequest xt) {
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            Results.assertMatchReceipts(
+                network.queue().report(xt.id()).path("results"),
+                xt,
+                (chain, transaction) ->
+                    network
+                        .client(chain)
+                        .control("eth_getTransactionReceipt", hashOf(transaction).toString())));
   }
 
   /** Returns the hash of all that A's mailbox stores, which is mainly its roots. */
