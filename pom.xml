@@ -41,6 +41,7 @@
     <module>block-store-service</module>
     <module>superblock-service</module>
     <module>p2p-gateway</module>
+    <module>relayer-service</module>
     <module>console</module>
     <module>tools/cli</module>
     <module>tools/embedded</module>
@@ -189,6 +190,11 @@
       <dependency>
         <groupId>network.superblock</groupId>
         <artifactId>p2p-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.superblock</groupId>
+        <artifactId>relayer-service</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

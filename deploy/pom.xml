@@ -83,6 +83,11 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>relayer-service</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>console</artifactId>
       <scope>test</scope>
     </dependency>

@@ -84,6 +84,10 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>relayer-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>console</artifactId>
     </dependency>
     <dependency>

@@ -58,6 +58,10 @@
     </dependency>
     <dependency>
       <groupId>network.superblock</groupId>
+      <artifactId>relayer-service</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
       <artifactId>console</artifactId>
     </dependency>
     <!-- Reads the command line and prints its help. -->

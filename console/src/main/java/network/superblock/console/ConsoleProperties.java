@@ -17,6 +17,7 @@ import org.springframework.validation.annotation.Validated;
  * Tells the console where it reaches each service.
  *
  * @param network the name that the page shows
+ * @param relayerService absent if the network has no relayer
  * @param demos the signer of demo xTs, which only the devnet has
  * @param maxStreams how many clients may read the merged event stream at once
  */
@@ -30,6 +31,7 @@ public record ConsoleProperties(
     URI superblockService,
     @DefaultValue({}) List<@Valid Sequencer> sequencers,
     @DefaultValue({}) List<@Valid Gateway> gateways,
+    @Nullable URI relayerService,
     @Nullable URI demos,
     @DefaultValue("500") @Positive int maxStreams) {
 
@@ -53,6 +55,9 @@ public record ConsoleProperties(
     requireAddress("console.xt-queue-service", xtQueueService);
     requireAddress("console.block-store-service", blockStoreService);
     requireAddress("console.superblock-service", superblockService);
+    if (relayerService != null) {
+      requireAddress("console.relayer-service", relayerService);
+    }
     if (demos != null) {
       requireAddress("console.demos", demos);
     }
@@ -71,6 +76,15 @@ public record ConsoleProperties(
     }
     for (var each : gateways) {
       all.add(new Upstream(Kind.GATEWAY, "p2p-gateway-" + each.name(), null, each.url()));
+    }
+    return all;
+  }
+
+  /** Adds the relayer, which has routes but no events. The network is ready without it. */
+  List<Upstream> routed() {
+    var all = new ArrayList<>(services());
+    if (relayerService != null) {
+      all.add(new Upstream(Kind.RELAYER, "relayer-service", null, relayerService));
     }
     return all;
   }

@@ -38,7 +38,7 @@ class OpenApiController {
   private final WebClient client;
 
   OpenApiController(ConsoleProperties properties, WebClient client) {
-    this.services = properties.services();
+    this.services = properties.routed();
     this.client = client;
   }
 

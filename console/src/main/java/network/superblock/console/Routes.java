@@ -38,7 +38,7 @@ class Routes {
   RouteLocator serviceRoutes(
       RouteLocatorBuilder builder, ConsoleProperties properties, HttpClient client) {
     var routes = builder.routes();
-    for (var service : properties.services()) {
+    for (var service : properties.routed()) {
       var away = unreachable(service.name());
       var url = service.url();
       var own = service.prefix();

@@ -21,7 +21,8 @@ record Upstream(Kind kind, String name, @Nullable Long chainId, @JsonIgnore URI 
     BLOCKS,
     SUPERBLOCKS,
     SEQUENCER,
-    GATEWAY
+    GATEWAY,
+    RELAYER
   }
 
   /** Returns the paths that are the same at the console and at the service. */
@@ -32,6 +33,7 @@ record Upstream(Kind kind, String name, @Nullable Long chainId, @JsonIgnore URI 
           case XTS -> Stream.of("xts", "admission");
           case BLOCKS -> Stream.of("blocks", "chains/*/blocks", "slot-log");
           case SUPERBLOCKS -> Stream.of("superblocks", "settlement");
+          case RELAYER -> Stream.of("relayer", "orders");
           case SEQUENCER -> Stream.<String>empty();
           case GATEWAY ->
               Stream.of(
@@ -58,6 +60,7 @@ record Upstream(Kind kind, String name, @Nullable Long chainId, @JsonIgnore URI 
           case SUPERBLOCKS -> "/api/v1/superblocks/events?from=now";
           case SEQUENCER -> "/api/v1/sequencer/events";
           case GATEWAY -> "/api/v1/events";
+          case RELAYER -> throw new IllegalStateException("the relayer has no events");
         });
   }
 }

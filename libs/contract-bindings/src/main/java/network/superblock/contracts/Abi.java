@@ -46,6 +46,10 @@ final class Abi {
     return Keccak256.hash(Bytes.of(signature.getBytes(US_ASCII)));
   }
 
+  static Hash32 hashOf(Object... values) {
+    return Keccak256.hash(encode(values));
+  }
+
   /** Returns the address of the contract that an account creates with a nonce. */
   static Address created(Address creator, long nonce) {
     return Address.fromHex(
@@ -83,6 +87,18 @@ final class Abi {
                   r.endpoint(),
                   r.startingSlot().value(),
                   r.active()));
+      case Permit2.Permit(var permitted, var nonce, var deadline) ->
+          new StaticStruct(typed(permitted.token(), permitted.amount(), nonce, deadline));
+      case OrdersContract.Order o ->
+          new DynamicStruct(
+              typed(
+                  o.app(),
+                  o.data(),
+                  o.receiveChainId(),
+                  o.receiveToken(),
+                  o.receiveAtLeast(),
+                  o.relayer(),
+                  o.fee()));
       case Long number -> new Uint256(number);
       case BigInteger number -> new Uint256(number);
       case Boolean flag -> new Bool(flag);

@@ -27,6 +27,10 @@ public final class CallRouterContract {
     return CALL_ROUTER.call("serve", callers);
   }
 
+  public static boolean isServe(Bytes input) {
+    return CALL_ROUTER.isCallOf("serve", input);
+  }
+
   static Bytes creation(Address mailbox) {
     return CALL_ROUTER.creation(mailbox);
   }

@@ -64,6 +64,11 @@ enum ContractArtifact {
     return selector(function).concat(Abi.encode(arguments));
   }
 
+  boolean isCallOf(String function, Bytes input) {
+    return input.size() >= Abi.SELECTOR_SIZE
+        && input.slice(0, Abi.SELECTOR_SIZE).equals(selector(function));
+  }
+
   <R> ContractCall<R> query(Function<AbiValues, R> result, String function, Object... arguments) {
     return new ContractCall<>(
         call(function, arguments), returned -> result.apply(new AbiValues(returned)));

@@ -2,7 +2,10 @@ package network.superblock.contracts;
 
 import static network.superblock.contracts.ContractArtifact.ORDERS;
 
+import java.math.BigInteger;
 import java.util.List;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -10,7 +13,50 @@ import network.superblock.ethereum.ChainId;
 /** Calls of the contract that runs an app for one Permit2 signature. See docs/apps/orders.md. */
 public final class OrdersContract {
 
+  /**
+   * The witness that the user signs with the permit. Amounts are in a token's smallest unit.
+   *
+   * @param receiveAtLeast zero turns the check off
+   * @param relayer gets the fee, which is a part of the permitted amount
+   */
+  public record Order(
+      Address app,
+      Bytes data,
+      ChainId receiveChainId,
+      Address receiveToken,
+      BigInteger receiveAtLeast,
+      Address relayer,
+      BigInteger fee) {}
+
+  private static final String ORDER_TYPE =
+      "Order(address app,bytes data,uint256 receiveChainId,address receiveToken,"
+          + "uint256 receiveAtLeast,address relayer,uint256 fee)";
+
   private OrdersContract() {}
+
+  /** Takes the permitted tokens and calls the app. Anybody may send it. */
+  public static Bytes execute(Address user, Permit2.Permit permit, Order order, Bytes signature) {
+    return ORDERS.call("execute", user, permit, order, signature);
+  }
+
+  /** Returns the EIP-712 digest that the user signs. {@code orders} is this contract's address. */
+  public static Hash32 digest(ChainId chain, Address orders, Permit2.Permit permit, Order order) {
+    var witness =
+        Abi.hashOf(
+            Abi.hash(ORDER_TYPE),
+            order.app(),
+            Keccak256.hash(order.data()),
+            order.receiveChainId(),
+            order.receiveToken(),
+            order.receiveAtLeast(),
+            order.relayer(),
+            order.fee());
+    return Permit2.digest(chain, orders, permit, "Order witness)" + ORDER_TYPE, witness);
+  }
+
+  public static boolean isServe(Bytes input) {
+    return ORDERS.isCallOf("serve", input);
+  }
 
   /** Returns the contract's address on every rollup of the network that has this mailbox. */
   public static Address address(Address mailbox) {

@@ -58,6 +58,7 @@ public final class ServicePlan {
     for (var node : infrastructure.chains().rollups()) {
       services.add(sequencer(node));
     }
+    services.add(relayer());
     // The publisher starts last, so that all rollups take part in its first slot.
     // It reads the registry twice a slot, because the devnet's L1 is final within seconds.
     var slots =
@@ -86,6 +87,7 @@ public final class ServicePlan {
             .with("console.xt-queue-service", ports.of(Use.XT_QUEUE_SERVICE).http())
             .with("console.block-store-service", ports.of(Use.BLOCK_STORE_SERVICE).http())
             .with("console.superblock-service", ports.of(Use.SUPERBLOCK_SERVICE).http())
+            .with("console.relayer-service", ports.of(Use.RELAYER_SERVICE).http())
             .with("console.demos", ports.of(Use.DEMO_SIGNER).http());
     for (var rollup : facts.rollups()) {
       var sequencer = "console.sequencers[" + rollup.index() + "].";
@@ -98,6 +100,22 @@ public final class ServicePlan {
               .with(gateway + "url", ports.of(Use.GATEWAY, rollup).http());
     }
     return console;
+  }
+
+  /** The relayer takes every token for nothing, so that a new app works without settings. */
+  private ServiceSpec relayer() {
+    var program = Program.RELAYER_SERVICE;
+    var keys = Accounts.relayerKeys().stream().map(DevKey::privateKey);
+    var chains = facts.rollups().stream().map(rollup -> rollup.chain().toString());
+    var relayer = ServiceSpec.of(program.programName(), program, ports.of(Use.RELAYER_SERVICE));
+    return withPostgres(withoutApiKeys(relayer))
+        .with("relayer.network", ports.of(Use.CONSOLE).http())
+        .with("relayer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
+        .with("relayer.keys", keys.collect(joining(",")))
+        .with("relayer.chains", chains.collect(joining(",")))
+        .with("relayer.fee-recipient", Accounts.owner().address())
+        .with("relayer.other-tokens-free", true)
+        .with("relayer.max-cost", "100000000000000000");
   }
 
   private ServiceSpec blockStore() {
@@ -199,16 +217,21 @@ public final class ServicePlan {
         .with("superblock.postgres.password", database.password());
   }
 
-  private ServiceSpec withNetwork(ServiceSpec service, String sender, DevKey key) {
-    return options
-        .traces
-        .map(collector ->
-            service.with("management.opentelemetry.tracing.export.otlp.endpoint", collector))
-        .orElse(service)
+  private static ServiceSpec withoutApiKeys(ServiceSpec service) {
+    return service
         .with("superblock.security.profile", "devnet")
         // All requests come from this machine, so they share one address.
         .with("superblock.security.limit.per-address", 1_000_000)
-        .with("superblock.security.limit.trusted-proxies", 1)
+        .with("superblock.security.limit.trusted-proxies", 1);
+  }
+
+  private ServiceSpec withNetwork(ServiceSpec service, String sender, DevKey key) {
+    var open = withoutApiKeys(service);
+    return options
+        .traces
+        .map(collector ->
+            open.with("management.opentelemetry.tracing.export.otlp.endpoint", collector))
+        .orElse(open)
         .with("superblock.identity.sender", sender)
         .with("superblock.identity.key", key.privateKey())
         .with("spring.kafka.bootstrap-servers", ports.of(Use.KAFKA).address())

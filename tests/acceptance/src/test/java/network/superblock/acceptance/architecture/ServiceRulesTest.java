@@ -28,7 +28,7 @@ class ServiceRulesTest {
 
   private static final String ROOT = "network.superblock.";
   private static final String[] SERVICES =
-      Stream.of("slot", "xtqueue", "sequencer", "blockstore", "superblock")
+      Stream.of("slot", "xtqueue", "sequencer", "blockstore", "superblock", "relayer")
           .map(service -> ROOT + service)
           .toArray(String[]::new);
   private static final String[] ADAPTERS =
@@ -55,7 +55,7 @@ class ServiceRulesTest {
         .definedBy(trees("cli", "devnet", "embedded", "bench"))
         .layer("services")
         .definedBy(
-            trees("slot", "xtqueue", "sequencer", "blockstore", "superblock", "gateway", "console"))
+            trees("slot", "xtqueue", "sequencer", "blockstore", "superblock", "gateway", "relayer", "console"))
         .layer("libraries")
         .definedBy(
             trees(

@@ -3,6 +3,7 @@ package network.superblock.devnet.service;
 import network.superblock.blockstore.BlockStoreApplication;
 import network.superblock.console.ConsoleApplication;
 import network.superblock.gateway.GatewayApplication;
+import network.superblock.relayer.RelayerApplication;
 import network.superblock.sequencer.SequencerServiceApplication;
 import network.superblock.slot.SlotServiceApplication;
 import network.superblock.superblock.SuperblockServiceApplication;
@@ -16,6 +17,7 @@ public enum Program {
   SUPERBLOCK_SERVICE(SuperblockServiceApplication.NAME, SuperblockServiceApplication.class),
   SEQUENCER_SERVICE(SequencerServiceApplication.NAME, SequencerServiceApplication.class),
   P2P_GATEWAY(GatewayApplication.NAME, GatewayApplication.class),
+  RELAYER_SERVICE(RelayerApplication.NAME, RelayerApplication.class),
   CONSOLE(ConsoleApplication.NAME, ConsoleApplication.class);
 
   private final String programName;

@@ -17,6 +17,8 @@ public final class Accounts {
   /** How many demo users have money and tokens on every rollup. */
   public static final int USERS = 16;
 
+  private static final int RELAYER_KEYS = 64;
+
   private Accounts() {}
 
   /** Owns the network, creates the contracts, and is the settlement authority and each admin. */
@@ -32,6 +34,11 @@ public final class Accounts {
   /** The key with which a publisher's service signs its messages. */
   public static DevKey keyOf(PublisherRole role) {
     return DevKey.named("publisher " + role);
+  }
+
+  /** The relayer pays for orders with these keys. */
+  public static List<DevKey> relayerKeys() {
+    return IntStream.range(0, RELAYER_KEYS).mapToObj(i -> DevKey.named("relayer " + i)).toList();
   }
 
   public static DevKey user(int index) {
@@ -53,6 +60,7 @@ public final class Accounts {
     var accounts = new ArrayList<>(users());
     accounts.add(rollup.coordinator().address());
     accounts.add(owner().address());
+    relayerKeys().forEach(key -> accounts.add(key.address()));
     return accounts;
   }
 

@@ -1,0 +1,48 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>network.superblock</groupId>
+    <artifactId>superblock</artifactId>
+    <version>0.2.0</version>
+  </parent>
+
+  <artifactId>relayer-service</artifactId>
+  <name>Superblock :: relayer-service</name>
+  <description>Turns users' signed orders into xTs, and pays for their gas.</description>
+
+  <properties>
+    <start-class>network.superblock.relayer.RelayerApplication</start-class>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>service-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.superblock</groupId>
+      <artifactId>contract-bindings</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,326 @@
+package network.superblock.relayer;
+
+import static java.util.Objects.requireNonNull;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.signature.SigningKey;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.queue.StatusName;
+import network.superblock.relayer.RelayResult.Busy;
+import network.superblock.relayer.RelayResult.Refusal;
+import network.superblock.relayer.RelayResult.Refused;
+import network.superblock.relayer.RelayResult.Relayed;
+import network.superblock.relayer.RelayResult.WouldFail;
+import network.superblock.relayer.network.NetworkClient;
+import network.superblock.relayer.postgres.OrderRepository;
+import network.superblock.relayer.postgres.OrderRepository.OrderRow;
+import network.superblock.relayer.postgres.OrderRepository.Status;
+import network.superblock.service.failpoint.Failpoints;
+import network.superblock.service.jsonrpc.FairCalls;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Moves an order on from its stored state. A user's request and {@link OrderFollower} take the same
+ * steps, so a restart needs no recovery of its own. Safe for many threads.
+ */
+@Component
+public final class OrderRelay {
+
+  /** A simulation runs on the newest blocks, which soon hold whatever made the last xT fail. */
+  static final Duration PAUSE = Duration.ofSeconds(3);
+
+  /** A stuck xT holds its key for this long. The order then gets a new xT. */
+  private static final Duration XT_LIFETIME = Duration.ofMinutes(1);
+
+  private static final Duration LONGEST_RELAY = Duration.ofHours(1);
+  private static final Busy WILL_TRY_AGAIN =
+      new Busy("The order's xT did not commit, and the relayer will try again. Ask again");
+  private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
+
+  /** The queue runs eight simulations for one caller, such as the relayer. */
+  private final FairCalls turns = new FairCalls("relay", 8, 6, Duration.ofSeconds(1));
+
+  private final Map<Hash32, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+  private final OrderTerms terms;
+  private final OrderXt.Contracts contracts;
+  private final KeyPool keys;
+  private final OrderRepository orders;
+  private final NetworkClient network;
+  private final JsonMapper json;
+  private final InstantSource clock;
+  private final MeterRegistry meters;
+
+  OrderRelay(
+      RelayerProperties settings,
+      KeyPool keys,
+      OrderRepository orders,
+      NetworkClient network,
+      JsonMapper json,
+      InstantSource clock,
+      MeterRegistry meters) {
+    this.terms = new OrderTerms(settings);
+    this.contracts = OrderXt.Contracts.of(Address.fromHex(settings.mailbox()));
+    this.keys = keys;
+    this.orders = orders;
+    this.network = network;
+    this.json = json;
+    this.clock = clock;
+    this.meters = meters;
+  }
+
+  /**
+   * Relays an order, or finds its xT. Callers take turns, so one caller's slow orders do not stand
+   * before another's.
+   */
+  public Mono<RelayResult> relay(String caller, SignedOrder signed) {
+    return turns.run(caller, () -> alone(signed.id(), () -> advance(signed)));
+  }
+
+  /** Learns the fate of a stored xT, and submits it if the queue does not know it. */
+  void follow(OrderRow row) {
+    if (!running.containsKey(row.id())) {
+      var _ = alone(row.id(), () -> stored(row.id()).map(this::check).orElse(WILL_TRY_AGAIN));
+    }
+  }
+
+  /** Tries a waiting order again, unless a user's request has dealt with it meanwhile. */
+  Mono<RelayResult> retry(OrderRow row) {
+    return turns.run(
+        RelayerApplication.NAME,
+        () ->
+            alone(
+                row.id(),
+                () ->
+                    stored(row.id())
+                        .filter(now -> now.status() == Status.WAITING)
+                        .map(this::afterWaiting)
+                        .orElse(WILL_TRY_AGAIN)));
+  }
+
+  /** Runs a step when no other thread works on the order. */
+  private RelayResult alone(Hash32 id, Supplier<RelayResult> step) {
+    var done = new CompletableFuture<Void>();
+    for (var other = running.putIfAbsent(id, done); other != null; ) {
+      other.join();
+      other = running.putIfAbsent(id, done);
+    }
+    try {
+      return step.get();
+    } finally {
+      running.remove(id);
+      done.complete(null);
+    }
+  }
+
+  private RelayResult advance(SignedOrder signed) {
+    return stored(signed.id())
+        .map(row ->
+            switch (row.status()) {
+              case RELAYING, COMMITTED -> check(row);
+              case WAITING -> afterWaiting(row);
+              case REFUSED -> attempt(signed);
+            })
+        .orElseGet(() -> attempt(signed));
+  }
+
+  private RelayResult check(OrderRow row) {
+    if (row.status() != Status.RELAYING) {
+      return row.status() == Status.COMMITTED ? new Relayed(row.xt(), false) : WILL_TRY_AGAIN;
+    }
+    var status = network.statusOf(row.xt());
+    if (status.isEmpty()) {
+      return submit(row.id(), row.sender(), row.xt(), row.signedXt());
+    }
+    return switch (status.get()) {
+      case QUEUED, WITHDRAWING, STARTED -> new Relayed(row.xt(), false);
+      case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED, BROKEN -> {
+        if (isTrue(orders.end(row.id(), row.xt(), Status.COMMITTED, 0, clock.instant()))) {
+          countXt("committed");
+        }
+        yield new Relayed(row.xt(), false);
+      }
+      case ABORTED, EXPIRED, WITHDRAWN, REPLACED -> {
+        countXt(status.get().name().toLowerCase(Locale.ROOT));
+        yield failed(row.id(), row.sender(), row.xt(), status.get() == StatusName.ABORTED);
+      }
+    };
+  }
+
+  private RelayResult failed(Hash32 id, Address sender, XtId xt, boolean aborted) {
+    keys.useLast(sender);
+    orders.end(id, xt, Status.WAITING, aborted ? 1 : 0, clock.instant()).block();
+    return WILL_TRY_AGAIN;
+  }
+
+  /** A new simulation decides whether the fault was the order's. */
+  private RelayResult afterWaiting(OrderRow row) {
+    var now = clock.instant();
+    if (now.isBefore(row.changedAt().plus(PAUSE))) {
+      return WILL_TRY_AGAIN;
+    }
+    orders.afterWaiting(row.id(), Status.WAITING, now).block();
+    var result =
+        now.isAfter(row.receivedAt().plus(LONGEST_RELAY))
+            ? new Refused(Refusal.REFUSED_BY_NETWORK, "The order did not commit within an hour")
+            : attempt(json.readValue(row.request(), SignedOrder.class));
+    if (result instanceof Refused || result instanceof WouldFail) {
+      orders.afterWaiting(row.id(), Status.REFUSED, now).block();
+    }
+    return result;
+  }
+
+  private RelayResult attempt(SignedOrder signed) {
+    var refusal = terms.refusalOf(signed, clock.instant()).or(() -> refusalOfUser(signed));
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    var key = keys.take();
+    if (key.isEmpty()) {
+      return new Busy("All of the relayer's keys are in use. Try again in a moment");
+    }
+    try {
+      return prepare(signed, key.get());
+    } finally {
+      keys.giveBack(key.get());
+    }
+  }
+
+  private Optional<Refused> refusalOfUser(SignedOrder signed) {
+    var since = clock.instant().minus(OrderTerms.MEMORY);
+    var history =
+        requireNonNull(
+            orders
+                .historyOf(signed.user(), signed.chainId(), nonceOf(signed), signed.id(), since)
+                .block());
+    return history.sameNonce() > 0
+        ? Optional.of(new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce"))
+        : terms.refusalOfUser(history.open(), history.aborts());
+  }
+
+  private RelayResult prepare(SignedOrder signed, SigningKey key) {
+    var latest = clock.instant().plus(XT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
+    var deadline = signed.deadline().isBefore(latest) ? signed.deadline() : latest;
+    var xt = new OrderXt(signed, key, deadline, contracts);
+    var answer = network.prepare(xt.request());
+    if (answer.is("single-chain")) {
+      return new Refused(Refusal.SINGLE_CHAIN, "The order's app calls no other rollup");
+    }
+    if (!answer.accepted()) {
+      return new Refused(Refusal.REFUSED_BY_NETWORK, answer.detail());
+    }
+    if (!answer.body().path("wouldCommit").asBoolean(false)) {
+      return explain(signed, key, answer.body().path("reason"));
+    }
+    var transactions = xt.transactions(answer.body());
+    for (var each : transactions) {
+      if (!terms.serves(each.chain())) {
+        return terms.notServed(each.chain());
+      }
+    }
+    var cost = OrderXt.costOf(transactions).amount();
+    if (cost.compareTo(terms.settings().maxCost()) > 0) {
+      var detail = "The order's gas may cost %s wei, and the relayer pays at most %s";
+      return new Refused(Refusal.TOO_MUCH_GAS, detail.formatted(cost, terms.settings().maxCost()));
+    }
+    return send(signed, key.address(), xt.sign(answer.body(), transactions));
+  }
+
+  private RelayResult explain(SignedOrder signed, SigningKey key, JsonNode reason) {
+    var chain = new ChainId(reason.at("/chains/0").asLong(signed.chainId().value()));
+    if (reason.path("cause").asString("").equals("INVALID_TRANSACTION")) {
+      if (!terms.serves(chain)) {
+        return terms.notServed(chain);
+      }
+      keys.useLast(key.address());
+      return new Busy("The relayer cannot pay for the order on rollup " + chain + " now");
+    }
+    // Anybody may have sent the approval already, and the order may work without it.
+    var approvalFailed =
+        signed.approval() != null
+            && chain.equals(signed.chainId())
+            && reason.at("/transaction/index").asInt(-1) == 0;
+    if (approvalFailed) {
+      var without = prepare(signed.withoutApproval(), key);
+      return without instanceof WouldFail(var second)
+              && second.at("/chains/0").asLong(0) == chain.value()
+          ? new WouldFail(reason)
+          : without;
+    }
+    return new WouldFail(reason);
+  }
+
+  private RelayResult send(SignedOrder signed, Address sender, XtRequest xt) {
+    var legs =
+        xt.transactions().stream()
+            .map(leg -> Map.of("chainId", leg.chain(), "rawTransactions", leg.transactions()));
+    var body = json.writeValueAsString(Map.of("transactions", legs.toList()));
+    Failpoints.reach("relayer.xt-signed");
+    var stored =
+        orders
+            .start(
+                signed.id(),
+                signed.chainId(),
+                signed.user(),
+                nonceOf(signed),
+                json.writeValueAsString(signed),
+                sender,
+                xt.id(),
+                body,
+                clock.instant())
+            .onErrorReturn(DuplicateKeyException.class, false);
+    if (!isTrue(stored)) {
+      return new Busy("Another request was faster. Ask again");
+    }
+    Failpoints.reach("relayer.xt-stored");
+    return submit(signed.id(), sender, xt.id(), body);
+  }
+
+  private RelayResult submit(Hash32 id, Address sender, XtId xt, String body) {
+    var answer = network.submit(body);
+    Failpoints.reach("relayer.xt-submitted");
+    if (answer.accepted()) {
+      return new Relayed(xt, true);
+    }
+    log.info("the queue refuses the xT {} of key {}: {}", xt, sender, answer.detail());
+    countXt("refused");
+    return failed(id, sender, xt, false);
+  }
+
+  private Optional<OrderRow> stored(Hash32 id) {
+    return orders.find(id).blockOptional();
+  }
+
+  private void countXt(String outcome) {
+    meters.counter("superblock.relayer.xts", "outcome", outcome).increment();
+  }
+
+  private static BigDecimal nonceOf(SignedOrder signed) {
+    return new BigDecimal(signed.permit().nonce());
+  }
+
+  private static boolean isTrue(Mono<Boolean> change) {
+    return change.blockOptional().orElse(false);
+  }
+}

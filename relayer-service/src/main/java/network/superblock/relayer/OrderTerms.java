@@ -1,0 +1,76 @@
+package network.superblock.relayer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.relayer.RelayResult.Refusal;
+import network.superblock.relayer.RelayResult.Refused;
+
+/** Decides whether the relayer takes an order, before it spends a simulation on it. */
+record OrderTerms(RelayerProperties settings) {
+
+  /** An order that expires while it runs would cost the relayer its standing. */
+  static final Duration LEAST_LIFETIME = Duration.ofSeconds(15);
+
+  /** A user's aborted xTs count for this long. */
+  static final Duration MEMORY = Duration.ofMinutes(10);
+
+  private static final int MAX_OPEN = 4;
+  private static final int MAX_ABORTS = 3;
+
+  Optional<Refused> refusalOf(SignedOrder signed, Instant now) {
+    if (!serves(signed.chainId())) {
+      return Optional.of(notServed(signed.chainId()));
+    }
+    var token = signed.permit().permitted().token();
+    var fee = settings.feeFor(signed.chainId(), token);
+    if (fee.isEmpty()) {
+      var detail = "The relayer takes no fee in %s. GET /api/v1/relayer lists its tokens";
+      return refused(Refusal.TOKEN_NOT_ACCEPTED, detail.formatted(token));
+    }
+    if (!signed.order().relayer().equals(Address.fromHex(settings.feeRecipient()))) {
+      return refused(Refusal.WRONG_RELAYER, "The order's relayer must be " + settings.feeRecipient());
+    }
+    if (signed.order().fee().compareTo(fee.get()) < 0) {
+      var detail = "The order's fee is %s, and the relayer asks for %s";
+      return refused(Refusal.FEE_TOO_LOW, detail.formatted(signed.order().fee(), fee.get()));
+    }
+    if (signed.deadline().isBefore(now.plus(LEAST_LIFETIME))) {
+      var detail = "The order has expired, or will in less than %d seconds. Sign a new one";
+      return refused(Refusal.DEADLINE_TOO_NEAR, detail.formatted(LEAST_LIFETIME.toSeconds()));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Limits a user.
+   *
+   * @param open how many other orders of the user are under way
+   * @param aborts how many xTs of the user's orders have aborted within {@link #MEMORY}
+   */
+  Optional<Refused> refusalOfUser(long open, long aborts) {
+    if (aborts >= MAX_ABORTS) {
+      var detail = "%d of your xTs have aborted. Wait %d minutes";
+      return refused(Refusal.USER_LIMIT, detail.formatted(aborts, MEMORY.toMinutes()));
+    }
+    if (open >= MAX_OPEN) {
+      return refused(Refusal.USER_LIMIT, "You have " + open + " orders under way. Wait for one");
+    }
+    return Optional.empty();
+  }
+
+  boolean serves(ChainId chain) {
+    return settings.chains().contains(chain.value());
+  }
+
+  Refused notServed(ChainId chain) {
+    var detail = "The relayer does not pay on rollup %s, but only on %s";
+    return new Refused(Refusal.CHAIN_NOT_SERVED, detail.formatted(chain, settings.chains()));
+  }
+
+  private static Optional<Refused> refused(Refusal refusal, String detail) {
+    return Optional.of(new Refused(refusal, detail));
+  }
+}

@@ -1,0 +1,34 @@
+package network.superblock.relayer;
+
+import network.superblock.protocol.XtId;
+import tools.jackson.databind.JsonNode;
+
+/** The relayer's answer to an order. */
+public sealed interface RelayResult {
+
+  /** The order's xT is in the queue, or has committed. */
+  record Relayed(XtId xt, boolean isNew) implements RelayResult {}
+
+  /** The order would revert. The reason is the network's: docs/rollups/submit.md, "Reasons". */
+  record WouldFail(JsonNode reason) implements RelayResult {}
+
+  /** The relayer sends no further xT for the order, unless it is posted again. */
+  record Refused(Refusal refusal, String detail) implements RelayResult {}
+
+  /** The relayer has no answer yet. It may still relay the order. */
+  record Busy(String detail) implements RelayResult {}
+
+  /** Clients see these names as the types of problems. */
+  enum Refusal {
+    CHAIN_NOT_SERVED,
+    TOKEN_NOT_ACCEPTED,
+    FEE_TOO_LOW,
+    WRONG_RELAYER,
+    DEADLINE_TOO_NEAR,
+    TOO_MUCH_GAS,
+    SINGLE_CHAIN,
+    REFUSED_BY_NETWORK,
+    NONCE_TAKEN,
+    USER_LIMIT
+  }
+}

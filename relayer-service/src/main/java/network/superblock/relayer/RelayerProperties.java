@@ -1,0 +1,68 @@
+package network.superblock.relayer;
+
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraints.PositiveOrZero;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.validation.annotation.Validated;
+
+/**
+ * The relayer's settings.
+ *
+ * @param network the network's one address
+ * @param apiKey needed if the network's submission is not public
+ * @param mailbox the network's mailbox, from which the addresses of the router and Orders follow
+ * @param keys private keys in hex; each pays for one xT at a time, on all of {@code chains}
+ * @param chains the rollups on which the keys have ether
+ * @param feeRecipient gets the fees; it needs no ether, and its key can stay offline
+ * @param fees the tokens that the relayer accepts
+ * @param otherTokensFree whether it relays orders in all other tokens for nothing
+ * @param maxCost the most wei that the gas of one order may cost, on all rollups together
+ */
+@Validated
+@ConfigurationProperties("relayer")
+public record RelayerProperties(
+    @NotNull URI network,
+    @Nullable String apiKey,
+    @NotNull @Pattern(regexp = ADDRESS) String mailbox,
+    @NotEmpty List<String> keys,
+    @NotEmpty List<@Positive Long> chains,
+    @NotNull @Pattern(regexp = ADDRESS) String feeRecipient,
+    @DefaultValue({}) List<@Valid Fee> fees,
+    @DefaultValue("false") boolean otherTokensFree,
+    @DefaultValue("1000000000000000") @Positive BigInteger maxCost) {
+
+  private static final String ADDRESS = "0x\\p{XDigit}{40}";
+
+  /** The price of an order that pays with this token, in the token's smallest unit. */
+  public record Fee(
+      @Positive long chain,
+      @NotNull @Pattern(regexp = ADDRESS) String token,
+      @NotNull @PositiveOrZero BigInteger amount) {}
+
+  /** Returns nothing if the relayer does not accept the token. */
+  Optional<BigInteger> feeFor(ChainId chain, Address token) {
+    return fees.stream()
+        .filter(fee -> fee.chain == chain.value() && fee.token.equalsIgnoreCase(token.toString()))
+        .map(Fee::amount)
+        .findFirst()
+        .or(() -> otherTokensFree ? Optional.of(BigInteger.ZERO) : Optional.empty());
+  }
+
+  /** Leaves out the keys. */
+  @Override
+  public String toString() {
+    return "the relayer's settings for " + network;
+  }
+}

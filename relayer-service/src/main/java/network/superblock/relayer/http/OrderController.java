@@ -1,0 +1,141 @@
+package network.superblock.relayer.http;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.XtId;
+import network.superblock.relayer.KeyPool;
+import network.superblock.relayer.OrderRelay;
+import network.superblock.relayer.RelayResult;
+import network.superblock.relayer.RelayResult.Refusal;
+import network.superblock.relayer.RelayerProperties;
+import network.superblock.relayer.SignedOrder;
+import network.superblock.service.http.ProblemException;
+import network.superblock.service.http.ProblemType;
+import network.superblock.service.security.Caller;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/** Serves the relayer's API. See docs/apps/orders.md. */
+@RestController
+class OrderController {
+
+  private static final ProblemType WOULD_FAIL =
+      new ProblemType("would-fail", HttpStatus.UNPROCESSABLE_CONTENT, "The order would fail");
+  private static final ProblemType BUSY =
+      new ProblemType("relayer-busy", HttpStatus.SERVICE_UNAVAILABLE, "The relayer is busy");
+
+  /**
+   * What a client needs before it signs.
+   *
+   * @param address gets the fees, and so is the {@code relayer} of an order
+   * @param orders the spender of the permit
+   * @param senders sign the xTs and pay their gas
+   */
+  record Terms(
+      Address address,
+      Address orders,
+      List<Long> chains,
+      List<TokenFee> fees,
+      boolean otherTokensFree,
+      List<Address> senders) {}
+
+  /** The fee is a decimal string, in the token's smallest unit. */
+  record TokenFee(long chainId, Address token, String fee) {}
+
+  record RelayedOrder(XtId xtId) {}
+
+  private final Terms terms;
+  private final OrderRelay relay;
+  private final MeterRegistry meters;
+
+  OrderController(
+      RelayerProperties settings, KeyPool keys, OrderRelay relay, MeterRegistry meters) {
+    this.terms =
+        new Terms(
+            Address.fromHex(settings.feeRecipient()),
+            OrdersContract.address(Address.fromHex(settings.mailbox())),
+            settings.chains(),
+            settings.fees().stream()
+                .map(fee ->
+                    new TokenFee(fee.chain(), Address.fromHex(fee.token()), fee.amount().toString()))
+                .toList(),
+            settings.otherTokensFree(),
+            keys.addresses());
+    this.relay = relay;
+    this.meters = meters;
+  }
+
+  @GetMapping("/api/v1/relayer")
+  @Operation(summary = "The relayer's addresses, and its fee for each token")
+  Terms terms() {
+    return terms;
+  }
+
+  @PostMapping(path = "/api/v1/orders", consumes = "application/json")
+  @Operation(
+      summary = "Relay a signed order",
+      description =
+          "If its xT ends without a commit, post the same order again: the answer is the next xT,"
+              + " or the reason why there is none.")
+  @ApiResponse(responseCode = "202", description = "Its xT is queued")
+  @ApiResponse(responseCode = "200", description = "Its xT is under way or committed already")
+  Mono<ResponseEntity<RelayedOrder>> relay(
+      @RequestBody SignedOrder order, ServerWebExchange exchange) {
+    return relay
+        .relay(Caller.of(exchange).name(), order)
+        .onErrorReturn(
+            JsonRpcException.class, new RelayResult.Busy("Too many orders wait. Slow down"))
+        .map(this::answer);
+  }
+
+  private ResponseEntity<RelayedOrder> answer(RelayResult result) {
+    return switch (result) {
+      case RelayResult.Relayed(var xt, var isNew) -> {
+        count(isNew ? "relayed" : "known");
+        yield ResponseEntity.status(isNew ? HttpStatus.ACCEPTED : HttpStatus.OK)
+            .location(URI.create("/api/v1/xts/" + xt))
+            .body(new RelayedOrder(xt));
+      }
+      case RelayResult.WouldFail(var reason) -> {
+        var problem = refuse(WOULD_FAIL, reason.path("summary").asString(WOULD_FAIL.title()));
+        problem.getBody().setProperty("reason", reason);
+        throw problem;
+      }
+      case RelayResult.Refused(var refusal, var detail) -> throw refuse(typeOf(refusal), detail);
+      case RelayResult.Busy(var detail) -> throw refuse(BUSY, detail);
+    };
+  }
+
+  private ProblemException refuse(ProblemType type, String detail) {
+    count(type.name());
+    return type.exception(detail);
+  }
+
+  private void count(String answer) {
+    meters.counter("superblock.relayer.orders", "answer", answer).increment();
+  }
+
+  private static ProblemType typeOf(Refusal refusal) {
+    var status =
+        refusal == Refusal.NONCE_TAKEN
+            ? HttpStatus.CONFLICT
+            : refusal == Refusal.USER_LIMIT
+                ? HttpStatus.TOO_MANY_REQUESTS
+                : HttpStatus.UNPROCESSABLE_CONTENT;
+    var name = refusal.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return new ProblemType(name, status, "The relayer refuses the order");
+  }
+}

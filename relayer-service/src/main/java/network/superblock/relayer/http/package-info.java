@@ -1,0 +1,2 @@
+/** Takes orders over HTTP, and tells the relayer's terms. */
+package network.superblock.relayer.http;

@@ -1,0 +1,2 @@
+/** Calls the network at its one address. */
+package network.superblock.relayer.network;

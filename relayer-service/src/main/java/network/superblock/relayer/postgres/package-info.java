@@ -1,0 +1,2 @@
+/** Stores the orders and their xTs. */
+package network.superblock.relayer.postgres;
