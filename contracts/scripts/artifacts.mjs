@@ -1,14 +1,17 @@
-// Copies what the Java code needs from forge's output to libs/contract-bindings, one artifact for each contract.
+// Copies what the Java code needs from forge's output to the Java modules, one artifact for each contract.
 // With --check it writes nothing and fails when an artifact differs.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const artifacts = join(root, '../libs/contract-bindings/src/main/resources/contracts');
+const artifactsOfSources = {
+  src: '../libs/contract-bindings/src/main/resources/contracts',
+  bench: '../tools/bench/src/main/resources/fixtures',
+};
 
-function compiled() {
-  const contracts = readdirSync(join(root, 'src')).map((file) => file.replace(/\.sol$/, ''));
+function compiled(sources) {
+  const contracts = readdirSync(join(root, sources)).map((file) => file.replace(/\.sol$/, ''));
   return new Map(contracts.flatMap(artifactOf));
 }
 
@@ -39,7 +42,7 @@ function layoutOf(layout) {
   }));
 }
 
-function committed() {
+function committed(artifacts) {
   const names = readdirSync(artifacts).filter((name) => name.endsWith('.json'));
   return new Map(names.map((name) => [name, readFileSync(join(artifacts, name), 'utf8')]));
 }
@@ -49,9 +52,9 @@ function differences(fresh, old) {
   return [...names].filter((name) => fresh.get(name) !== old.get(name)).sort();
 }
 
-try {
-  const fresh = compiled();
-  const old = committed();
+function update(sources, artifacts) {
+  const fresh = compiled(sources);
+  const old = committed(artifacts);
   const changed = differences(fresh, old);
   if (!process.argv.includes('--check')) {
     for (const name of changed) {
@@ -59,10 +62,14 @@ try {
       if (fresh.has(name)) writeFileSync(path, fresh.get(name));
       else rmSync(path);
     }
-    console.log(`${changed.length} of ${fresh.size} artifacts changed`);
+    console.log(`${changed.length} of ${fresh.size} artifacts of ${sources} changed`);
   } else if (changed.length > 0) {
     throw new Error(`artifacts differ from their sources: ${changed.join(', ')}; run npm run compile`);
   }
+}
+
+try {
+  for (const [sources, artifacts] of Object.entries(artifactsOfSources)) update(sources, join(root, artifacts));
 } catch (failure) {
   console.error(failure.message);
   process.exitCode = 1;

@@ -42,7 +42,7 @@ function once(stamp, inputs, work) {
 once('node_modules/.installed', ['package.json', 'package-lock.json'], () =>
   run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error']),
 );
-await import('./permit2.mjs');
+await import('./external.mjs');
 once(
   'target/artifacts-checked',
   [
@@ -50,7 +50,9 @@ once(
     'foundry.toml',
     ...filesIn('scripts'),
     ...filesIn('src'),
+    ...filesIn('bench'),
     ...filesIn('../libs/contract-bindings/src/main/resources/contracts'),
+    ...filesIn('../tools/bench/src/main/resources/fixtures'),
   ],
   () => run('npm', ['run', '--silent', 'check']),
 );

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-import {Bridge} from "../src/Bridge.sol";
-import {DemoToken} from "../src/DemoToken.sol";
+import {Bridge} from "../bench/Bridge.sol";
+import {DemoToken} from "../bench/DemoToken.sol";
 import {IMailbox} from "../src/IMailbox.sol";
 import {Mailbox} from "../src/Mailbox.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, activeMailbox} from "./Coordinator.sol";

@@ -285,9 +285,7 @@ public final class TestRollup implements AutoCloseable {
 
   private BlockHeader deploy() {
     var creations =
-        contracts
-            .steps(COORDINATOR.address(), List.of(ALICE.address()), BigInteger.valueOf(1_000))
-            .stream()
+        contracts.steps(COORDINATOR.address(), BigInteger.ZERO).stream()
             .map(step -> sign(DEPLOYER, step.to(), step.data(), Wei.ZERO, 5_000_000).raw())
             .toList();
     if (client instanceof OpClient && opNode.isEmpty()) {

@@ -2,7 +2,7 @@ package network.superblock.contracts;
 
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
-import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
@@ -20,19 +20,22 @@ public final class Create2Deployer {
           "0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe036016000816020"
               + "82378035828234f58015156039578182fd5b8082525050506014600cf3");
 
-  private static final Bytes SALT = AbiWord.of(0).bytes();
-
   private Create2Deployer() {}
 
-  static Bytes input(Bytes initCode) {
-    return SALT.concat(initCode);
+  static Bytes input(Hash32 salt, Bytes initCode) {
+    return salt.bytes().concat(initCode);
   }
 
+  /** Returns the address of one of our own contracts, which all have the salt 0. */
   static Address addressOf(Bytes initCode) {
+    return addressOf(Hash32.ZERO, initCode);
+  }
+
+  static Address addressOf(Hash32 salt, Bytes initCode) {
     var preimage =
         Bytes.fromHex("0xff")
             .concat(Bytes.of(ADDRESS.toArray()))
-            .concat(SALT)
+            .concat(salt.bytes())
             .concat(Keccak256.hash(initCode).bytes());
     return Address.of(Keccak256.hash(preimage).bytes().slice(12, 32).toArray());
   }

@@ -32,7 +32,7 @@ public final class MailboxContract {
    * The input for {@link Create2Deployer#ADDRESS} that creates the mailbox. Anybody may send it.
    */
   public static Bytes deployment(Address owner) {
-    return Create2Deployer.input(creation(owner));
+    return Create2Deployer.input(Hash32.ZERO, creation(owner));
   }
 
   /** Returns the address at which {@link #deployment} creates the mailbox, on every rollup. */

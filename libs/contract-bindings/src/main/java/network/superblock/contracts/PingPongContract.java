@@ -16,11 +16,6 @@ public final class PingPongContract {
     return PING_PONG.creation(mailbox);
   }
 
-  /** Creates a NumberedPing, which takes the same {@link #ping} call. */
-  public static Bytes numberedCreation(Address mailbox) {
-    return ContractArtifact.NUMBERED_PING.creation(mailbox);
-  }
-
   /** Writes PING to the peer, then reads its PONG. */
   public static ContractCall<Bytes> ping(ChainId chain, Address peer, Hash32 session, Bytes data) {
     return PING_PONG.query(AbiValues::bytes, "ping", chain, peer, session, data);

@@ -11,12 +11,7 @@ import network.superblock.ethereum.Bytes;
  * the same address on every rollup.
  */
 public record RollupDeployment(
-    Address owner,
-    Address mailbox,
-    Address pingPong,
-    Address bridge,
-    Address token,
-    Address relay) {
+    Address owner, Address mailbox, Address pingPong, Address token, Address relay) {
 
   /**
    * A transaction of the owner.
@@ -31,14 +26,11 @@ public record RollupDeployment(
    * @param owner the network's owner, who has sent no transaction on the rollup yet
    */
   public static RollupDeployment by(Address owner) {
-    var bridge = Abi.created(owner, 2);
-    // A contract's own nonce starts at 1.
     return new RollupDeployment(
         owner,
         MailboxContract.address(owner),
         Abi.created(owner, 1),
-        bridge,
-        Abi.created(bridge, 1),
+        Abi.created(owner, 2),
         Abi.created(owner, 3));
   }
 
@@ -46,13 +38,14 @@ public record RollupDeployment(
    * The owner's transactions, for its nonces 0 to 4. They make the owner the mailbox's admin. The
    * rollup must have the {@link Create2Deployer}.
    *
-   * @param holders each starts with {@code amount} of the demo token
+   * @param supply the owner gets this much of the demo token, which has no peers yet
    */
-  public List<Step> steps(Address coordinator, List<Address> holders, BigInteger amount) {
+  public List<Step> steps(Address coordinator, BigInteger supply) {
+    var tokenCreation = TokenContract.creation("Superblock Demo", "SBD", mailbox, owner, supply);
     return List.of(
         new Step(Optional.of(Create2Deployer.ADDRESS), MailboxContract.deployment(owner)),
         new Step(Optional.empty(), PingPongContract.creation(mailbox)),
-        new Step(Optional.empty(), BridgeContract.creation(mailbox, holders, amount)),
+        new Step(Optional.empty(), tokenCreation),
         new Step(Optional.empty(), RelayContract.creation(mailbox)),
         new Step(Optional.of(mailbox), MailboxContract.activate(coordinator, Bytes.EMPTY)));
   }

@@ -1,6 +1,5 @@
 package network.superblock.contracts;
 
-import static network.superblock.contracts.ContractArtifact.BRIDGE;
 import static network.superblock.contracts.ContractArtifact.MAILBOX;
 import static network.superblock.contracts.ContractArtifact.SETTLEMENT;
 
@@ -16,11 +15,6 @@ import network.superblock.protocol.superblock.SuperblockHeader;
 /** Calls that no service makes. */
 final class TestCalls {
   private TestCalls() {}
-
-  /** The token's address, by a call of the bridge. */
-  static ContractCall<Address> token() {
-    return BRIDGE.query(AbiValues::address, "token");
-  }
 
   /** Reads a message as its receiver: the destination and receiver are the chain and the caller. */
   static ContractCall<Bytes> read(MailboxHeader header) {

@@ -135,6 +135,10 @@ final class TestChain implements AutoCloseable {
     assertThat(rpc.call("evm_revert", snapshot).booleanValue()).isTrue();
   }
 
+  boolean hasCode(Address account) {
+    return !bytes(rpc.call("eth_getCode", account.toString(), "latest")).isEmpty();
+  }
+
   <R> R read(Address contract, ContractCall<R> call) {
     return readAs(contract, contract, call);
   }

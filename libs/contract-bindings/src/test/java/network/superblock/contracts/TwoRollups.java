@@ -1,5 +1,7 @@
 package network.superblock.contracts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,12 +32,27 @@ final class TwoRollups {
   private final RollupDeployment contracts;
   private int xts;
 
-  TwoRollups(TestChain a, TestChain b, List<Address> holdersOnA, BigInteger amount) {
-    var deployer = account(a, b);
+  /** The owner gets the supply on A. Each token is the other's peer, and may mint all of it. */
+  TwoRollups(TestChain a, TestChain b, BigInteger supply) {
     coordinator = account(a, b);
-    contracts = RollupDeployment.by(deployer);
-    contracts.steps(coordinator, holdersOnA, amount).forEach(step -> a.run(deployer, step));
-    contracts.steps(coordinator, List.of(), BigInteger.ZERO).forEach(step -> b.run(deployer, step));
+    contracts = RollupDeployment.by(account(a, b));
+    deploy(a, supply);
+    deploy(b, BigInteger.ZERO);
+    var token = contracts.token();
+    a.send(contracts.owner(), token, TokenContract.setPeer(b.id(), token, supply));
+    b.send(contracts.owner(), token, TokenContract.setPeer(a.id(), token, supply));
+  }
+
+  private void deploy(TestChain chain, BigInteger supply) {
+    var owner = contracts.owner();
+    contracts.steps(coordinator, supply).forEach(step -> chain.run(owner, step));
+    for (var shared : SharedContract.of(contracts.mailbox())) {
+      if (!chain.hasCode(shared.address())) {
+        assertThat(chain.gasUsedBy(owner, Create2Deployer.ADDRESS, shared.deployment()))
+            .as(shared.name())
+            .isLessThan(shared.gas());
+      }
+    }
   }
 
   /** A new account, with the same address on both chains. */
@@ -66,11 +83,6 @@ final class TwoRollups {
       }
     }
     throw new AssertionError("the legs wait for each other for ever");
-  }
-
-  /** What becomes of an xT's legs on one chain if it gets these messages; the block stays. */
-  List<Outcome> mine(List<MailboxMessage> messages, Leg... legs) {
-    return block(new XtId(AbiWord.of(++xts)), messages, legs);
   }
 
   /** Whether the leg ran through; if it did not, its block is taken back. */

@@ -9,8 +9,6 @@ import network.superblock.contracts.TwoRollups.Leg;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
-import network.superblock.protocol.mailbox.MailboxHeader;
-import network.superblock.protocol.mailbox.MailboxMessage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,19 +42,10 @@ class TwoRollupsTest {
 
   @BeforeEach
   void deploy() {
-    alice = TwoRollups.account(a, b);
-    bob = TwoRollups.account(a, b);
-    rollups = new TwoRollups(a, b, List.of(alice), SUPPLY);
+    rollups = new TwoRollups(a, b, SUPPLY);
     contracts = rollups.contracts();
-  }
-
-  @Test
-  void contractsHaveTheSameAddressesWhateverTheirConstructorsGet() {
-    for (var chain : List.of(a, b)) {
-      assertThat(chain.read(contracts.bridge(), TestCalls.token())).isEqualTo(contracts.token());
-    }
-    assertThat(a.read(contracts.token(), BridgeContract.totalSupply())).isEqualTo(SUPPLY);
-    assertThat(b.read(contracts.token(), BridgeContract.totalSupply())).isZero();
+    alice = contracts.owner();
+    bob = TwoRollups.account(a, b);
   }
 
   @Test
@@ -81,9 +70,9 @@ class TwoRollupsTest {
     assertRootsMirror();
   }
 
-  /** The second transfer has the session of the first: its messages belong to another xT. */
+  /** The second transfer's messages have the headers of the first: they belong to another xT. */
   @Test
-  void bridgeMovesTokensThereTwiceAndBack() {
+  void tokensMoveThereTwiceAndBack() {
     rollups.execute(send(a, alice, b, bob, 300), receive(b, bob, a));
     rollups.execute(send(a, alice, b, bob, 200), receive(b, bob, a));
     rollups.execute(send(b, bob, a, alice, 120), receive(a, alice, b));
@@ -94,41 +83,14 @@ class TwoRollupsTest {
     assertRootsMirror();
   }
 
-  /**
-   * What a message is good for ends with its xT, and within it the acknowledgement is written once.
-   */
-  @Test
-  void bridgeMintsATransferOnce() {
-    var bridge = contracts.bridge();
-    var header = new MailboxHeader(a.id(), b.id(), bridge, bridge, SESSION, text("TRANSFER"));
-    var transfer = Abi.encode(alice, bob, SUPPLY);
-    var receive = receive(b, bob, a);
-
-    var twice = rollups.mine(List.of(new MailboxMessage(header, transfer)), receive, receive);
-    var later = rollups.mine(List.of(), receive);
-
-    assertThat(twice.get(0).refusal()).isEmpty();
-    assertThat(twice.get(1).refusal()).startsWith("MessageAlreadyRead");
-    assertThat(later.getFirst().refusal()).isEqualTo(new Revert.MessageNotFound(header).text());
-    assertThat(supply(b)).isEqualTo(1000);
-  }
-
-  @Test
-  void tokenObeysItsBridgeOnly() {
-    var mint = Abi.selector("mint(address,uint256)").concat(Abi.encode(alice, SUPPLY));
-
-    assertThat(a.refusal(alice, contracts.token(), mint).text())
-        .isEqualTo("NotBridge(caller: " + alice + ")");
-  }
-
   private Leg send(TestChain from, Address sender, TestChain to, Address receiver, long amount) {
-    var input = BridgeContract.send(to.id(), receiver, BigInteger.valueOf(amount), SESSION);
-    return new Leg(from, sender, contracts.bridge(), input);
+    var input = TokenContract.crosschainTransfer(to.id(), receiver, BigInteger.valueOf(amount));
+    return new Leg(from, sender, contracts.token(), input);
   }
 
   private Leg receive(TestChain on, Address caller, TestChain from) {
-    return new Leg(
-        on, caller, contracts.bridge(), BridgeContract.receiveTokens(from.id(), SESSION));
+    var router = CallRouterContract.address(contracts.mailbox());
+    return new Leg(on, caller, router, CallRouterContract.serve(List.of(from.id())));
   }
 
   private void assertRootsMirror() {
@@ -143,10 +105,10 @@ class TwoRollupsTest {
   }
 
   private long balance(TestChain chain, Address account) {
-    return chain.read(contracts.token(), BridgeContract.balanceOf(account)).longValueExact();
+    return chain.read(contracts.token(), TokenContract.balanceOf(account)).longValueExact();
   }
 
   private long supply(TestChain chain) {
-    return chain.read(contracts.token(), BridgeContract.totalSupply()).longValueExact();
+    return chain.read(contracts.token(), TokenContract.totalSupply()).longValueExact();
   }
 }

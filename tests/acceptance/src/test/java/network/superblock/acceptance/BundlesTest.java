@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.superblock.bench.rollups.Fixtures;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
@@ -43,7 +44,7 @@ class BundlesTest {
   @Test
   void eachXtEndsAsItWouldAlone() {
     var demos = new Demos(network.devnet().endpoints().sequencers(), new SecureRandom());
-    var creation = PingPongContract.numberedCreation(RollupView.CONTRACTS.mailbox());
+    var creation = Fixtures.numberedPingCreation();
     var numbered =
         demos
             .rollup(A)

@@ -12,9 +12,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.RelayContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Address;
@@ -89,7 +89,7 @@ class LocalTransactionTest {
   }
 
   private static Bytes payment() {
-    return BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
+    return TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
   }
 
   private static Address peer() {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
@@ -205,7 +205,7 @@ class ManyAtOnceTest {
   private BigInteger supply(Heads head) {
     var supply = ZERO;
     for (var rollup : network.bothRollups()) {
-      var call = BridgeContract.totalSupply();
+      var call = TokenContract.totalSupply();
       supply = supply.add(rollup.read(CONTRACTS.token(), call, head.of(rollup.chain())));
     }
     return supply;

@@ -6,7 +6,7 @@ import static network.superblock.acceptance.TestDevnet.LIMIT;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Bytes;
@@ -16,7 +16,7 @@ record Payments(RollupView rollup, List<Bytes> signed) {
 
   /** One of each payer in turn, as it comes from different people. */
   static Payments sign(RollupView rollup, List<DevKey> payers, int each) {
-    var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
+    var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
     var first = payers.stream().map(rollup::minedNonce).toList();
     var signed = new ArrayList<Bytes>();
     for (var n = 0; n < each; n++) {

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.ContractCall;
 import network.superblock.contracts.RollupDeployment;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
@@ -86,11 +86,11 @@ final class RollupView {
   }
 
   BigInteger tokens(Address account) {
-    return read(CONTRACTS.token(), BridgeContract.balanceOf(account));
+    return read(CONTRACTS.token(), TokenContract.balanceOf(account));
   }
 
   BigInteger tokens(Address account, BigInteger block) {
-    return read(CONTRACTS.token(), BridgeContract.balanceOf(account), block);
+    return read(CONTRACTS.token(), TokenContract.balanceOf(account), block);
   }
 
   <R> R read(Address contract, ContractCall<R> call, BigInteger block) {

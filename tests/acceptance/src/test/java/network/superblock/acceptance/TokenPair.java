@@ -11,10 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
-import network.superblock.contracts.SharedContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.ChainSetup;
@@ -27,13 +26,11 @@ import org.web3j.abi.datatypes.DynamicStruct;
 import org.web3j.abi.datatypes.Function;
 import org.web3j.abi.datatypes.StaticStruct;
 import org.web3j.abi.datatypes.Type;
-import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Bytes32;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.abi.datatypes.generated.Uint8;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.Sign;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Deploys a new CrosschainToken on rollups A and B, and signs for its users as a wallet does. */
 @SuppressWarnings("rawtypes") // web3j's signatures have raw types.
@@ -59,8 +56,8 @@ final class TokenPair {
       var receipt = client(chain).transact(owner, Optional.empty(), creation, GAS);
       addresses.put(chain, Address.fromHex(receipt.getContractAddress()));
     }
-    send(A, call("setPeer", uint(B.value()), address(on(B)), uint(0)));
-    send(B, call("setPeer", uint(A.value()), address(on(A)), uint(mintLimit)));
+    send(A, TokenContract.setPeer(B, on(B), BigInteger.ZERO));
+    send(B, TokenContract.setPeer(A, on(A), BigInteger.valueOf(mintLimit)));
   }
 
   Address on(ChainId chain) {
@@ -68,18 +65,16 @@ final class TokenPair {
   }
 
   long balance(ChainId chain, Address account) {
-    return client(chain).call(on(chain), BridgeContract.balanceOf(account)).longValueExact();
+    return client(chain).call(on(chain), TokenContract.balanceOf(account)).longValueExact();
   }
 
-  /** The receiver is an ERC-7930 address; the devnet's chain ids have three bytes. */
   static Bytes transferTo(ChainId chain, Address receiver, long amount) {
-    var to = Bytes.fromHex("0001000003%06x14".formatted(chain.value()));
-    return call("crosschainTransfer", bytes(to.concat(Bytes.of(receiver.toArray()))), uint(amount));
+    return TokenContract.crosschainTransfer(chain, receiver, BigInteger.valueOf(amount));
   }
 
   /** The user signs an ERC-2612 permit, and the owner pays the gas. */
   void giveAndAllowPermit2(DevKey user, long amount) {
-    send(A, BridgeContract.transfer(user.address(), BigInteger.valueOf(amount)));
+    send(A, TokenContract.transfer(user.address(), BigInteger.valueOf(amount)));
     var permit =
         """
         {"primaryType": "Permit",
@@ -89,8 +84,14 @@ final class TokenPair {
         """
             .formatted(
                 fields("string name,string version,uint256 chainId,address verifyingContract"),
-                fields("address owner,address spender,uint256 value,uint256 nonce,uint256 deadline"),
-                A, on(A), user.address(), Permit2.ADDRESS, amount, DEADLINE);
+                fields(
+                    "address owner,address spender,uint256 value,uint256 nonce,uint256 deadline"),
+                A,
+                on(A),
+                user.address(),
+                Permit2.ADDRESS,
+                amount,
+                DEADLINE);
     var signature = sign(user, permit);
     send(
         A,
@@ -118,12 +119,25 @@ final class TokenPair {
         """
             .formatted(
                 fields("string name,uint256 chainId,address verifyingContract"),
-                fields("TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,Order witness"),
+                fields(
+                    "TokenPermissions permitted,address spender,uint256 nonce,uint256 deadline,Order witness"),
                 fields("address token,uint256 amount"),
-                fields("address app,bytes data,uint256 receiveChainId,address receiveToken,"
-                    + "uint256 receiveAtLeast,address relayer,uint256 fee"),
-                A, Permit2.ADDRESS, on(A), amount, OrdersContract.address(MAILBOX), DEADLINE,
-                on(A), data, B, on(B), atLeastOnB, owner.address(), fee);
+                fields(
+                    "address app,bytes data,uint256 receiveChainId,address receiveToken,"
+                        + "uint256 receiveAtLeast,address relayer,uint256 fee"),
+                A,
+                Permit2.ADDRESS,
+                on(A),
+                amount,
+                OrdersContract.address(MAILBOX),
+                DEADLINE,
+                on(A),
+                data,
+                B,
+                on(B),
+                atLeastOnB,
+                owner.address(),
+                fee);
     var signature = sign(user, typedData);
     var packed = Bytes.of(signature.getR()).concat(Bytes.of(signature.getS()));
     return call(
@@ -131,19 +145,19 @@ final class TokenPair {
         address(user.address()),
         new StaticStruct(new StaticStruct(address(on(A)), uint(amount)), uint(0), uint(DEADLINE)),
         new DynamicStruct(
-            address(on(A)), bytes(data), uint(B.value()), address(on(B)), uint(atLeastOnB),
-            address(owner.address()), uint(fee)),
+            address(on(A)),
+            bytes(data),
+            uint(B.value()),
+            address(on(B)),
+            uint(atLeastOnB),
+            address(owner.address()),
+            uint(fee)),
         bytes(packed.concat(Bytes.of(signature.getV()))));
   }
 
   private Bytes creation(long supply) {
-    var artifact = SharedContract.class.getResourceAsStream("/contracts/CrosschainToken.json");
-    var adapter = SharedContract.of(MAILBOX).get(1).address();
-    List<Type> arguments =
-        List.of(new Utf8String("Token"), new Utf8String("T"), address(adapter), address(owner.address()), uint(supply));
-    return Bytes.fromHex(
-        JsonMapper.shared().readTree(artifact).get("bytecode").asString()
-            + FunctionEncoder.encodeConstructor(arguments));
+    return TokenContract.creation(
+        "Token", "T", MAILBOX, owner.address(), BigInteger.valueOf(supply));
   }
 
   private ChainClient client(ChainId chain) {
@@ -163,7 +177,9 @@ final class TokenPair {
   }
 
   private static String fields(String declarations) {
-    return "[" + declarations.replaceAll("(\\w+) (\\w+)", "{\"type\": \"$1\", \"name\": \"$2\"}") + "]";
+    return "["
+        + declarations.replaceAll("(\\w+) (\\w+)", "{\"type\": \"$1\", \"name\": \"$2\"}")
+        + "]";
   }
 
   private static Bytes call(String name, Type... arguments) {

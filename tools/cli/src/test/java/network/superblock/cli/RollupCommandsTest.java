@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.L1Deployment;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.Permit2;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.contracts.SharedContract;
@@ -100,10 +101,12 @@ class RollupCommandsTest {
     var _ = l2.call("anvil_setBalance", ADMIN.address().toString(), "0x1");
     assertThat(join(ADMIN, permit).out()).contains("BAD  admin needs funds");
     assertThat(l2.codeAt(MAILBOX).isEmpty()).isTrue();
+    assertThat(l2.codeAt(Permit2.ADDRESS).isEmpty()).isTrue();
     fund(l2, ADMIN.address());
 
     assertThat(join(ADMIN, permit).code()).isZero();
     assertThat(SharedContract.of(MAILBOX)).noneMatch(it -> l2.codeAt(it.address()).isEmpty());
+    assertThat(l2.codeAt(Permit2.ADDRESS).isEmpty()).isFalse();
     assertThat(l2.read(MAILBOX, MailboxContract.admin())).isEqualTo(ADMIN.address());
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
     assertThat(join(ADMIN, ""))
@@ -121,10 +124,11 @@ class RollupCommandsTest {
   void goesOnFromADeployedMailboxAndChangesKeys() throws IOException {
     fund(l2, STRANGER.address());
     l2.send(STRANGER, Create2Deployer.ADDRESS, MailboxContract.deployment(OWNER.address()));
+    var _ = l2.call("anvil_setCode", Permit2.ADDRESS.toString(), "0x00");
 
     assertThat(join(ADMIN, permit("own_clock")).out())
-        .contains("to activate")
-        .doesNotContain("deploy the mailbox");
+        .contains("to activate", "to deploy the call router")
+        .doesNotContain("deploy the mailbox", "Permit2");
 
     var next = Address.fromHex("c1".repeat(20));
     fund(l2, next);

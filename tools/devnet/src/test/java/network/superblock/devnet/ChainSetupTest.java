@@ -6,7 +6,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.MailboxContract;
+import network.superblock.contracts.Multicall3;
+import network.superblock.contracts.Permit2;
 import network.superblock.contracts.RegisteredRollup;
 import network.superblock.contracts.RegistryContract;
 import network.superblock.devnet.chain.ChainClient;
@@ -44,6 +47,9 @@ class ChainSetupTest {
       assertThat(l2.blockNumber()).isZero();
       assertThat(l2.call(onRollup.mailbox(), MailboxContract.coordinator()))
           .isEqualTo(rollup.coordinator().address());
+      assertThat(l2.codeAt(Multicall3.ADDRESS)).isEqualTo(Multicall3.code());
+      assertThat(l2.codeAt(Create2Deployer.ADDRESS)).isEqualTo(Create2Deployer.CODE);
+      assertThat(l2.codeAt(Permit2.ADDRESS).size()).isPositive();
 
       var onL1 = ChainSetup.prepareL1(l1, GENESIS);
       var entry =

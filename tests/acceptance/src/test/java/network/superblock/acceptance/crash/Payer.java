@@ -11,8 +11,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.RollupDeployment;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Hash32;
@@ -42,7 +42,7 @@ final class Payer implements AutoCloseable {
 
   private void pay() {
     var token = RollupDeployment.by(Accounts.owner().address()).token();
-    var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
+    var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
     sent.add(sequencer.send(sequencer.sign(PAYER, nonce, Optional.of(token), transfer, GAS)));
     nonce = nonce.add(BigInteger.ONE);
   }

@@ -5,8 +5,8 @@ import static network.superblock.acceptance.TestDevnet.A;
 
 import java.math.BigInteger;
 import java.util.Optional;
-import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.RollupDeployment;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
@@ -24,7 +24,7 @@ record Payment(ProcessDevnet network, Hash32 transaction) {
   static Payment send(ProcessDevnet network) {
     var sequencer = network.demos().rollup(A);
     var token = RollupDeployment.by(Accounts.owner().address()).token();
-    var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
+    var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
     var nonce = sequencer.nonceOf(PAYER.address());
     var signed = sequencer.sign(PAYER, nonce, Optional.of(token), transfer, GAS);
     return new Payment(network, sequencer.send(signed));

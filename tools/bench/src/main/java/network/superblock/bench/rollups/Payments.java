@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.RollupDeployment;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
@@ -64,7 +64,7 @@ final class Payments implements AutoCloseable {
 
     Payer(DevKey key, int payments) {
       var token = RollupDeployment.by(Accounts.owner().address()).token();
-      var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
+      var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
       var nonce = sequencer.nonceOf(key.address());
       for (var i = 0; i < payments; i++) {
         signed.add(

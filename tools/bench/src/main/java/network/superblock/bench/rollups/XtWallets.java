@@ -19,9 +19,10 @@ import java.util.stream.Stream;
 import network.superblock.bench.network.Decisions;
 import network.superblock.bench.network.DevnetProcess;
 import network.superblock.bench.report.Latencies;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.Create2Deployer;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.contracts.RollupDeployment;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.devnet.demo.Demos;
 import network.superblock.devnet.rest.XtApi;
@@ -50,6 +51,7 @@ public final class XtWallets implements AutoCloseable {
   private static final long GAS = 500_000;
   private static final Wei GWEI = new Wei(BigInteger.TEN.pow(9));
   private static final RollupDeployment CONTRACTS = RollupDeployment.by(Accounts.owner().address());
+  private static final Address BRIDGE = Fixtures.BRIDGE.address();
 
   private final ChainId a;
   private final ChainId b;
@@ -67,7 +69,7 @@ public final class XtWallets implements AutoCloseable {
     long nonce;
   }
 
-  /** Funds the wallets and deploys the contract on which all xTs conflict. */
+  /** Deploys the fixtures and funds the wallets. */
   public XtWallets(DevnetProcess devnet) {
     this.a = devnet.sequencers().firstKey();
     this.b = devnet.sequencers().lastKey();
@@ -77,7 +79,7 @@ public final class XtWallets implements AutoCloseable {
     for (var chain : List.of(a, b)) {
       fund(demos.rollup(chain), chain);
     }
-    var creation = PingPongContract.numberedCreation(CONTRACTS.mailbox());
+    var creation = Fixtures.numberedPingCreation();
     this.numberedPing =
         Address.fromHex(
             demos
@@ -88,7 +90,10 @@ public final class XtWallets implements AutoCloseable {
 
   private void fund(ChainClient rollup, ChainId chain) {
     var payer = SigningKey.fromHex(Accounts.user(0).privateKey());
-    var nonce = 0L;
+    var bridge = Fixtures.BRIDGE;
+    var deployer = Optional.of(Create2Deployer.ADDRESS);
+    var _ = rollup.transact(Accounts.user(0), deployer, bridge.deployment(), bridge.gas());
+    var nonce = rollup.nonceOf(payer.address()).longValueExact();
     var last = Hash32.ZERO;
     for (var wallet : wallets) {
       var to = wallet.key.address();
@@ -110,8 +115,8 @@ public final class XtWallets implements AutoCloseable {
                   payer,
                   chain,
                   nonce++,
-                  CONTRACTS.token(),
-                  BridgeContract.transfer(to, BigInteger.TEN.pow(6))));
+                  Fixtures.BRIDGED_TOKEN,
+                  TokenContract.transfer(to, BigInteger.TEN.pow(6))));
     }
     rollup.receipt(last);
   }
@@ -237,12 +242,9 @@ public final class XtWallets implements AutoCloseable {
   private XtRequest request(Account wallet, Workload workload) {
     var session = AbiWord.of(wallet.nonce);
     if (workload == Workload.TRANSFER) {
-      var send = BridgeContract.send(b, wallet.key.address(), BigInteger.ONE, session);
-      var receive = BridgeContract.receiveTokens(a, session);
-      return xt(
-          wallet,
-          call(wallet.nonce, CONTRACTS.bridge(), send),
-          call(wallet.nonce, CONTRACTS.bridge(), receive));
+      var send = Fixtures.send(b, wallet.key.address(), 1, session);
+      var receive = Fixtures.receiveTokens(a, session);
+      return xt(wallet, call(wallet.nonce, BRIDGE, send), call(wallet.nonce, BRIDGE, receive));
     }
     var pong = CONTRACTS.pingPong();
     var ping = workload == Workload.CONFLICTING ? numberedPing : pong;

@@ -18,8 +18,7 @@ final class Banner {
     out.line("  on L1         registry " + l1.registry() + "  settlement " + l1.settlement());
     out.line("                the owner's public test key " + Accounts.owner().privateKey());
     out.line("  on rollups    mailbox  " + l2.mailbox() + "  PingPong   " + l2.pingPong());
-    out.line("                bridge   " + l2.bridge() + "  its token  " + l2.token());
-    out.line("                relay    " + l2.relay());
+    out.line("                token    " + l2.token() + "  Relay      " + l2.relay());
     for (var contract : SharedContract.of(l2.mailbox())) {
       out.line("                " + contract.address() + " is the " + contract.name());
     }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public enum Demo {
   /** Each side needs the other's message: a true cycle. */
   PINGPONG("A sends PING and B answers PONG"),
-  BRIDGE("A burns 5 tokens, B mints them and confirms it to A"),
+  BRIDGE("A burns 5 tokens and calls B, which mints them"),
   BRIDGE_NO_FUNDS("the user bridges too many tokens, so the xT aborts"),
   RELAY("A and B pass a message back and forth in four hops"),
   RECEIVE_WITHOUT_SEND("B waits for a message that A never writes, so the xT aborts"),

@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.Stream;
-import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.PingPongContract;
 import network.superblock.contracts.RelayContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.ethereum.Address;
@@ -46,10 +47,11 @@ record DemoCalls(ChainId a, ChainId b, Address user, Hash32 session) {
   }
 
   private List<Invocation> bridge(BigInteger amount) {
-    var contract = ChainSetup.ON_ROLLUPS.bridge();
+    var contracts = ChainSetup.ON_ROLLUPS;
     return List.of(
-        new Invocation(contract, BridgeContract.send(b, user, amount, session)),
-        new Invocation(contract, BridgeContract.receiveTokens(a, session)));
+        new Invocation(contracts.token(), TokenContract.crosschainTransfer(b, user, amount)),
+        new Invocation(
+            CallRouterContract.address(contracts.mailbox()), CallRouterContract.serve(List.of(a))));
   }
 
   private List<Invocation> relay() {
@@ -68,7 +70,7 @@ record DemoCalls(ChainId a, ChainId b, Address user, Hash32 session) {
   }
 
   private static Invocation pay() {
-    var transfer = BridgeContract.transfer(Accounts.owner().address(), BigInteger.ONE);
+    var transfer = TokenContract.transfer(Accounts.owner().address(), BigInteger.ONE);
     return new Invocation(ChainSetup.ON_ROLLUPS.token(), transfer);
   }
 

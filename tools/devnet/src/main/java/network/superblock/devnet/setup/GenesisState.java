@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Create2Deployer;
-import network.superblock.contracts.Permit2;
+import network.superblock.contracts.Multicall3;
 import network.superblock.contracts.SharedContract;
+import network.superblock.contracts.TokenContract;
 import network.superblock.devnet.chain.ChainClient;
 import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.GethOptions.Account;
@@ -36,6 +37,11 @@ public final class GenesisState {
 
   private static final long CREATION_GAS = 6_000_000;
   private static final BigInteger TOKENS = BigInteger.TEN.pow(18 + 6);
+  private static final BigInteger SUPPLY = TOKENS.multiply(BigInteger.valueOf(Accounts.USERS));
+  private static final long CALL_GAS = 500_000;
+
+  /** The demo token moves between this many rollups, from the first on. */
+  private static final int TOKEN_PEERS = 3;
 
   private GenesisState() {}
 
@@ -51,7 +57,7 @@ public final class GenesisState {
       var owner = Accounts.owner();
       var contracts = ChainSetup.ON_ROLLUPS;
       var coordinator = rollup.coordinator().address();
-      for (var step : contracts.steps(coordinator, Accounts.users(), TOKENS)) {
+      for (var step : contracts.steps(coordinator, SUPPLY)) {
         chain.transact(owner, step.to(), step.data(), CREATION_GAS);
       }
       var wanted = new HashSet<>(funded);
@@ -60,7 +66,6 @@ public final class GenesisState {
               Create2Deployer.ADDRESS,
               contracts.mailbox(),
               contracts.pingPong(),
-              contracts.bridge(),
               contracts.token(),
               contracts.relay()));
       for (var shared : SharedContract.of(contracts.mailbox())) {
@@ -69,11 +74,28 @@ public final class GenesisState {
         wanted.add(shared.address());
       }
       wanted.add(CallRouterContract.proxyCode(contracts.mailbox()));
+      setUpToken(chain, rollup);
       var accounts = dump(chain);
       accounts.keySet().retainAll(wanted);
-      accounts.put(Permit2.ADDRESS, new Account(BigInteger.ZERO, 1, Permit2.code(), new TreeMap<>()));
+      accounts.put(
+          Multicall3.ADDRESS, new Account(BigInteger.ZERO, 1, Multicall3.code(), new TreeMap<>()));
       return accounts;
     }
+  }
+
+  /** Names the demo token's peers, and gives its supply to the users. */
+  private static void setUpToken(ChainClient chain, Rollup rollup) {
+    var token = ChainSetup.ON_ROLLUPS.token();
+    var batch = new TransactionBatch(chain, Accounts.owner(), CALL_GAS);
+    for (var index = 0; index < TOKEN_PEERS; index++) {
+      if (index != rollup.index()) {
+        batch.call(token, TokenContract.setPeer(Rollup.number(index).chain(), token, SUPPLY));
+      }
+    }
+    for (var user : Accounts.users()) {
+      batch.call(token, TokenContract.transfer(user, TOKENS));
+    }
+    batch.mine();
   }
 
   /** Puts the accounts on an anvil that has no block yet. */

@@ -2,11 +2,11 @@
 pragma solidity ^0.8.37;
 
 import {DemoToken} from "./DemoToken.sol";
-import {IMailbox} from "./IMailbox.sol";
+import {IMailbox} from "../src/IMailbox.sol";
 
 /// @title Burns tokens on one chain and mints them on the other, both or neither.
-/// @notice Must sit at the same address on every chain: it trusts messages of its own address only, so
-/// that nobody else's contract can ask it to mint. Deploy it with the same key and nonce everywhere.
+/// @notice It is a fixture of the benchmarks. Never use it for real tokens: it trusts its own address on every chain,
+/// so any rollup can mint. Apps use CrosschainToken.
 contract Bridge {
     bytes public constant TRANSFER = "TRANSFER";
     bytes public constant ACK = "ACK";

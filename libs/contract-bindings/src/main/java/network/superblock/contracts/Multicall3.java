@@ -1,0 +1,18 @@
+package network.superblock.contracts;
+
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+
+/** Wallets and wagmi batch their reads through this contract. OP chains have it from genesis. */
+public final class Multicall3 {
+
+  public static final Address ADDRESS =
+      Address.fromHex("0xca11bde05977b3631167028862be2a173976ca11");
+
+  private Multicall3() {}
+
+  /** Returns the deployed code, for a genesis. */
+  public static Bytes code() {
+    return ExternalCode.read("Multicall3");
+  }
+}

@@ -1,0 +1,54 @@
+package network.superblock.contracts;
+
+import static network.superblock.contracts.ContractArtifact.TOKEN;
+
+import java.math.BigInteger;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+
+/** Calls of CrosschainToken. See docs/apps/calls.md. The calls of ERC-20 fit any other token. */
+public final class TokenContract {
+
+  private TokenContract() {}
+
+  /**
+   * Creates a token that uses the adapter of the network that has this mailbox.
+   *
+   * @param owner names the peers, and gets the supply
+   */
+  public static Bytes creation(
+      String name, String symbol, Address mailbox, Address owner, BigInteger supply) {
+    return TOKEN.creation(name, symbol, SharedContract.adapter(mailbox).address(), owner, supply);
+  }
+
+  /** Names the token's contract on another rollup, and the most that it may mint here. */
+  public static Bytes setPeer(ChainId chain, Address token, BigInteger mintLimit) {
+    return TOKEN.call("setPeer", chain, token, mintLimit);
+  }
+
+  /** Burns the caller's tokens. The destination's leg must serve one call of this rollup. */
+  public static Bytes crosschainTransfer(ChainId destination, Address to, BigInteger amount) {
+    return TOKEN.call("crosschainTransfer", erc7930(destination, to), amount);
+  }
+
+  public static ContractCall<BigInteger> balanceOf(Address account) {
+    return TOKEN.query(AbiValues::integer, "balanceOf", account);
+  }
+
+  public static ContractCall<BigInteger> totalSupply() {
+    return TOKEN.query(AbiValues::integer, "totalSupply");
+  }
+
+  /** Moves the caller's tokens to an account on the same chain. */
+  public static Bytes transfer(Address to, BigInteger amount) {
+    return TOKEN.call("transfer", to, amount);
+  }
+
+  /** Writes version 1 and the EVM's chain type, then the chain id and address with their sizes. */
+  private static Bytes erc7930(ChainId chain, Address account) {
+    var size = Long.BYTES - Long.numberOfLeadingZeros(chain.value()) / Byte.SIZE;
+    var id = "%016x".formatted(chain.value()).substring(2 * (Long.BYTES - size));
+    return Bytes.fromHex("00010000%02x%s14".formatted(size, id)).concat(account.bytes());
+  }
+}

@@ -1,0 +1,81 @@
+package network.superblock.bench.rollups;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.math.BigInteger;
+import network.superblock.contracts.SharedContract;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import org.web3j.crypto.ContractUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Encodes the contracts of contracts/bench. Whoever needs one deploys it on a running devnet. */
+public final class Fixtures {
+
+  private static final Hash32 MAILBOX = AbiWord.of(ChainSetup.ON_ROLLUPS.mailbox());
+  private static final long TOKENS = 1_000_000_000_000L;
+
+  /** Its constructor gets the mailbox, the offset of the holders, their amount, and one holder. */
+  static final SharedContract BRIDGE =
+      new SharedContract(
+          "bridge",
+          Hash32.ZERO,
+          withWords(
+              bytecode("Bridge"),
+              MAILBOX,
+              AbiWord.of(3 * AbiWord.SIZE),
+              AbiWord.of(TOKENS),
+              AbiWord.of(1),
+              AbiWord.of(Accounts.user(0).address())),
+          2_000_000);
+
+  /** The bridge creates its token, and the first user holds all of it. */
+  static final Address BRIDGED_TOKEN =
+      Address.fromHex(
+          ContractUtils.generateContractAddress(BRIDGE.address().toString(), BigInteger.ONE));
+
+  private Fixtures() {}
+
+  /** Creates a NumberedPing, which takes the {@code ping} call of PingPong. */
+  public static Bytes numberedPingCreation() {
+    return withWords(bytecode("NumberedPing"), MAILBOX);
+  }
+
+  /** Lets the bridge burn the caller's tokens and read the other chain's acknowledgement. */
+  static Bytes send(ChainId destination, Address to, long amount, Hash32 session) {
+    return withWords(
+        selector("send(uint256,address,uint256,uint256)"),
+        AbiWord.of(destination),
+        AbiWord.of(to),
+        AbiWord.of(amount),
+        session);
+  }
+
+  /** Lets the bridge mint what the source chain burnt in this session, and acknowledge it. */
+  static Bytes receiveTokens(ChainId source, Hash32 session) {
+    return withWords(selector("receiveTokens(uint256,uint256)"), AbiWord.of(source), session);
+  }
+
+  private static Bytes bytecode(String contract) {
+    var artifact = Fixtures.class.getResourceAsStream("/fixtures/" + contract + ".json");
+    return Bytes.fromHex(JsonMapper.shared().readTree(artifact).required("bytecode").asString());
+  }
+
+  private static Bytes selector(String signature) {
+    return Keccak256.hash(Bytes.of(signature.getBytes(US_ASCII))).bytes().slice(0, 4);
+  }
+
+  private static Bytes withWords(Bytes start, Hash32... words) {
+    var all = start;
+    for (var word : words) {
+      all = all.concat(word.bytes());
+    }
+    return all;
+  }
+}
