@@ -93,7 +93,9 @@ record NodeClient(String name, String option, URI url) {
           "%s needs %d more wei on %s".formatted(key.address(), missing, name));
     }
     var chain = chain();
-    var body = Transaction.call(nonce, gas, price, price, contract, data);
+    // A higher tip would raise a quiet node's next suggestion, and so double with each transaction.
+    var tip = new Wei(ask(Web3j::ethMaxPriorityFeePerGas).getMaxPriorityFeePerGas());
+    var body = Transaction.call(nonce, gas, price, tip, contract, data);
     var raw = SignedTransaction.sign(body, key, chain).raw().toString();
     var hash = ask(web3 -> web3.ethSendRawTransaction(raw)).getTransactionHash();
     if (!awaitReceipt(hash).isStatusOK()) {
