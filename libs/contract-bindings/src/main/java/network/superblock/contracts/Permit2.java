@@ -1,10 +1,5 @@
 package network.superblock.contracts;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.util.Objects.requireNonNull;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import network.superblock.ethereum.Address;
 import java.math.BigInteger;
 import network.superblock.ethereum.Bytes;
@@ -17,6 +12,10 @@ public final class Permit2 {
 
   public static final Address ADDRESS =
       Address.fromHex("0x000000000022d473030f116ddee9f6b43ac78ba3");
+
+  /** With this salt the {@link Create2Deployer} puts {@link #creation} at {@link #ADDRESS}. */
+  static final Hash32 SALT =
+      Hash32.fromHex("0x0000000000000000000000000000000000000000d3af2663da51c10215000000");
 
   private static final String TOKEN_PERMISSIONS = "TokenPermissions(address token,uint256 amount)";
 
@@ -59,12 +58,7 @@ public final class Permit2 {
     return Keccak256.hash(Bytes.fromHex("0x1901").concat(domain.bytes()).concat(message.bytes()));
   }
 
-  /** Returns the deployed code, for a genesis. The build takes it from Uniswap's package. */
-  public static Bytes code() {
-    try (var hex = Permit2.class.getResourceAsStream("/external/Permit2.hex")) {
-      return Bytes.fromHex(new String(requireNonNull(hex).readAllBytes(), US_ASCII));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  static Bytes creation() {
+    return ExternalCode.read("Permit2Creation");
   }
 }
